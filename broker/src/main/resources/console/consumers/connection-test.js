@@ -17,6 +17,7 @@ export const ConnectionTest = component(({action, label, describe}) => {
     return [
         h('div.actions', adminButton({label, icon: 'arrow', busy, onClick})),
         problem(error),
-        result && [notice(result.ok ? 'good' : 'bad', describe(result)), disclosure('Show the equivalent command', equivalent(action))],
+        result && [notice(!result.ok ? 'bad' : result.warnings ? 'warn' : 'good', describe(result)),
+            disclosure('Show the equivalent command', equivalent(action))],
     ];
 });

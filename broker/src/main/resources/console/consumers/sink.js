@@ -41,23 +41,37 @@ function field(setting, value, onInput, isStored) {
 /** @param {string} word @returns {[string, string]} */
 const same = (word) => [word, word];
 
-/** Where to connect, and as whom. @param {Api.SinkSetting} setting */
-const isForLogin = ({name, kind, required, secret}) => required || name === 'user' || (secret && kind !== 'pem');
+/** Where to connect and as whom, and what most copies need. @param {Api.SinkSetting} setting */
+const isAlwaysShown = ({name, kind, required, secret}) => required || name === 'user' || name === 'skip_triggers'
+    || (secret && kind !== 'pem');
 
 /**
  * @param {Api.SinkSetting[]} definitions @param {Fields} fields @param {(fields: Fields) => void} onChange
  * @param {Api.SinkSettings} [stored] @param {(setting: Api.SinkSetting) => boolean} [isBasic] the others are folded away
  */
-export function sinkFields(definitions, fields, onChange, stored = {}, isBasic = isForLogin) {
+export function sinkFields(definitions, fields, onChange, stored = {}, isBasic = isAlwaysShown) {
     const view = (/** @type {Api.SinkSetting} */ setting) => h('div', {key: setting.name}, field(setting,
         fields[setting.name] ?? textOf(setting, stored[setting.name]), (text) => onChange({...fields, [setting.name]: text}),
         stored[setting.name] != null));
     return [definitions.filter(isBasic).map(view), disclosure('More settings', definitions.filter((one) => !isBasic(one)).map(view))];
 }
 
-/** @param {Api.Action<Api.TestResult>} action */
-export const sinkTest = (action) => ConnectionTest({action, label: 'Test the connection', describe: ({ok, failure, took}) =>
-    (ok ? `The destination answered after ${duration(took)}, and accepts the settings.` : prose(sentence(failure ?? '')))});
+/** @param {string[] | undefined} warnings */
+const proposesSkipping = (warnings) => warnings?.some((text) => text.includes('set skip_triggers')) ?? false;
+
+/** @param {Api.Action<Api.TestResult>} action @param {Child} [skipTriggers] the button that sets it, for a test that proposes it */
+export const sinkTest = (action, skipTriggers) => ConnectionTest({action, label: 'Test the connection',
+    describe: ({ok, failure, took, warnings}) => h('div.stack.close',
+        h('p', ok ? `The destination answered after ${duration(took)}, and accepts the settings.` : prose(sentence(failure ?? ''))),
+        warnings?.map((text) => h('p', prose(sentence(text)))),
+        proposesSkipping(warnings) && h('div.actions', skipTriggers))});
+
+/** @param {string} name */
+const skipTriggersOf = (name) => confirmButton({label: 'Set skip_triggers', about: `of ${name}`, small: true}, {
+    question: `Let ${name} write without triggers?`,
+    consequence: 'The destination then fires no triggers and checks no foreign keys for these rows, as with a subscription.',
+    action: actions.updateSink(name, {skip_triggers: true}, []), done: () => `${name} skips triggers.`,
+});
 
 /** @type {Component<{sink: Api.Sink}>} */
 const Edit = component(({sink: {name, type, settings}}) => {
@@ -86,4 +100,5 @@ facts([
     ['Address', mono(sink.destination)],
     sink.failing_since !== null && ['Failing since', Time({at: sink.failing_since})],
     sink.gap !== null && ['Gap', h('div.actions', `at offset ${offset(sink.gap.offset)}`, acceptGap(sink.name))],
-]), sinkTest(actions.testSink(sink.name)));
+    proposesSkipping(sink.warnings) && ['Triggers', h('div.actions', 'They fire.', skipTriggersOf(sink.name))],
+]), sinkTest(actions.testSink(sink.name), skipTriggersOf(sink.name)));

@@ -17,6 +17,7 @@ import {changesOf, titleOf} from '../logic/sinks.js';
 import {fieldsOf, transformOf} from '../logic/transform.js';
 import {go} from '../shell/router.js';
 import {adminButton, announce} from '../ui/action.js';
+import {button} from '../ui/button.js';
 import {equivalent} from '../ui/code.js';
 import {checkbox, Choice, Field, fieldRow, form, NAME_PATTERN, Select} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
@@ -103,7 +104,8 @@ function destination(stream, fields, set, all) {
             options: all.types.filter(({name}) => name !== 'webhook').map(({name}) => [name, titleOf(name)]),
             hint: all.types.find(({name}) => name === type)?.description}),
         sinkFields(definitions, sink, (changed) => set({sink: changed})),
-        sinkTest(actions.testDestination(actionOf(stream, fields, definitions))),
+        sinkTest(actions.testDestination(actionOf(stream, fields, definitions)),
+            button({label: 'Set skip_triggers', small: true, onClick: () => set({sink: {...sink, skip_triggers: 'true'}})})),
     ];
 }
 

@@ -1,6 +1,7 @@
 package dev.penstock.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -24,8 +25,22 @@ public final class Sinks {
      * @param failure why the destination cannot be used; null if it can
      * @param took duration such as {@code 12ms}
      * @param destination its address, without secrets
+     * @param warnings what does not stop the sink but may hurt, with the fix
      */
-    public record Tested(boolean ok, @Nullable String failure, String took, String destination) {
+    public record Tested(
+            boolean ok,
+            @Nullable String failure,
+            String took,
+            String destination,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {
+
+        public Tested {
+            warnings = warnings == null ? List.of() : List.copyOf(warnings);
+        }
+
+        public Tested(boolean ok, @Nullable String failure, String took, String destination) {
+            this(ok, failure, took, destination, List.of());
+        }
 
         /** JSON of the HTTP API, in one line. */
         public String toJson() {

@@ -46,6 +46,33 @@ public final class SourceTableReader implements AutoCloseable {
     /** @param columns by {@code attnum} */
     public record Names(TableName table, Map<Integer, String> columns) {}
 
+    /**
+     * A row of {@link #CONSTRAINTS}.
+     *
+     * @param definition is equal in two databases for the same rule, whatever its name is
+     * @param column the column that is NOT NULL, or else empty
+     */
+    public record Constraint(String name, String definition, String column) {
+        public static Constraint read(ResultSet row) throws SQLException {
+            return new Constraint(row.getString(1), row.getString(2), row.getString(3));
+        }
+    }
+
+    /** Lists what can refuse a row of a table, apart from foreign keys. Both databases must run it with the same search path. */
+    public static final String CONSTRAINTS = """
+            with t(oid) as (select pg_catalog.to_regclass(?))
+            select pg_catalog.quote_ident(conname), pg_catalog.pg_get_constraintdef(k.oid), ''
+            from pg_catalog.pg_constraint k, t where conrelid = t.oid and contype in ('c', 'x')
+            union all
+            select pg_catalog.quote_ident(c.relname),
+              pg_catalog.concat(indimmediate, pg_catalog.pg_get_expr(indpred, indrelid),
+                array(select pg_catalog.pg_get_indexdef(indexrelid, n, false) from pg_catalog.generate_series(1, indnkeyatts) n order by 1)), ''
+            from pg_catalog.pg_index, pg_catalog.pg_class c, t where indrelid = t.oid and indisunique and c.oid = indexrelid
+            union all
+            select 'NOT NULL on ' || pg_catalog.quote_ident(attname), 'NOT NULL ' || attname, cast(attname as text)
+            from pg_catalog.pg_attribute, t where attrelid = t.oid and attnum > 0 and attnotnull
+            """;
+
     private static final String NAMES = """
         select n.nspname, c.relname, a.attnum, a.attname
         from pg_catalog.pg_class c
@@ -114,6 +141,32 @@ public final class SourceTableReader implements AutoCloseable {
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "looking up the columns of a table");
         }
+    }
+
+    /** Returns the definitions of a table's constraints, or none if the role may not use its schema. */
+    public List<String> constraints(TableName table) throws SourceFault {
+        try (PreparedStatement statement = connection.prepareStatement(CONSTRAINTS)) {
+            statement.setString(1, table.sql());
+            List<String> definitions = new ArrayList<>();
+            try (ResultSet row = statement.executeQuery()) {
+                while (row.next()) {
+                    definitions.add(Constraint.read(row).definition());
+                }
+            }
+            return definitions;
+        } catch (SQLException e) {
+            if (SqlFaults.PRIVILEGE.equals(e.getSQLState())) {
+                return List.of();
+            }
+            throw SqlFaults.of(e, settings, "looking up the constraints of a table");
+        }
+    }
+
+    public boolean hasDeferrableKey(int oid) throws SourceFault {
+        return new PgCatalog(settings, connection)
+                .keys(oid)
+                .filter(key -> key.deferrable())
+                .isPresent();
     }
 
     /** Returns the names that a table and its columns have now, or nothing if it is gone. */

@@ -116,7 +116,9 @@ final class AddSinkCommand extends ParentCommand {
                 return SinksCommand.Test.print(session, sinks.test(group, type.name(), given));
             }
             if (!skipsTest) {
-                require(sinks.test(group, type.name(), given));
+                Sinks.Tested tested = sinks.test(group, type.name(), given);
+                require(tested);
+                SinkTables.warn(session, tested);
             }
             SinkTables.show(session, sinks.create(backfill.applyTo(group, session, consent), type.name(), given));
             return ExitCode.OK;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.cli.common.Session;
 import dev.penstock.broker.cli.common.TextTable;
 import dev.penstock.client.SinkInfo;
+import dev.penstock.client.Sinks;
 import dev.penstock.client.Webhooks;
 import java.io.PrintWriter;
 import java.time.Instant;
@@ -162,6 +163,10 @@ final class SinkTables {
                 details(out, one.failure(), one.headers(), one.body());
             }
         }
+    }
+
+    static void warn(Session session, Sinks.Tested tested) {
+        tested.warnings().forEach(warning -> say(session, "warning: " + warning));
     }
 
     static void tested(PrintWriter out, Webhooks.Tested tested) {

@@ -99,6 +99,7 @@ public final class SinksCommand extends ParentCommand {
                     ? "ok: " + tested.destination() + " can be used (" + tested.took() + ")"
                     : "failed: " + tested.destination() + ": " + tested.failure();
             session.out().println(session.isJson() ? tested.toJson() : SinkTables.plain(text));
+            SinkTables.warn(session, tested);
             return tested.ok() ? ExitCode.OK : ExitCode.FAILURE;
         }
     }

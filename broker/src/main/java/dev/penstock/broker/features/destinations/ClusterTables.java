@@ -9,19 +9,26 @@ import dev.penstock.sinks.Migration;
 import dev.penstock.sinks.SourceTables;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.BackfillState;
+import dev.penstock.storage.model.BatchTimes;
 import dev.penstock.storage.model.ErrorText;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StreamTables;
+import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
 import dev.penstock.storage.model.TaggedFields;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 
 /** Does in the cluster what one sink asks for when it follows a migration. The sink's thread calls it. */
-record ClusterTables(GroupService groups, AppliedState state, GroupState sink) implements SourceTables {
+record ClusterTables(GroupService groups, AppliedState state, GroupState sink, Consumer<List<String>> warnings)
+        implements SourceTables {
 
     /** A version is stored some time after its migration, and a backfill may have read the wrong table in between. */
     private static final long NOTICED_WITHIN_MILLIS = 60_000;
@@ -43,8 +50,9 @@ record ClusterTables(GroupService groups, AppliedState state, GroupState sink) i
         String cause = "a migration may have changed the rows of "
                 + table.name().text() + ", and no backfill can send them, because ";
         if (table.key().isEmpty()) {
-            reportStale(cause
-                    + "the table has no key; give it a primary key, or change the rows of the copy in the same way");
+            reportStale(
+                    cause
+                            + "the table has no key; give it a primary key, or for a copy in Postgres start a backfill yourself, which replaces all rows");
         } else if (!GroupFilter.of(sink).mayMatch(EventShape.of(Optional.of(table.name()), Action.READ))) {
             reportStale(
                     cause
@@ -70,6 +78,28 @@ record ClusterTables(GroupService groups, AppliedState state, GroupState sink) i
                     })
                     .isPresent();
         }
+    }
+
+    @Override
+    public Set<TableName> backfilling(long offset) {
+        try (MachineView view = state.openView()) {
+            Map<TableName, BackfillState> newest = StaleCopies.newestBackfills(view, sink);
+            if (newest.isEmpty()) {
+                return Set.of();
+            }
+            // The last chunk of a backfill and the end of that backfill are stored with the same time.
+            long storedWallMillis = view.batchTimesAt(
+                            sink.streamId(), view.numbering(sink.streamId()).stored(offset))
+                    .map(BatchTimes::wallMillis)
+                    .orElse(Long.MAX_VALUE);
+            newest.values().removeIf(one -> one.phase().isOver() && one.changedWallMillis() < storedWallMillis);
+            return newest.keySet();
+        }
+    }
+
+    @Override
+    public void warn(List<String> found) {
+        warnings.accept(found);
     }
 
     /** The newest reason comes first, because the text is cut. */

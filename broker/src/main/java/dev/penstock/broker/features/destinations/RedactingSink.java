@@ -63,6 +63,11 @@ final class RedactingSink implements Sink {
     }
 
     @Override
+    public List<String> warnings() {
+        return sink.warnings().stream().map(secrets::hideIn).toList();
+    }
+
+    @Override
     public void close() {
         Sink unused = call(secrets, () -> {
             sink.close();

@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -69,6 +70,7 @@ public final class SinkService {
     private final AppliedState state;
     private final SinkDestinations destinations;
     private final SinkTester tester = new SinkTester();
+    private final Map<Integer, List<String>> warnings = new ConcurrentHashMap<>();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
     public SinkService(GroupService groups, SinkDestinations destinations) {
@@ -184,6 +186,7 @@ public final class SinkService {
                     SettingValues values =
                             checked(sink, change.group, change.values).only(change.values.all()::containsKey);
                     StoredForm.Write write = destinations.form(sink.type()).change(sink, values);
+                    warnings.remove(change.groupId);
                     mayRepair.set(write.mayRepair() || !change.group.settings().isEmpty());
                     return new GroupWriter.Edit(
                             change.group.withSettings(change.group.settings().followedBy(write.fields())),
@@ -246,10 +249,16 @@ public final class SinkService {
     }
 
     SourceTables tablesOf(GroupState sink) {
-        return new ClusterTables(groups, state, sink);
+        return new ClusterTables(groups, state, sink, found -> warnings.put(sink.id(), found));
+    }
+
+    /** Returns what the sink has found at its destination while this node was leading, since its settings were last changed. */
+    public List<String> warningsOf(GroupState sink) {
+        return warnings.getOrDefault(sink.id(), List.of());
     }
 
     public CompletableFuture<Long> delete(String name) {
+        warnings.remove(named(name).group().id());
         return groups.delete(named(name).name()).thenApply(this::changed);
     }
 

@@ -10,6 +10,7 @@ import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.model.ForeignText;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -28,30 +29,36 @@ public final class SinkTester {
     static final int MAX_TESTS = 16;
 
     /** The result of a test, with the address of the destination. */
-    public record Tested(String address, Outcome outcome, long millis) {}
+    public record Tested(String address, Outcome outcome, long millis, List<String> warnings) {}
 
     private final Semaphore room = new Semaphore(MAX_TESTS);
 
     /** @param maxMillis the limit for a sink that does not block, which keeps its own timeout by itself */
     CompletableFuture<Tested> test(Destination destination, List<SinkEvent> samples, long maxMillis) {
         long began = System.nanoTime();
+        List<String> warnings = new CopyOnWriteArrayList<>();
         CompletableFuture<Outcome> checked = destination.limits().blocks()
-                ? onThread(destination, samples)
-                : check(destination, samples).completeOnTimeout(late(maxMillis), maxMillis, TimeUnit.MILLISECONDS);
-        return checked.thenApply(
-                outcome -> new Tested(destination.address(), outcome, (System.nanoTime() - began) / 1_000_000));
+                ? onThread(destination, samples, warnings)
+                : check(destination, samples, warnings)
+                        .completeOnTimeout(late(maxMillis), maxMillis, TimeUnit.MILLISECONDS);
+        return checked.thenApply(outcome -> new Tested(
+                destination.address(), outcome, (System.nanoTime() - began) / 1_000_000, List.copyOf(warnings)));
     }
 
     private static Outcome late(long limitMillis) {
         return Outcome.unavailable("the destination did not respond within " + DurationText.ofMillis(limitMillis));
     }
 
-    private static CompletableFuture<Outcome> check(Destination destination, List<SinkEvent> samples) {
+    private static CompletableFuture<Outcome> check(
+            Destination destination, List<SinkEvent> samples, List<String> warnings) {
         Sink sink = destination.sinks().get();
         try {
             return sink.check(samples)
                     .exceptionally(failure -> Outcome.unavailable(String.valueOf(failure.getCause())))
-                    .whenComplete((outcome, failure) -> close(sink));
+                    .whenComplete((outcome, failure) -> {
+                        warnings.addAll(sink.warnings());
+                        close(sink);
+                    });
         } catch (Exception e) {
             close(sink);
             return e instanceof Refused
@@ -60,7 +67,8 @@ public final class SinkTester {
         }
     }
 
-    private CompletableFuture<Outcome> onThread(Destination destination, List<SinkEvent> samples) {
+    private CompletableFuture<Outcome> onThread(
+            Destination destination, List<SinkEvent> samples, List<String> warnings) {
         if (!room.tryAcquire()) {
             return CompletableFuture.failedFuture(new Refused(
                     ErrorCode.OVERLOADED, MAX_TESTS + " tests of sinks are waiting for their destinations; try again"));
@@ -68,7 +76,7 @@ public final class SinkTester {
         long limitMillis = Math.min(MAX_MILLIS, destination.limits().timeoutMillis());
         Outcome late = late(limitMillis);
         CompletableFuture<Outcome> checked = new CompletableFuture<>();
-        Thread thread = new Thread(() -> checkAndWait(destination, samples, checked), "penstock-sink-test");
+        Thread thread = new Thread(() -> checkAndWait(destination, samples, warnings, checked), "penstock-sink-test");
         thread.setDaemon(true);
         thread.start();
         return checked.completeOnTimeout(late, limitMillis, TimeUnit.MILLISECONDS)
@@ -79,11 +87,17 @@ public final class SinkTester {
                 });
     }
 
-    private void checkAndWait(Destination destination, List<SinkEvent> samples, CompletableFuture<Outcome> checked) {
+    private void checkAndWait(
+            Destination destination,
+            List<SinkEvent> samples,
+            List<String> warnings,
+            CompletableFuture<Outcome> checked) {
         try {
             Sink sink = destination.sinks().get();
             try {
-                checked.complete(sink.check(samples).get());
+                Outcome outcome = sink.check(samples).get();
+                warnings.addAll(sink.warnings());
+                checked.complete(outcome);
             } catch (ExecutionException e) {
                 checked.complete(Outcome.unavailable(String.valueOf(e.getCause())));
             } finally {

@@ -98,6 +98,10 @@ final class Results {
             String failure,
 
             String destination,
+
+            @Doc("What does not stop the sink but may hurt, with the fix. It is absent if there is nothing.")
+            Optional<List<String>> warnings,
+
             @JsonUnwrapped HttpResult result) {
 
         static Reply<TestResult> of(SinkTester.Tested tested) {
@@ -109,6 +113,7 @@ final class Results {
                     tested.outcome().isAccepted(),
                     failure,
                     tested.address(),
+                    Optional.of(tested.warnings()).filter(found -> !found.isEmpty()),
                     HttpResult.of(tested.outcome(), tested.millis())));
         }
     }

@@ -310,6 +310,7 @@ public record SinkApi(
         try (MachineView view = service.destinations().ports().state().openView()) {
             StaleCopies.reason(view, sink.group()).map(Warning::new).ifPresent(warnings::add);
         }
+        service.warningsOf(sink.group()).forEach(text -> warnings.add(new Warning(text)));
         warnings.addAll(ofRequest);
         return new Described(
                 sink,

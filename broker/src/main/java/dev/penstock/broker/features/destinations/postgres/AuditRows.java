@@ -3,6 +3,7 @@ package dev.penstock.broker.features.destinations.postgres;
 import dev.penstock.sinks.EventParts;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.TableName;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -64,7 +65,7 @@ final class AuditRows {
             row.put(name, value == null || value.isNull() ? null : new Value(value::writeJson));
         }
         TargetTable table = tables.with(target, row.keySet(), () -> TABLE);
-        return new Change(Change.Kind.APPEND, new Route(target, table), Map.of(), row, List.of());
+        return new Change(Change.Kind.APPEND, Action.INSERT, new Route(target, table), Map.of(), row, List.of());
     }
 
     /** Returns the offsets of those events whose changes the table has. Without an index on committed_at it reads all rows. */

@@ -1,244 +1,185 @@
 package dev.penstock.broker.features.destinations.postgres;
 
-import dev.penstock.sinks.BatchMemory;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Outcome.Fault;
+import dev.penstock.sinks.Sequence;
 import dev.penstock.sinks.SinkBatch;
-import dev.penstock.sinks.SinkEvent;
-import dev.penstock.storage.model.TableName;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /**
- * Writes batches over one session. A batch is one transaction, unless it migrates a table.
- * If Postgres refuses it because of a row, its halves are
- * written one after the other, and so on, until the first event that fails alone is found. That also repairs a conflict of
- * constraints that only the order of the {@link Plan} has caused.
+ * Writes one batch, as a single part of the {@link Transaction} if it can. If Postgres refuses a part because of a row, its halves are
+ * written one after the other, and so on, until the event that fails alone is found. The transactions of the source before that event are
+ * then committed, and its own is rolled back.
  */
 final class BatchWriter {
 
-    private static final Outcome ALTERED = Outcome.unavailable("a table of the destination is being altered");
+    private static final Outcome AGAIN =
+            Outcome.deferred("the transaction is written again with suspended foreign keys");
 
-    /** @param change is empty if the event changes nothing */
-    private record Item(SinkEvent event, Optional<Change> change) {
-        long offset() {
-            return event.offset();
-        }
-    }
+    private final Transaction transaction;
+    private final RefusedRow refusals;
+    private final SinkBatch batch;
+    private final Sequence sequence;
+    private final Deadline deadline;
+    /** The index of the first event that is not written. */
+    private int next;
 
-    private final Session session;
-    private final PostgresSettings settings;
-    private final Source source;
-    private final Feedback feedback;
-    private final Position position;
-    private final Repeats repeats;
-    private final BulkInserts bulk;
-    private final Tables tables;
-    private final Routes routes;
-    private final CopyChanges copies;
+    private boolean hasFreshCatalog;
 
-    BatchWriter(Session session, PostgresSettings settings, Source source, long term) {
-        this.session = session;
-        this.settings = settings;
-        this.source = source;
-        this.feedback = new Feedback(session, source);
-        this.position = new Position(session, settings, term);
-        this.repeats = new Repeats(session, settings, source, position);
-        this.bulk = new BulkInserts(session);
-        this.tables = new Tables(session, settings, feedback);
-        this.routes = new Routes(session, settings, source, tables, position);
-        this.copies = new CopyChanges(settings, source, tables, routes);
-    }
-
-    /** Checks the destination and creates the tables of the position, in a transaction that the caller ends. */
-    void prepare() throws SQLException, NotWritten {
-        session.begin();
-        feedback.refuseCopyOntoItself(settings);
-        position.prepare();
-        routes.prepare();
-        feedback.refusePublished(position.tables());
+    BatchWriter(Transaction transaction, RefusedRow refusals, SinkBatch batch, Deadline deadline) {
+        this.transaction = transaction;
+        this.refusals = refusals;
+        this.batch = batch;
+        this.sequence = batch.sequence();
+        this.deadline = deadline;
     }
 
     /** Returns the outcomes up to the first that is no acceptance. */
-    List<Outcome> write(SinkBatch batch, Deadline deadline) {
-        routes.beginBatch();
-        Run first = new Run(batch, deadline, false, 0);
-        Outcome outcome = first.write();
-        if (!SqlFailures.isOfEvent(outcome) && outcome.fault() != Fault.CONFIGURATION && !outcome.equals(ALTERED)) {
-            return first.outcomes(outcome);
+    List<Outcome> write() {
+        Outcome last;
+        try {
+            last = writeAll();
+        } catch (SQLException e) {
+            last = Outcome.unavailable(SqlFailures.of(e).reason());
+        } finally {
+            transaction.endBatch();
         }
-        // A table may have been altered since it was read.
-        tables.forgetAll();
-        Run second = new Run(batch, deadline, true, first.written);
-        return second.outcomes(second.noted(second.write()));
+        List<Outcome> all = new ArrayList<>(Collections.nCopies(next, Outcome.ACCEPTED));
+        if (!last.isAccepted()) {
+            all.add(last);
+        }
+        return all;
     }
 
-    /** One attempt at a batch. */
-    private final class Run {
-        private final SinkBatch batch;
-        private final Deadline deadline;
-        private final boolean splits;
-        private int written;
-
-        Run(SinkBatch batch, Deadline deadline, boolean splits, int written) {
-            this.written = written;
-            this.batch = batch;
-            this.deadline = deadline;
-            this.splits = splits;
+    private Outcome writeAll() throws SQLException {
+        if (sequence.continues() && !transaction.isOpen()) {
+            return Outcome.unavailable("the connection was lost in the middle of a transaction");
         }
-
-        List<Outcome> outcomes(Outcome last) {
-            List<Outcome> all = new ArrayList<>(Collections.nCopies(written, Outcome.ACCEPTED));
-            if (written < batch.events().size()) {
-                all.add(last);
-            }
-            return all;
+        if (!sequence.continues() && transaction.isOpen()) {
+            transaction.rollback();
         }
-
-        /** Returns the outcome of the first event that is not written, if there is one. */
-        Outcome write() {
-            Outcome outcome = Outcome.ACCEPTED;
-            while (outcome.isAccepted() && written < batch.events().size()) {
-                List<Item> items = new ArrayList<>();
-                Outcome ofNext = read(items);
-                Outcome ofItems = items.isEmpty() ? Outcome.ACCEPTED : write(items);
-                outcome = ofItems.isAccepted() ? ofNext : ofItems;
-            }
-            return outcome;
+        Outcome outcome = writeUpTo(batch.events().size());
+        while (beginsAgain(outcome) && !sequence.continues()) {
+            transaction.rollback();
+            next = sequence.startOfTransaction(next);
+            outcome = writeUpTo(batch.events().size());
         }
-
-        /** Stores a refusal, because a restored cluster would take the dead letter for an event that is written. */
-        Outcome noted(Outcome outcome) {
-            if (!SqlFailures.isOfEvent(outcome)
-                    || !repeats.matter(batch.events().get(written))) {
-                return outcome;
-            }
-            try {
-                session.begin();
-                position.storeRefusal(batch, batch.events().get(written).offset());
-                session.commit();
-                return outcome;
-            } catch (SQLException e) {
-                return SqlFailures.of(e);
+        if (!outcome.isAccepted() && !losesConnection(outcome)) {
+            transaction.rollback();
+            if (isRefusal(outcome)) {
+                transaction.storeRefusal(batch, batch.events().get(next));
             }
         }
-
-        /** Reads the events that are not written yet, up to one that may alter the table of an earlier one. */
-        private Outcome read(List<Item> items) {
-            try {
-                long excessBytes = 0;
-                for (SinkEvent event :
-                        batch.events().subList(written, batch.events().size())) {
-                    deadline.check();
-                    if (routes.mayAlter(
-                            event,
-                            () -> items.stream()
-                                    .flatMap(item -> item.change.stream())
-                                    .map(Change::route))) {
-                        break;
-                    }
-                    Optional<Change> change = settings.mode() == PostgresSettings.Mode.COPY
-                            ? copies.of(event, batch)
-                            : Optional.of(AuditRows.of(event, settings.target(event), tables));
-                    long bytes = change.map(Change::bytes).orElse(0L);
-                    Change.checkSize(bytes);
-                    // The runner has reserved two copies of each event for the sink.
-                    excessBytes += bytes - 2L * event.json().length;
-                    if (excessBytes > 0 && !batch.memory().reserve(excessBytes)) {
-                        return BatchMemory.WAITS;
-                    }
-                    items.add(new Item(event, change));
-                }
-                return Outcome.ACCEPTED;
-            } catch (InvalidEventException e) {
-                return Outcome.invalid(String.valueOf(e.getMessage()));
-            } catch (NotWritten e) {
-                return e.outcome();
-            } catch (SQLException e) {
-                return SqlFailures.of(e);
-            }
-        }
-
-        private Outcome write(List<Item> items) {
-            Outcome outcome = attempt(items);
-            if (outcome.isAccepted()) {
-                written += items.size();
-            }
-            if (!SqlFailures.isOfEvent(outcome) || items.size() == 1 || !splits) {
-                return outcome;
-            }
-            Outcome ofFirstHalf = write(items.subList(0, items.size() / 2));
-            return ofFirstHalf.isAccepted() ? write(items.subList(items.size() / 2, items.size())) : ofFirstHalf;
-        }
-
-        private Outcome attempt(List<Item> items) {
-            try {
-                commit(items);
-                return Outcome.ACCEPTED;
-            } catch (Rounding.TooNarrow e) {
-                // A rejection splits the batch, so that the events before this one are written.
-                String reason = String.valueOf(e.getMessage());
-                return items.size() == 1 && splits ? Outcome.unavailable(reason) : Outcome.rejected(reason);
-            } catch (InvalidEventException e) {
-                return Outcome.invalid(String.valueOf(e.getMessage()));
-            } catch (NotWritten e) {
-                return e.outcome();
-            } catch (SQLException e) {
-                if (SqlFailures.state(e).equals(SqlFailures.CANCELED)) {
-                    return deadline.missed();
-                }
-                Optional<Change> alone = items.size() == 1 && splits ? items.get(0).change : Optional.empty();
-                return alone.map(change -> RefusedRow.outcome(e, change, session))
-                        .orElseGet(() -> SqlFailures.of(e));
-            }
-        }
-
-        /** Returns their changes, without those that a lost cluster has written. */
-        private List<Change> changes(List<Item> items) throws SQLException, NotWritten {
-            Stream<Item> wanted = items.stream();
-            if (batch.origin().restore().isPresent()) {
-                List<SinkEvent> events = items.stream()
-                        .filter(item -> item.change.isPresent())
-                        .map(Item::event)
-                        .toList();
-                Set<Long> repeated =
-                        repeats.among(events, batch, batch.origin().restore().get());
-                wanted = wanted.filter(item -> !repeated.contains(item.offset()));
-            }
-            return wanted.flatMap(item -> item.change.stream()).toList();
-        }
-
-        private void commit(List<Item> items) throws SQLException, NotWritten {
-            session.begin();
-            Set<Long> stored = position.lock(batch, offsets(items));
-            List<Item> fresh = items.stream()
-                    .filter(item -> !stored.contains(item.offset()))
-                    .toList();
-            List<Change> changes = changes(fresh);
-            Map<TableName, TargetTable> targets = new LinkedHashMap<>();
-            changes.forEach(change -> targets.put(change.table().name(), change.table()));
-            feedback.refusePublished(Stream.concat(position.tables().stream(), targets.keySet().stream())
-                    .toList());
-            new ChangeWriter(session, new PresentRows(source, batch.tables()), bulk, deadline, batch.memory())
-                    .write(changes);
-            // A cast to a column's former type can lose digits without an error. By now the tables are locked.
-            if (!new TableCatalog(session).areCurrent(targets.values())) {
-                throw new NotWritten(ALTERED);
-            }
-            position.store(batch, offsets(fresh));
-            session.commit();
-        }
+        return outcome;
     }
 
-    private static long[] offsets(List<Item> items) {
-        return items.stream().mapToLong(Item::offset).toArray();
+    /** Returns whether the sink closes its connection after this outcome, because it may be broken or lead to a former primary. */
+    static boolean losesConnection(Outcome outcome) {
+        return outcome.fault() == Fault.DESTINATION
+                || outcome.fault() == Fault.CONFIGURATION
+                || outcome.fault() == Fault.BATCH_SIZE;
+    }
+
+    private static boolean beginsAgain(Outcome outcome) {
+        return outcome.equals(AGAIN) || outcome.equals(Transaction.HAS_ORPHANS);
+    }
+
+    private static boolean isRefusal(Outcome outcome) {
+        return outcome.counts() || outcome.fault() == Fault.NEEDS_REPAIR;
+    }
+
+    private Outcome writeUpTo(int end) throws SQLException {
+        Outcome outcome = Outcome.ACCEPTED;
+        while (outcome.isAccepted() && next < end) {
+            try {
+                next = transaction.write(batch, next, end, deadline);
+            } catch (InvalidEventException e) {
+                outcome = recover(Outcome.invalid(String.valueOf(e.getMessage())), Optional.empty(), false, end);
+            } catch (NotWritten e) {
+                outcome = recover(e.outcome(), Optional.empty(), false, end);
+            } catch (Transaction.RefusedCommit e) {
+                outcome = recover(outcomeOf(e.violation), Optional.of(e.violation), true, end);
+            } catch (SQLException e) {
+                outcome = recover(outcomeOf(e), Optional.of(e), false, end);
+            }
+        }
+        return outcome;
+    }
+
+    private Outcome outcomeOf(SQLException e) {
+        return SqlFailures.state(e).equals(SqlFailures.CANCELED) ? deadline.missed() : SqlFailures.of(e);
+    }
+
+    /** Returns an acceptance if the caller is to go on with the events that are not written yet. */
+    private Outcome recover(Outcome failure, Optional<SQLException> error, boolean atCommit, int end)
+            throws SQLException {
+        if (!isRefusal(failure) && (hasFreshCatalog || !failure.equals(Transaction.ALTERED))) {
+            return failure;
+        }
+        transaction.undoPart();
+        Optional<SQLException> ofForeignKey = error.filter(SqlFailures::isOfForeignKey);
+        if (ofForeignKey.isPresent()
+                && transaction.suspendForBackfill(
+                        ofForeignKey.get(), batch.events().get(next))) {
+            return AGAIN;
+        }
+        if (!hasFreshCatalog) {
+            // A table may have been altered since it was read.
+            hasFreshCatalog = true;
+            return Outcome.ACCEPTED;
+        }
+        if (atCommit && sequence.startOfTransaction(end - 1) <= next) {
+            return blameAtCommit(error.orElseThrow(), end);
+        }
+        if (end - next > 1) {
+            return writeUpTo(middle(end));
+        }
+        // The source checks a foreign key at the end of a statement, so a later event of the transaction may satisfy
+        // it.
+        if (ofForeignKey.isPresent()
+                && !sequence.endsTransaction(next)
+                && transaction.suspendForTransaction(deadline.nowMillis())) {
+            return AGAIN;
+        }
+        transaction.rollback();
+        return error.flatMap(
+                        e -> transaction.changeOf(batch.events().get(next)).map(change -> refusals.outcome(e, change)))
+                .orElse(failure);
+    }
+
+    /** Cuts between two transactions if the range has several, so that no part has the end of one and a piece of the next. */
+    private int middle(int end) {
+        int middle = (next + end) >>> 1;
+        int before = sequence.startOfTransaction(middle);
+        int after = sequence.ends().nextSetBit(middle) + 1;
+        if (before > next) {
+            return before;
+        }
+        return after > 0 && after < end ? after : middle;
+    }
+
+    /** Blames the last event whose row the error names. If there is none, no event may become a dead letter in its place. */
+    private Outcome blameAtCommit(SQLException violation, int end) throws SQLException {
+        transaction.rollback();
+        int start = sequence.startOfTransaction(next);
+        boolean isAlone = end - start == 1 && !sequence.continues();
+        for (next = end - 1; next >= start; next--) {
+            Optional<Change> change = transaction
+                    .changeOf(batch.events().get(next))
+                    .filter(one -> isAlone || RefusedRow.isNamed(one, violation));
+            if (change.isPresent()) {
+                return refusals.outcome(violation, change.get());
+            }
+        }
+        next = end - 1;
+        return Outcome.needsRepair(
+                "at the commit of this event's transaction, "
+                        + SqlFailures.of(violation).reason()
+                        + "; the destination's log names the row, so correct it or the constraint there, or skip the transaction");
     }
 }

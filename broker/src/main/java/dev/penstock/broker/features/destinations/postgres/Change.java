@@ -1,22 +1,27 @@
 package dev.penstock.broker.features.destinations.postgres;
 
 import dev.penstock.sinks.InvalidEventException;
+import dev.penstock.storage.model.Action;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What an event does to a table of the destination. Values are Postgres' text.
  *
+ * @param action that of the event; a truncate with which a backfill begins has {@code READ}
  * @param match the columns and old values by which the row is found
  * @param row the new values
  * @param unchanged the columns whose large values the event lacks
  */
 record Change(
         Kind kind,
+        Action action,
         Route route,
         Map<String, @Nullable Value> match,
         Map<String, @Nullable Value> row,
@@ -34,7 +39,7 @@ record Change(
         /** Updates a row and its key. */
         MOVE,
         DELETE,
-        /** Updates one of the rows that have all the old values, in a table without a key. */
+        /** Updates one of the rows that have all the old values, in a table whose key is missing or deferrable. */
         UPDATE_ONE,
         DELETE_ONE,
         TRUNCATE
@@ -60,6 +65,10 @@ record Change(
         return route.table();
     }
 
+    boolean findsByValues() {
+        return kind == Kind.UPDATE_ONE || kind == Kind.DELETE_ONE;
+    }
+
     /** Returns the size of its parameters. */
     long bytes() {
         return bytesOf(row) + bytesOf(match);
@@ -81,8 +90,29 @@ record Change(
         return identity;
     }
 
+    /** Returns the change that finds its row by these columns of the old values alone. */
+    Change byKey(List<String> key) {
+        Map<String, @Nullable Value> old = new LinkedHashMap<>(match);
+        old.keySet().retainAll(key);
+        return kind == Kind.DELETE_ONE
+                ? new Change(Kind.DELETE, action, route, old, row, unchanged)
+                : new Change(Kind.UPSERT, action, route, old, row, unchanged).orMove();
+    }
+
+    /** Returns this update, as a move if it changes the key. */
+    Change orMove() {
+        return identity(table(), match).equals(identity(table(), newKey())) ? this : as(Kind.MOVE);
+    }
+
+    /** Returns a digest of a whole row, which stands for it where there is no key. */
+    static UUID digest(Map<String, @Nullable Value> values) {
+        StringBuilder all = new StringBuilder();
+        values.values().forEach(value -> all.append(value == null ? "," : UUID.nameUUIDFromBytes(value.bytes())));
+        return UUID.nameUUIDFromBytes(all.toString().getBytes(StandardCharsets.US_ASCII));
+    }
+
     Change as(Kind other) {
-        return new Change(other, route, match, row, unchanged);
+        return new Change(other, action, route, match, row, unchanged);
     }
 
     /** Returns the change that writes the new row under its new key, with these values for columns that it lacks. */
@@ -92,6 +122,6 @@ record Change(
         more.putAll(row);
         List<String> lacking =
                 unchanged.stream().filter(column -> !values.containsKey(column)).toList();
-        return new Change(lacking.isEmpty() ? Kind.UPSERT : Kind.PATCH, route, newKey(), more, lacking);
+        return new Change(lacking.isEmpty() ? Kind.UPSERT : Kind.PATCH, action, route, newKey(), more, lacking);
     }
 }

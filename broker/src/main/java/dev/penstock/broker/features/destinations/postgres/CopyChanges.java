@@ -2,12 +2,14 @@ package dev.penstock.broker.features.destinations.postgres;
 
 import dev.penstock.broker.features.destinations.postgres.Change.Kind;
 import dev.penstock.broker.features.destinations.postgres.PostgresSettings.Option;
+import dev.penstock.sinks.EventParts;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkColumn;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -84,11 +86,12 @@ final class CopyChanges {
         this.tables = tables;
     }
 
-    Optional<Change> of(SinkEvent event, SinkBatch batch) throws SQLException, NotWritten {
+    /** @param isReplay whether the copy may have this event and later ones already */
+    Optional<Change> of(SinkEvent event, SinkBatch batch, boolean isReplay) throws SQLException, NotWritten {
         TableName from = new TableName(event.schema(), event.table());
         return switch (event.action()) {
-            case INSERT, READ, UPDATE, DELETE -> ofRow(event, from, batch);
-            case TRUNCATE -> ofTruncate(event, from, batch);
+            case INSERT, READ, UPDATE, DELETE -> ofRow(event, from, batch, isReplay);
+            case TRUNCATE -> beginsBackfill(event) ? ofBackfill(event, batch) : ofTruncate(event, from, batch);
             case MESSAGE, GAP -> Optional.empty();
             case SCHEMA -> {
                 routes.migrate(event, batch);
@@ -96,6 +99,25 @@ final class CopyChanges {
                 yield Optional.empty();
             }
         };
+    }
+
+    /** The backfill of a table without a key begins with a truncate that belongs to no transaction. */
+    private static boolean beginsBackfill(SinkEvent truncate) {
+        return truncate.version().isPresent()
+                && new EventParts(truncate).get("metadata").member("xid").isNull();
+    }
+
+    private Optional<Change> ofBackfill(SinkEvent event, SinkBatch batch) throws SQLException, NotWritten {
+        Route route = routes.of(event, batch);
+        if (routes.isShared(route, event, batch)) {
+            throw NotWritten.needsRepair(
+                    "a backfill replaces all rows of " + route.source().text() + ", which has no key, but "
+                            + route.table().name().text()
+                            + " may have the rows of other tables too; delete those of this table there, and then skip this event");
+        }
+        return route.outdated()
+                ? Optional.empty()
+                : Optional.of(new Change(Kind.TRUNCATE, Action.READ, route, Map.of(), Map.of(), List.of()));
     }
 
     private Optional<Change> ofTruncate(SinkEvent event, TableName from, SinkBatch batch)
@@ -110,10 +132,11 @@ final class CopyChanges {
         } else if (!routes.skipsUnversioned(event, batch)) {
             route = tables.existing(settings.target(event)).map(table -> new Route(from, table));
         }
-        return route.map(found -> new Change(Kind.TRUNCATE, found, Map.of(), Map.of(), List.of()));
+        return route.map(found -> new Change(Kind.TRUNCATE, Action.TRUNCATE, found, Map.of(), Map.of(), List.of()));
     }
 
-    private Optional<Change> ofRow(SinkEvent event, TableName from, SinkBatch batch) throws SQLException, NotWritten {
+    private Optional<Change> ofRow(SinkEvent event, TableName from, SinkBatch batch, boolean isReplay)
+            throws SQLException, NotWritten {
         if (event.version().isEmpty() && routes.skipsUnversioned(event, batch)) {
             return Optional.empty();
         }
@@ -128,8 +151,19 @@ final class CopyChanges {
             return Optional.empty();
         }
         Row row = Row.of(columns, route);
+        boolean byValues =
+                key.isEmpty() || (!isReplay && route.table().constraints().defers(key) && hasWholeOldRow(event, row));
         return Optional.of(
-                key.isEmpty() ? withoutKey(event.action(), row, route) : withKey(event.action(), row, route, key));
+                byValues ? withoutKey(event.action(), row, route) : withKey(event.action(), row, route, key));
+    }
+
+    /** Two rows can have the same deferrable key for a moment, and only their other values tell them apart. */
+    private static boolean hasWholeOldRow(SinkEvent event, Row row) {
+        return event.action() != Action.READ
+                && row.columns.values().stream().noneMatch(SinkColumn::oldValueOmitted)
+                && event.version()
+                        .filter(version -> version.replicaIdentity() == TableVersion.ReplicaIdentity.FULL)
+                        .isPresent();
     }
 
     /** Without a version, the types of a new table or column are those that the source has now. */
@@ -150,7 +184,7 @@ final class CopyChanges {
         boolean byIndex = usesIdentityIndex(table, row.columns.keySet());
         Map<String, @Nullable Value> match = row.values(byIndex ? table.identityIndex() : key, true);
         if (action == Action.DELETE) {
-            return new Change(Kind.DELETE, route, match, Map.of(), List.of());
+            return new Change(Kind.DELETE, action, route, match, Map.of(), List.of());
         }
         if (!byIndex) {
             requireIndex(table, key);
@@ -158,14 +192,12 @@ final class CopyChanges {
         Kind whole = action == Action.UPDATE ? Kind.UPSERT : Kind.INSERT;
         Change change = new Change(
                 row.unchanged.isEmpty() ? whole : Kind.PATCH,
+                action,
                 route,
                 match,
                 row.values(row.columns.keySet(), false),
                 row.unchanged);
-        boolean moved = action == Action.UPDATE
-                && row.hasOldValues()
-                && !Change.identity(table, match).equals(Change.identity(table, change.newKey()));
-        return moved ? change.as(Kind.MOVE) : change;
+        return action == Action.UPDATE && row.hasOldValues() ? change.orMove() : change;
     }
 
     static boolean usesIdentityIndex(TargetTable table, Set<String> columns) {
@@ -174,8 +206,8 @@ final class CopyChanges {
 
     static void requireIndex(TargetTable table, Set<String> key) throws NotWritten {
         if (!table.uniqueKeys().contains(key)) {
-            throw NotWritten.misconfigured("the table " + table.name().text() + " of the destination has no unique"
-                    + " index on (" + Statements.names(key) + "); add one that is not deferrable or partial, as with "
+            throw NotWritten.needsRepair("the table " + table.name().text() + " of the destination has no unique"
+                    + " index on (" + Statements.names(key) + "); add one that is not partial, as with "
                     + Ddl.alter(table.name(), "ADD UNIQUE (" + Statements.names(key) + ")")
                             .shown());
         }
@@ -185,16 +217,17 @@ final class CopyChanges {
     private static Change withoutKey(Action action, Row row, Route route) {
         Set<String> all = row.columns.keySet();
         return switch (action) {
-            case UPDATE -> new Change(Kind.UPDATE_ONE, route, row.values(all, true), row.values(all, false), List.of());
-            case DELETE -> new Change(Kind.DELETE_ONE, route, row.values(all, true), Map.of(), List.of());
-            default -> new Change(Kind.APPEND, route, Map.of(), row.values(all, false), row.unchanged);
+            case UPDATE ->
+                new Change(Kind.UPDATE_ONE, action, route, row.values(all, true), row.values(all, false), List.of());
+            case DELETE -> new Change(Kind.DELETE_ONE, action, route, row.values(all, true), Map.of(), List.of());
+            default -> new Change(Kind.APPEND, action, route, Map.of(), row.values(all, false), row.unchanged);
         };
     }
 
     private Source.Table model(TableName from) throws NotWritten {
         Optional<Source.Table> table = source.table(from);
         refuseHiddenKey(from, table);
-        return table.orElseThrow(() -> NotWritten.misconfigured("the types of the columns of " + from.text()
+        return table.orElseThrow(() -> NotWritten.needsRepair("the types of the columns of " + from.text()
                 + " are unknown, because the source does not have this table any more; create the table with all its"
                 + " columns at the destination, or leave its events out with the filter"));
     }

@@ -25,7 +25,7 @@ final class CopyMigration {
     private final Tables tables;
     private final TableDefinitions definitions;
     private final CopyStates states;
-    private final KeyCheck keys;
+    private final Source source;
     private final VersionedEvent event;
     private final TableVersion version;
     private final SourceTables cluster;
@@ -36,7 +36,7 @@ final class CopyMigration {
         this.tables = tables;
         this.definitions = new TableDefinitions(session);
         this.states = new CopyStates(session, settings, event.batch());
-        this.keys = new KeyCheck(session, source, event);
+        this.source = source;
         this.event = event;
         this.version = event.version();
         this.cluster = event.batch().tables();
@@ -164,7 +164,7 @@ final class CopyMigration {
 
     private CopyState moveOrCreate(Optional<CopyState> copy, TableName name) throws SQLException, NotWritten {
         if (copy.isEmpty()) {
-            definitions.create(name, Source.Table.of(version));
+            definitions.create(name, Source.Table.of(version), source.hasDeferrableKey(version));
             backfill |= event.isSchema();
             return CopyState.of(version, name);
         }
@@ -196,6 +196,8 @@ final class CopyMigration {
             for (Ddl statement : plan.newKey()) {
                 definitions.run(statement);
             }
+        } else if (migration.isPresent() && event.mayRewriteKeys()) {
+            cluster.verify(version.tableId(), event.isRewriteOfKey());
         }
         if (!plan.statements().isEmpty() || !plan.newKey().isEmpty()) {
             tables.forget(name);
@@ -205,13 +207,12 @@ final class CopyMigration {
     }
 
     /** Returns whether rows of the copy may have other keys than at the source. */
-    private boolean hasWrongKeys(CopyState state, MigrationPlanner.Planned plan, Optional<Migration> migration)
-            throws SQLException, NotWritten {
+    private boolean hasWrongKeys(CopyState state, MigrationPlanner.Planned plan, Optional<Migration> migration) {
         if (plan.keyUnknown() || migration.isEmpty() || plan.state().key().isEmpty()) {
             return plan.keyUnknown();
         }
         if (state.key().equals(plan.state().key())) {
-            return keys.needsRefill(state.target());
+            return false;
         }
         // The columns of the new key may still wait for the backfill of an earlier migration.
         return state.validSince() != TableVersion.NONE && cluster.wasBackfilling(migration.get());

@@ -17,4 +17,8 @@ record Deadline(LongSupplier clockMillis, long atMillis, int events) {
         String reason = "the destination took more than half of the sink's timeout";
         return events > 1 ? Outcome.tooLarge(reason) : Outcome.unavailable(reason);
     }
+
+    long nowMillis() {
+        return clockMillis.getAsLong();
+    }
 }

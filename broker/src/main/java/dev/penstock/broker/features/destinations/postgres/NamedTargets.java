@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * Routes events to tables whose columns are matched by name: the user's own, and those that hold more or less than one table of the source.
  * It renames and removes nothing in them, and brings their rows up to date with backfills.
  */
-record NamedTargets(Session session, PostgresSettings settings, Source source, Tables tables) {
+record NamedTargets(Session session, PostgresSettings settings, Tables tables) {
 
     /** @param home empty if the target depends on the row */
     void migrate(VersionedEvent event, Optional<TableName> home) throws SQLException, NotWritten {
@@ -30,8 +30,9 @@ record NamedTargets(Session session, PostgresSettings settings, Source source, T
         SourceTables cluster = event.batch().tables();
         Optional<TargetTable> table = home.isEmpty() ? Optional.empty() : tables.find(home.get());
         if (table.isPresent()) {
-            session.begin();
-            new KeyCheck(session, source, event).reportIfChanged(table.get());
+            if (event.mayRewriteKeys()) {
+                cluster.verify(version.tableId(), false);
+            }
             if (settings.has(Option.CREATE_TABLES)) {
                 Route unused = route(event, table.get().name());
             }
@@ -96,7 +97,7 @@ record NamedTargets(Session session, PostgresSettings settings, Source source, T
             Optional<TableName> home = settings.home(other.name(), event.event());
             found = home.isEmpty() ? Optional.empty() : tables.find(home.get());
             if (found.isPresent() && other.number() < event.version().number()) {
-                throw NotWritten.misconfigured("the destination has no table " + target.text()
+                throw NotWritten.needsRepair("the destination has no table " + target.text()
                         + ", which is the new name of " + other.name().text() + "; create it, or run "
                         + Ddl.move(found.get().name(), target).stream()
                                 .map(Ddl::shown)
@@ -147,7 +148,6 @@ record NamedTargets(Session session, PostgresSettings settings, Source source, T
         if (missing.isEmpty()) {
             return;
         }
-        session.begin();
         List<String> statements = new ArrayList<>();
         for (String name : missing) {
             TableColumn column = event.version().column(name).orElseThrow();
@@ -157,7 +157,7 @@ record NamedTargets(Session session, PostgresSettings settings, Source source, T
                     .orElse(add)
                     .shown());
         }
-        throw NotWritten.misconfigured("the table " + table.name().text() + " of the destination has no column "
+        throw NotWritten.needsRepair("the table " + table.name().text() + " of the destination has no column "
                 + Statements.names(missing) + "; set create_tables, or exclude it in the transform, or run "
                 + String.join("; ", statements));
     }
@@ -172,7 +172,6 @@ record NamedTargets(Session session, PostgresSettings settings, Source source, T
         if (wider.isEmpty()) {
             return table;
         }
-        session.begin();
         if (!new CopyStates(session, settings, event.batch()).looksMadeBySink(table.name())) {
             return table;
         }
@@ -186,7 +185,6 @@ record NamedTargets(Session session, PostgresSettings settings, Source source, T
                 new TableDefinitions(session).run(Ddl.changeType(table.name(), column.name(), type));
             }
         }
-        session.commit();
         tables.forget(table.name());
         return tables.find(table.name()).orElseThrow();
     }

@@ -18,6 +18,10 @@ public final class NotWritten extends Exception {
         return new NotWritten(Outcome.misconfigured(reason));
     }
 
+    static NotWritten needsRepair(String reason) {
+        return new NotWritten(Outcome.needsRepair(reason));
+    }
+
     public Outcome outcome() {
         return outcome;
     }

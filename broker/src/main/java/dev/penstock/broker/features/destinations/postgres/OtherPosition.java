@@ -42,8 +42,12 @@ record OtherPosition(boolean comparable, long settledBelow, Set<Long> written, S
             return refused.contains(offset) ? Written.MAYBE : Written.YES;
         }
         boolean hasSameOffset = comparable && jumps.stream().noneMatch(jump -> settledBelow < jump && jump <= offset);
-        boolean isLater =
-                event.commitMicros() / 1_000 > writtenAt.plus(MAX_SKEW).toEpochMilli();
+        boolean isLater = event.commitMicros() > lastCommitMicros();
         return hasSameOffset || isLater ? Written.NO : Written.MAYBE;
+    }
+
+    /** Returns the latest commit at the source that the other cluster can have written. */
+    long lastCommitMicros() {
+        return writtenAt.plus(MAX_SKEW).toEpochMilli() * 1_000;
     }
 }

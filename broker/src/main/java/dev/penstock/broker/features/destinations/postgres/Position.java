@@ -3,6 +3,8 @@ package dev.penstock.broker.features.destinations.postgres;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Restore;
 import dev.penstock.sinks.SinkBatch;
+import dev.penstock.sinks.SinkEvent;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.TableName;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
@@ -11,12 +13,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
 /**
- * Stores at the destination which events a sink has written, in the transaction that writes them. Offsets have holes and do
- * not rise from batch to batch, so it keeps all offsets of each batch until the group has settled them.
+ * Stores at the destination how far a sink has written the log, in the transaction that writes the events. That is {@code settled_below}
+ * in {@code penstock_sinks}. The table {@code penstock_sink_batches} lists single offsets where one number does not tell: those of redriven
+ * dead letters, and those that version 0.2.0 has written out of order or would look for if it led again.
  *
  * <p>The sink's row in {@code penstock_sinks} has the highest term and generation. Each transaction locks it first, so the
  * transactions of a sink take turns, and those of a former leader or from before a seek are refused. A sink that is created
@@ -38,12 +42,22 @@ final class Position {
             offsets bigint[] not null, keep_until timestamptz, primary key (sink, of_group, generation, last_offset)""";
 
     private static final String LOCK = """
-             as p values (?, ?, ?, ?, ?, array[cast(? as text)], pg_catalog.now())
-            on conflict (sink, stream) do update set term = excluded.term, generation = excluded.generation,
-              settled_below = excluded.settled_below, written_at = excluded.written_at,
-              groups = case when p.groups @> excluded.groups then p.groups else excluded.groups || p.groups[1 : 9] end
+             as p values (?, ?, ?, ?, 0, array[cast(? as text)], pg_catalog.now())
+            on conflict (sink, stream) do update set term = excluded.term
             where p.term <= excluded.term and p.generation <= excluded.generation or not p.groups @> excluded.groups
+            returning groups[1], generation, settled_below
             """;
+
+    private static final String STORE = """
+             set generation = ?, settled_below = ?, written_at = pg_catalog.clock_timestamp(),
+              groups = cast(? as text) || (pg_catalog.array_remove(groups, cast(? as text)))[1 : 9]
+            where sink = ? and stream = ?
+            """;
+
+    /** Follows the stream in the group of a row whose last offset is the highest that was written before a seek. */
+    private static final String BEFORE_SEEK = "/before-seek";
+
+    private record Stored(String group, long generation, long settledBelow) {}
 
     /** Ends the group of a row with the offset of a refused event. Such an event can be settled without being written. */
     private static final String REFUSED = "/refused";
@@ -64,6 +78,13 @@ final class Position {
     private final TableName sinks;
     private final TableName batches;
     private boolean tookOver;
+    private long settledBelow;
+    /** False if the next three values must be read again. */
+    private boolean hasMarks;
+
+    private long listedBelow;
+    private long replaysBelow;
+    private long replaysUntilMicros;
 
     Position(Session session, PostgresSettings settings, long term) {
         this.session = session;
@@ -89,27 +110,88 @@ final class Position {
         session.execute("delete from " + batches.sql() + " where false");
     }
 
-    /** Locks the position, and returns those of the offsets that are written already. */
-    Set<Long> lock(SinkBatch batch, long[] offsets) throws SQLException, NotWritten {
-        lock(batch);
-        return stored(batch, batch.origin().group(), offsets);
+    /** Locks the position and reads it, as the first step of a transaction. */
+    void lock(SinkBatch batch) throws SQLException, NotWritten {
+        String group = batch.origin().group();
+        announce(batch.origin().stream());
+        Stored stored = session
+                .query(
+                        "insert into " + sinks.sql() + LOCK,
+                        row -> new Stored(row.getString(1), row.getLong(2), row.getLong(3)),
+                        sink,
+                        stream(batch),
+                        term,
+                        batch.generation(),
+                        group)
+                .stream()
+                .findFirst()
+                .orElseThrow(() -> new NotWritten(Outcome.unavailable(
+                        "a later leader has written to the destination, or the sink has written there after a seek")));
+        boolean continues = stored.group.equals(group) && stored.generation == batch.generation();
+        settledBelow = continues ? stored.settledBelow : 0;
+        if (!continues) {
+            session.update(
+                    "insert into " + batches.sql() + " values (?, ?, 0, 0, ?, '{}') on conflict do nothing",
+                    sink,
+                    stream(batch) + BEFORE_SEEK,
+                    Math.max(stored.settledBelow, endOfListed(stored.group)) - 1);
+        }
+        if (!hasMarks || !continues || listedBelow > 0 || settledBelow == 0) {
+            readMarks(batch);
+        }
     }
 
-    void lock(SinkBatch batch) throws SQLException, NotWritten {
-        SinkBatch.Origin origin = batch.origin();
-        announce(origin.stream());
-        int locked = session.update(
-                "insert into " + sinks.sql() + LOCK,
-                sink,
-                stream(batch),
-                term,
-                batch.generation(),
-                batch.lowWatermark(),
-                origin.group());
-        if (locked == 0) {
-            throw new NotWritten(Outcome.unavailable(
-                    "a later leader has written to the destination, or the sink has" + " written there after a seek"));
-        }
+    private void readMarks(SinkBatch batch) throws SQLException {
+        listedBelow = endOfListed(batch.origin().group());
+        replaysBelow = endOfListed(stream(batch) + BEFORE_SEEK);
+        Optional<Restore> restore = batch.origin().restore();
+        replaysUntilMicros = restore.isEmpty()
+                ? Long.MIN_VALUE
+                : ofOthers(batch, restore.get(), new long[0]).stream()
+                        .mapToLong(OtherPosition::lastCommitMicros)
+                        .max()
+                        .orElse(Long.MIN_VALUE);
+        hasMarks = true;
+    }
+
+    private long endOfListed(String group) throws SQLException {
+        return session.query(
+                        "select coalesce(pg_catalog.max(last_offset) + 1, 0) from " + batches.sql()
+                                + " where sink = ? and of_group = ?",
+                        row -> row.getLong(1),
+                        sink,
+                        group)
+                .get(0);
+    }
+
+    /** Returns those of the events that are not written yet. */
+    List<SinkEvent> unwritten(SinkBatch batch, List<SinkEvent> events) throws SQLException {
+        boolean redriven = batch.sequence().redriven();
+        Set<Long> listed = redriven || events.get(0).offset() < listedBelow
+                ? stored(batch, batch.origin().group(), offsets(events))
+                : Set.of();
+        return events.stream()
+                .filter(event -> (redriven || event.offset() >= settledBelow) && !listed.contains(event.offset()))
+                .toList();
+    }
+
+    /** Returns whether the sink had passed this event before a seek, or before it was created again. */
+    boolean wasPassed(SinkEvent event) {
+        return event.offset() < replaysBelow;
+    }
+
+    /** Returns whether the copy may have later events than this one, which a lost cluster may have written too. */
+    boolean isReplay(SinkEvent event) {
+        return wasPassed(event) || (event.action() != Action.READ && event.commitMicros() <= replaysUntilMicros);
+    }
+
+    /** Returns whether this is the last event of a replay, or a later one. */
+    boolean endsReplay(SinkEvent event) {
+        return event.offset() + 1 >= replaysBelow && event.commitMicros() > replaysUntilMicros;
+    }
+
+    private static long[] offsets(List<SinkEvent> events) {
+        return events.stream().mapToLong(SinkEvent::offset).toArray();
     }
 
     /** Returns the name under which this cluster stores its rows. */
@@ -189,32 +271,41 @@ final class Position {
         }
     }
 
-    /**
-     * Adds offsets that were not written before, and forgets those that cannot come again. An offset below the watermark is
-     * that of a redriven dead letter. Nothing tells when it is settled, so it is kept for a week.
-     */
-    void store(SinkBatch batch, long[] offsets) throws SQLException {
-        String group = batch.origin().group();
+    /** Lists the offsets of written events where that is needed. Nothing tells when a redriven one is settled, so it is kept for a week. */
+    void list(SinkBatch batch, List<SinkEvent> events) throws SQLException {
+        if (events.isEmpty()
+                || !(batch.sequence().redriven() || batch.sequence().upgrading())) {
+            return;
+        }
+        long[] offsets = offsets(events);
+        LongSummaryStatistics range = Arrays.stream(offsets).summaryStatistics();
         session.update(
-                "delete from " + batches.sql()
-                        + " where sink = ? and of_group = ? and (generation, last_offset) < (?, ?)"
-                        + " and (keep_until is null or keep_until < pg_catalog.now())",
+                "insert into " + batches.sql()
+                        + " values (?, ?, ?, ?, ?, ?, case when ? then pg_catalog.now() + interval '7 days' end)",
                 sink,
-                group,
+                batch.origin().group(),
                 batch.generation(),
-                batch.lowWatermark());
-        if (offsets.length > 0) {
-            LongSummaryStatistics range = Arrays.stream(offsets).summaryStatistics();
+                range.getMin(),
+                range.getMax(),
+                offsets,
+                batch.sequence().redriven());
+        hasMarks = false;
+    }
+
+    /** Moves the position past an event, and forgets the listed offsets that cannot come again. */
+    void store(SinkBatch batch, SinkEvent last) throws SQLException {
+        String group = batch.origin().group();
+        long next = batch.sequence().redriven() ? settledBelow : Math.max(settledBelow, last.offset() + 1);
+        session.update("update " + sinks.sql() + STORE, batch.generation(), next, group, group, sink, stream(batch));
+        if (listedBelow > 0) {
             session.update(
-                    "insert into " + batches.sql()
-                            + " values (?, ?, ?, ?, ?, ?, case when ? then pg_catalog.now() + interval '7 days' end)",
+                    "delete from " + batches.sql()
+                            + " where sink = ? and of_group = ? and (generation, last_offset) < (?, ?)"
+                            + " and (keep_until is null or keep_until < pg_catalog.now())",
                     sink,
                     group,
                     batch.generation(),
-                    range.getMin(),
-                    range.getMax(),
-                    offsets,
-                    range.getMin() < batch.lowWatermark());
+                    batch.lowWatermark());
         }
     }
 }

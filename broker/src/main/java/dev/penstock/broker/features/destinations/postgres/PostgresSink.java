@@ -20,12 +20,13 @@ public final class PostgresSink implements Sink {
     /** With thousands of tables a test looks at the first ones, and does not time out. */
     private static final long MAX_TRIAL_MILLIS = 30_000;
 
-    private record Open(Session session, BatchWriter writer) {}
+    private record Open(Session session, Transaction transaction) {}
 
     private final PostgresSettings settings;
     private final Source source;
     private final LongSupplier clockMillis;
     private long term;
+    private List<String> warnings = List.of();
     private @Nullable Open open;
 
     /** @param clockMillis a monotonic clock */
@@ -52,19 +53,25 @@ public final class PostgresSink implements Sink {
         long endMillis = clockMillis.getAsLong() + Math.min(MAX_TRIAL_MILLIS, settings.timeoutMillis() / 2);
         Outcome outcome = connect(false);
         if (open != null) {
-            outcome = new TableTrial(open.session, settings, source)
-                    .run(samples, () -> clockMillis.getAsLong() < endMillis);
+            TableTrial trial = new TableTrial(open.session, settings, source);
+            outcome = trial.run(samples, () -> clockMillis.getAsLong() < endMillis);
+            warnings = trial.warnings();
         }
         close();
         return CompletableFuture.completedFuture(outcome);
     }
 
+    @Override
+    public List<String> warnings() {
+        return warnings;
+    }
+
     private Outcome connect(boolean commits) {
         try {
             Session session = new Session(settings);
-            BatchWriter writer = new BatchWriter(session, settings, source, term);
-            open = new Open(session, writer);
-            writer.prepare();
+            Transaction transaction = new Transaction(session, settings, source, term);
+            open = new Open(session, transaction);
+            transaction.prepare();
             if (commits) {
                 session.commit();
             }
@@ -76,7 +83,12 @@ public final class PostgresSink implements Sink {
             close();
             Outcome outcome = SqlFailures.of(e);
             // No event has been sent, so none is to blame.
-            return SqlFailures.isOfEvent(outcome) ? Outcome.misconfigured(outcome.reason()) : outcome;
+            String fix = outcome.reason().contains("session_replication_role")
+                    ? ", as with " + Warnings.grant(settings)
+                    : "";
+            return SqlFailures.isOfEvent(outcome) || outcome.fault() == Fault.NEEDS_REPAIR
+                    ? Outcome.misconfigured(outcome.reason() + fix)
+                    : outcome;
         }
     }
 
@@ -88,17 +100,12 @@ public final class PostgresSink implements Sink {
             return CompletableFuture.completedFuture(List.of(connected));
         }
         long atMillis = clockMillis.getAsLong() + settings.timeoutMillis() / 2;
-        List<Outcome> outcomes = current.writer.write(
-                batch, new Deadline(clockMillis, atMillis, batch.events().size()));
+        Deadline deadline = new Deadline(clockMillis, atMillis, batch.events().size());
+        List<Outcome> outcomes = new BatchWriter(
+                        current.transaction, new RefusedRow(current.session, settings), batch, deadline)
+                .write();
         source.disconnect();
-        Fault fault = outcomes.get(outcomes.size() - 1).fault();
-        try {
-            current.session.rollback();
-        } catch (SQLException e) {
-            close();
-        }
-        if (fault == Fault.DESTINATION || fault == Fault.CONFIGURATION) {
-            // The name may lead to another server next time, as it does after a fail-over.
+        if (BatchWriter.losesConnection(outcomes.get(outcomes.size() - 1))) {
             close();
         }
         return CompletableFuture.completedFuture(outcomes);

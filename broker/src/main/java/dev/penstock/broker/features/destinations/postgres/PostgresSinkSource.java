@@ -1,6 +1,7 @@
 package dev.penstock.broker.features.destinations.postgres;
 
 import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.features.destinations.postgres.TargetTable.Column;
 import dev.penstock.broker.features.sources.ClusterSources;
 import dev.penstock.broker.http.auth.Identity;
 import dev.penstock.replicator.feed.SourceFault;
@@ -9,7 +10,9 @@ import dev.penstock.replicator.postgres.SourceTableReader;
 import dev.penstock.sinks.BatchMemory;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.PublicationFacts.Table;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,6 +113,31 @@ public final class PostgresSinkSource implements Source {
         try {
             Optional<SourceTableReader> open = connect();
             return open.isEmpty() ? OptionalLong.empty() : open.get().count(table, types, keys);
+        } catch (SourceFault fault) {
+            throw unavailable(fault);
+        }
+    }
+
+    @Override
+    public boolean hasDeferrableKey(TableVersion version) throws NotWritten {
+        if (version.replicaIdentity() != TableVersion.ReplicaIdentity.FULL
+                || version.key().isEmpty()) {
+            return false;
+        }
+        try {
+            Optional<SourceTableReader> open = connect();
+            return open.isPresent()
+                    && open.get().hasDeferrableKey(version.origin().oid());
+        } catch (SourceFault fault) {
+            throw unavailable(fault);
+        }
+    }
+
+    @Override
+    public List<String> constraints(TableName table) throws NotWritten {
+        try {
+            Optional<SourceTableReader> open = connect();
+            return open.isEmpty() ? List.of() : open.get().constraints(table);
         } catch (SourceFault fault) {
             throw unavailable(fault);
         }

@@ -137,6 +137,16 @@ public final class PostgresSinkType implements SinkType {
     }
 
     @Override
+    public boolean writesWholeTransactions() {
+        return true;
+    }
+
+    @Override
+    public boolean keepsEveryEvent(TaggedFields settings) {
+        return !followsMigrations(settings);
+    }
+
+    @Override
     public void normalize(ObjectNode request) {
         JsonNode given = request.path(DATABASE.name());
         if (given.isTextual()) {

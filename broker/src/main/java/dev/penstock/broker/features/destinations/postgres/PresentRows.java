@@ -94,28 +94,25 @@ record PresentRows(Source source, SourceTables cluster) {
         return key;
     }
 
-    /**
-     * Returns how many of these keys of a version the table lacks, or nothing if that cannot be found out. None is missed if the table or a
-     * column of the key is gone, because a later event deals with that.
-     */
-    OptionalLong missing(TableVersion version, List<List<String>> keys) throws NotWritten {
-        Present present = keys.isEmpty() ? null : find(version).orElse(null);
-        if (present == null) {
-            return OptionalLong.of(0);
+    /** Returns how many of these rows the source has, or nothing if it cannot tell. The columns have the destination's names. */
+    OptionalLong count(Route route, List<String> columns, List<List<String>> rows) throws NotWritten {
+        Optional<Present> present = route.version().isEmpty()
+                ? Optional.empty()
+                : find(route.version().get());
+        if (present.isEmpty()) {
+            return OptionalLong.empty();
         }
         Map<String, String> types = new LinkedHashMap<>();
-        for (long id : CopyState.ids(version, version.key())) {
-            Optional<TableColumn> column = present.latest.column(id);
-            if (column.isEmpty()) {
-                return OptionalLong.of(0);
-            }
-            types.put(
-                    present.name(id).orElse(column.get().name()),
-                    column.get().type().sql());
+        for (String name : columns) {
+            route.sourceColumn(name)
+                    .filter(column -> !column.oldRows().value().equals(TableRules.MASK))
+                    .ifPresent(column -> present.get()
+                            .name(column.id())
+                            .ifPresent(own -> types.put(own, column.type().sql())));
         }
-        return source.untransformed().count(present.names.table(), types, keys).stream()
-                .map(found -> keys.size() - found)
-                .findFirst();
+        return types.size() < columns.size()
+                ? OptionalLong.empty()
+                : source.untransformed().count(present.get().names.table(), types, rows);
     }
 
     private Optional<Present> find(TableVersion version) throws NotWritten {

@@ -8,18 +8,42 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.util.ServerErrorMessage;
 
-/** Explains why Postgres has refused one change. Stateless. */
-final class RefusedRow {
+/** Explains why Postgres has refused one change, and names the fix. It is called while no transaction is open. */
+record RefusedRow(Session session, PostgresSettings settings) {
 
     /** The states of a text that is too long, and of a number that is too large. */
     private static final Set<String> OUT_OF_RANGE = Set.of("22001", "22003");
 
-    private RefusedRow() {}
+    /** The columns and the values in the detail of a violation, which have this form in every language. */
+    private static final Pattern KEY = Pattern.compile("\\(([^()]*)\\)=\\((.*)", Pattern.DOTALL);
 
-    static Outcome outcome(SQLException e, Change change, Session session) {
+    /** Returns whether a change has the values that the violation of a key quotes. */
+    static boolean isNamed(Change change, SQLException violation) {
+        ServerErrorMessage error = SqlFailures.details(violation).orElseThrow();
+        Matcher key = KEY.matcher(String.valueOf(error.getDetail()));
+        boolean isOfTable = change.table().name().table().equals(error.getTable());
+        boolean isOfParent = change.table().constraints().fromChildren().stream()
+                .anyMatch(one -> one.name().equals(error.getConstraint()));
+        return key.find()
+                && ((isOfTable && hasValues(change.row(), key)) || (isOfParent && hasValues(change.match(), key)));
+    }
+
+    private static boolean hasValues(Map<String, @Nullable Value> row, Matcher key) {
+        StringJoiner values = new StringJoiner(", ", "", ")");
+        for (String column : key.group(1).replace("\"", "").split(", ", -1)) {
+            Value value = row.get(column);
+            values.add(value == null ? "null" : value.text());
+        }
+        return key.group(2).startsWith(values.toString());
+    }
+
+    Outcome outcome(SQLException e, Change change) {
         String table = change.table().name().text();
         Optional<String> neverWritten = SqlFailures.details(e)
                 .map(ServerErrorMessage::getColumn)
@@ -27,20 +51,59 @@ final class RefusedRow {
                         && !change.row().isEmpty()
                         && !change.row().containsKey(column));
         if (SqlFailures.state(e).equals(SqlFailures.NOT_NULL) && neverWritten.isPresent()) {
-            return Outcome.misconfigured("the column " + TableName.quoted(neverWritten.get()) + " of " + table
+            return Outcome.needsRepair("the column " + TableName.quoted(neverWritten.get()) + " of " + table
                     + " is NOT NULL, but the events do not have it; give it a default, or allow null");
         }
         Outcome outcome = SqlFailures.of(e);
         if (!SqlFailures.state(e).startsWith("22")) {
-            return outcome;
+            return new Outcome(outcome.fault(), outcome.reason() + fix(e, change), outcome.counts(), 0);
         }
-        Optional<TargetTable.Column> unfit = unfitColumn(change, session);
+        Optional<TargetTable.Column> unfit = unfitColumn(change);
         return unfit.flatMap(column -> repair(change.route(), column, SqlFailures.state(e)))
-                .map(Outcome::unavailable)
+                .map(Outcome::needsRepair)
                 .orElseGet(() -> Outcome.invalid(outcome.reason() + " in the table " + table
                         + unfit.map(column ->
                                         ", column " + TableName.quoted(column.name()) + " of type " + column.type())
-                                .orElse("")));
+                                .orElse("")
+                        + "; give the column the type that it has at the source"));
+    }
+
+    private String fix(SQLException e, Change change) {
+        Optional<ServerErrorMessage> error = SqlFailures.details(e);
+        TableName table = error.filter(named -> named.getTable() != null)
+                .map(named -> new TableName(String.valueOf(named.getSchema()), String.valueOf(named.getTable())))
+                .orElse(change.table().name());
+        return switch (SqlFailures.state(e)) {
+            case "23503", "23001" ->
+                (change.row().isEmpty()
+                                ? "; delete the rows of " + table.text() + " that refer to this one"
+                                : "; add or backfill the row to which it refers")
+                        + ", or set skip_triggers, which needs " + Warnings.grant(settings);
+            case UniqueConflicts.UNIQUE, UniqueConflicts.EXCLUSION ->
+                "; change or delete the other row of " + table.text()
+                        + " that has these values, or drop the constraint";
+            case SqlFailures.NOT_NULL ->
+                error.map(ServerErrorMessage::getColumn)
+                        .map(column -> "; run "
+                                + Ddl.alterColumn(table, column, "DROP NOT NULL")
+                                        .shown())
+                        .orElse("; let the domain allow null");
+            case "23514" ->
+                error.map(ServerErrorMessage::getConstraint)
+                        .map(name -> error.map(ServerErrorMessage::getTable).isEmpty()
+                                ? "; drop the constraint of the domain"
+                                : "; run "
+                                        + Ddl.alter(table, "DROP CONSTRAINT " + TableName.quoted(name))
+                                                .shown())
+                        .orElse("; create the missing partition of " + table.text());
+            case SqlFailures.NO_PRIVILEGE ->
+                ", as with GRANT SELECT, INSERT, UPDATE, DELETE ON " + table.sql() + " TO "
+                        + TableName.quoted(settings.server().user());
+            default ->
+                change.table().constraints().hasTriggers() && SqlFailures.of(e).fault() == Outcome.Fault.EVENT
+                        ? "; correct the triggers of " + table.text() + ", or set skip_triggers"
+                        : "";
+        };
     }
 
     /** Says how to alter a column that is narrower than its source. A value that another kind of type cannot read is the event's fault. */
@@ -65,7 +128,7 @@ final class RefusedRow {
     }
 
     /** Postgres does not name the column whose value it cannot read, so each value is tried alone. */
-    private static Optional<TargetTable.Column> unfitColumn(Change change, Session session) {
+    private Optional<TargetTable.Column> unfitColumn(Change change) {
         TargetTable.@Nullable Column tried = null;
         try {
             session.begin();
@@ -73,7 +136,7 @@ final class RefusedRow {
                     (change.row().isEmpty() ? change.match() : change.row()).entrySet()) {
                 Value value = entry.getValue();
                 tried = change.table().column(entry.getKey());
-                if (value != null && isCutOff(tried, value, session)) {
+                if (value != null && isCutOff(tried, value)) {
                     return Optional.of(tried);
                 }
             }
@@ -84,7 +147,7 @@ final class RefusedRow {
     }
 
     /** A cast fails for most values that do not fit, but it shortens a text. */
-    private static boolean isCutOff(TargetTable.Column column, Value value, Session session) throws SQLException {
+    private boolean isCutOff(TargetTable.Column column, Value value) throws SQLException {
         String sql = "select pg_catalog.length(stored) < pg_catalog.length(pg_catalog.rtrim(given))"
                 + " from pg_catalog.unnest(cast(? as text[])) given,"
                 + " lateral (select cast(cast(given as " + column.type() + ") as text) as stored) s";

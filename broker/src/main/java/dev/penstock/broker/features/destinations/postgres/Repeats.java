@@ -26,8 +26,18 @@ record Repeats(Session session, PostgresSettings settings, Source source, Positi
         return settings.mode() == PostgresSettings.Mode.AUDIT || event.key().length == 0;
     }
 
-    /** Returns their offsets, or stops the sink if it cannot tell. Each of the events makes a change. */
-    Set<Long> among(List<SinkEvent> events, SinkBatch batch, Restore restore) throws SQLException, NotWritten {
+    /** Returns the other events, or stops the sink if it cannot tell. Each of the events makes a change. */
+    List<SinkEvent> without(List<SinkEvent> events, SinkBatch batch) throws SQLException, NotWritten {
+        if (batch.origin().restore().isEmpty()) {
+            return events;
+        }
+        Set<Long> repeated = among(events, batch, batch.origin().restore().get());
+        return events.stream()
+                .filter(event -> !repeated.contains(event.offset()))
+                .toList();
+    }
+
+    private Set<Long> among(List<SinkEvent> events, SinkBatch batch, Restore restore) throws SQLException, NotWritten {
         List<SinkEvent> asked = events.stream().filter(this::matter).toList();
         if (asked.isEmpty() || batch.generation() >= restore.firstGeneration()) {
             return Set.of();

@@ -15,15 +15,6 @@ import java.util.function.UnaryOperator;
  */
 record Rounding(Session session) {
 
-    /** A value does not fit its column until an operator alters it. The message names the statement. */
-    static final class TooNarrow extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        TooNarrow(String reason) {
-            super(reason, null, false, false);
-        }
-    }
-
     private static final String VALUES = "pg_catalog.unnest(cast(? as text[])) given(v)";
 
     private static final String ATTRIBUTES = """
@@ -33,8 +24,8 @@ record Rounding(Session session) {
     /** The steps of a JSON path through all dimensions that an array can have. They pass over a value that is no array. */
     private static final String ELEMENTS = "[*]".repeat(6);
 
-    /** Throws {@link TooNarrow} if a value of these changes, which have the same table and columns, would be altered. */
-    void check(List<Change> set) throws SQLException {
+    /** Throws {@link NotWritten} if a value of these changes, which have the same table and columns, would be altered. */
+    void check(List<Change> set) throws SQLException, NotWritten {
         Change first = set.get(0);
         List<Route> routes = new ArrayList<>();
         for (Change change : set) {
@@ -53,7 +44,7 @@ record Rounding(Session session) {
         }
     }
 
-    private void checkColumn(List<Change> set, Route route, TargetTable.Column column) throws SQLException {
+    private void checkColumn(List<Change> set, Route route, TargetTable.Column column) throws SQLException, NotWritten {
         SqlType type = column.storedType();
         Optional<SqlType> from = route.sourceColumn(column.name())
                 .map(source -> SqlType.of(source.type().sql()));
@@ -67,7 +58,7 @@ record Rounding(Session session) {
                 isPadded ? type.widest().replace("text", "bpchar") : type.widest(),
                 VALUES,
                 values(set, column.name(), value -> value))) {
-            throw new TooNarrow(reason(route, column));
+            throw NotWritten.needsRepair(reason(route, column));
         }
     }
 
@@ -78,7 +69,7 @@ record Rounding(Session session) {
 
     /** A version does not describe the attributes of a composite type, so all that may round are checked. */
     private void checkAttributes(List<Change> set, String name, TargetTable.Column composite, String path)
-            throws SQLException {
+            throws SQLException, NotWritten {
         for (TargetTable.Column attribute : composite.attributes()) {
             String inner = path + "." + JsonOutput.quoted(attribute.name()).written() + ELEMENTS;
             SqlType type = attribute.storedType().element();
@@ -86,7 +77,7 @@ record Rounding(Session session) {
             if (type.mayRound()
                     && !needsSourceType(type)
                     && alters(type, type.widest(), ATTRIBUTES, values(set, name, Value::json), inner)) {
-                throw new TooNarrow("the attribute " + TableName.quoted(attribute.name()) + " of the type "
+                throw NotWritten.needsRepair("the attribute " + TableName.quoted(attribute.name()) + " of the type "
                         + composite.type() + " would round a value; create a type with a wider attribute, and run "
                         + Ddl.alterColumn(set.get(0).table().name(), name, "TYPE")
                                 .shown() + " with it");

@@ -3,9 +3,11 @@ package dev.penstock.broker.features.destinations.postgres;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,5 +41,13 @@ record Route(
         return version.flatMap(known -> known.columns().stream()
                 .filter(column -> name.equals(names.get(column.name())))
                 .findFirst());
+    }
+
+    /** Returns the destination's names of the key's columns, if the events have a version. */
+    List<String> key() {
+        return version.stream()
+                .flatMap(known -> known.key().stream())
+                .flatMap(column -> Stream.ofNullable(names.get(column)))
+                .toList();
     }
 }

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 
 /**
  * Finds the {@link Route} of each event, and makes the destination follow the event's version first. A copy that the sink has created for one
- * table follows by the identities of its columns, in a {@link CopyMigration}. Any other table is left to {@link NamedTargets}. It uses
- * transactions of its own, so it is called between those that write rows.
+ * table follows by the identities of its columns, in a {@link CopyMigration}. Any other table is left to {@link NamedTargets}. All calls
+ * are within the transaction that writes the rows, so readers see a migration together with the rows of its transaction.
  */
 final class Routes {
 
@@ -33,7 +33,6 @@ final class Routes {
     private final PostgresSettings settings;
     private final Source source;
     private final Tables tables;
-    private final Position position;
     private final NamedTargets named;
     private final Map<Key, Route> known = new HashMap<>();
     /** The generation in which a backfill was asked for to make up for a replay, by table. */
@@ -46,13 +45,12 @@ final class Routes {
 
     private boolean hasStates;
 
-    Routes(Session session, PostgresSettings settings, Source source, Tables tables, Position position) {
+    Routes(Session session, PostgresSettings settings, Source source, Tables tables) {
         this.session = session;
         this.settings = settings;
         this.source = source;
         this.tables = tables;
-        this.position = position;
-        this.named = new NamedTargets(session, settings, source, tables);
+        this.named = new NamedTargets(session, settings, tables);
     }
 
     /** Is called within the transaction that prepares the position. */
@@ -60,8 +58,28 @@ final class Routes {
         hasStates = CopyStates.prepare(session, settings);
     }
 
-    void beginBatch() {
+    void endBatch() {
         repaired.clear();
+    }
+
+    /** Forgets what a rollback may have undone. */
+    void forgetAll() {
+        tables.forgetAll();
+        migratedTables.clear();
+        replayed.clear();
+        repaired.clear();
+    }
+
+    /** Returns whether the copy of an event's table is known to have the rows of other tables or sinks too. */
+    boolean isShared(Route route, SinkEvent event, SinkBatch batch) throws SQLException {
+        Optional<TableName> target = Optional.of(route.table().name());
+        int tableId = event.version().orElseThrow().tableId();
+        return (hasStates && new CopyStates(session, settings, batch).hasOtherSinks(target.get()))
+                || batch.tables().versions().all().stream()
+                        .map(StreamTables.Stored::version)
+                        .anyMatch(other -> other.tableId() != tableId
+                                && !other.name().equals(route.source())
+                                && settings.home(other.name(), event).equals(target));
     }
 
     /** Returns whether the event may alter the table of one of these routes, whose changes must therefore be written first. */
@@ -118,8 +136,8 @@ final class Routes {
             }
         }
         TableVersion version = event.version().orElseThrow();
-        if (route.outdated() || (isRedriven(event, batch) && isSuperseded(version, batch))) {
-            repair(version.tableId(), event, batch);
+        if (route.outdated() || (batch.sequence().redriven() && isSuperseded(version, batch))) {
+            repair(version.tableId(), batch);
         }
         return route;
     }
@@ -135,7 +153,7 @@ final class Routes {
             migrated = findMigrated(name, batch);
             migratedTables.put(name, migrated);
         }
-        migrated.ifPresent(tableId -> repair(tableId, event, batch));
+        migrated.ifPresent(tableId -> repair(tableId, batch));
         return migrated.isPresent();
     }
 
@@ -147,7 +165,6 @@ final class Routes {
         if (first.isEmpty()) {
             return Optional.empty();
         }
-        session.begin();
         return new CopyStates(session, settings, batch)
                 .find(first.get().tableId())
                 .filter(state -> state.setAside()
@@ -204,22 +221,14 @@ final class Routes {
         return new Route(version.name(), Optional.of(version), table, names, outdated, Set.of());
     }
 
-    /** The lock on the position keeps a former leader from altering anything. */
     private Optional<CopyState> follow(VersionedEvent event, TableName home) throws SQLException, NotWritten {
         if (!hasStates) {
             return Optional.empty();
         }
 
-        session.begin();
-        position.lock(event.batch());
         Optional<CopyState> state = new CopyMigration(session, settings, source, tables, event).run(home);
-        session.commit();
         migratedTables.clear();
         return state;
-    }
-
-    private static boolean isRedriven(SinkEvent event, SinkBatch batch) {
-        return event.offset() < batch.lowWatermark();
     }
 
     private static boolean isSuperseded(TableVersion version, SinkBatch batch) {
@@ -231,8 +240,8 @@ final class Routes {
     }
 
     /** The rows of a backfill come after all events of a replay, so one is enough for it. A dead letter can come at any time. */
-    private void repair(int tableId, SinkEvent event, SinkBatch batch) {
-        boolean isDone = isRedriven(event, batch)
+    private void repair(int tableId, SinkBatch batch) {
+        boolean isDone = batch.sequence().redriven()
                 ? repaired.contains(tableId)
                 : Objects.equals(replayed.get(tableId), batch.generation());
         if (!isDone) {

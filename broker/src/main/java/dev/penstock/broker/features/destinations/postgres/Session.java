@@ -8,8 +8,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyIn;
 import org.slf4j.Logger;
@@ -38,16 +40,22 @@ final class Session {
         T read(ResultSet row) throws SQLException;
     }
 
+    interface Work {
+        void run() throws SQLException, NotWritten;
+    }
+
+    private final boolean skipsTriggers;
     private final Connection connection;
     private final String settings;
 
     Session(PostgresSettings of) throws NotWritten, SQLException {
         long millis = of.timeoutMillis();
+        this.skipsTriggers = of.has(Option.SKIP_TRIGGERS);
         this.settings = FIXED_SETTINGS
                 + "set local statement_timeout = " + millis / 2
                 + "; set local lock_timeout = " + millis / 4
                 + "; set local idle_in_transaction_session_timeout = " + millis
-                + (of.has(Option.SKIP_TRIGGERS) ? "; set local session_replication_role = replica" : "");
+                + (skipsTriggers ? "; set local session_replication_role = replica" : "");
         this.connection = Connections.open(of.server(), millis);
         connection.setAutoCommit(false);
     }
@@ -56,6 +64,41 @@ final class Session {
     void begin() throws SQLException {
         connection.rollback();
         execute(settings);
+    }
+
+    boolean skipsTriggers() {
+        return skipsTriggers;
+    }
+
+    /** Returns whether the role may write without triggers. Providers allow that in ways of their own, so only a trial tells. */
+    boolean maySkipTriggers() throws SQLException, NotWritten {
+        return skipsTriggers
+                || attempt(
+                                () -> execute(
+                                        "set local session_replication_role = replica; set local session_replication_role = default"),
+                                SqlFailures.NO_PRIVILEGE)
+                        .isEmpty();
+    }
+
+    /** Does the work within a savepoint. If it fails with one of these SQLSTATEs or their classes, it is undone and the failure is returned. */
+    Optional<SQLException> attempt(Work work, String... expected) throws SQLException, NotWritten {
+        execute("savepoint attempt");
+        try {
+            work.run();
+        } catch (SQLException e) {
+            if (Arrays.stream(expected).noneMatch(SqlFailures.state(e)::startsWith)) {
+                throw e;
+            }
+            execute("rollback to attempt; release attempt");
+            return Optional.of(e);
+        }
+        execute("release attempt");
+        return Optional.empty();
+    }
+
+    /** Runs the checks that would otherwise wait until the commit. */
+    void checkDeferred() throws SQLException {
+        execute("set constraints all immediate; set constraints all deferred");
     }
 
     void commit() throws SQLException {

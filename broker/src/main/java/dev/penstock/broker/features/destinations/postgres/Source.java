@@ -86,6 +86,16 @@ public interface Source {
         return OptionalLong.empty();
     }
 
+    /** Returns whether two rows of a table can have the same primary key for a moment, and its events tell them apart. */
+    default boolean hasDeferrableKey(TableVersion version) throws NotWritten {
+        return false;
+    }
+
+    /** Returns the definitions of a table's {@linkplain SourceTableReader#CONSTRAINTS constraints}, if the source is untransformed. */
+    default List<String> constraints(TableName table) throws NotWritten {
+        return List.of();
+    }
+
     /** Closes the connection, if there is one. A later call opens another. */
     void disconnect();
 }

@@ -23,6 +23,7 @@ final class SqlFailures {
 
     static final String NOT_NULL = "23502";
     static final String CANCELED = "57014";
+    static final String NO_PRIVILEGE = "42501";
 
     private static final int MAX_MESSAGE_CHARACTERS = 300;
 
@@ -34,6 +35,8 @@ final class SqlFailures {
             entry("22P05", "a value has a character that the destination cannot store"),
             entry("23", "the row violates a constraint"),
             entry(NOT_NULL, "the row has null in a column that is NOT NULL"),
+            entry("23001", "the change violates a foreign key"),
+            entry("23P01", "the row violates an exclusion constraint"),
             entry("23503", "the change violates a foreign key"),
             entry("23505", "the row violates a unique index"),
             entry("23514", "the row violates a check constraint, or belongs to no partition"),
@@ -72,6 +75,10 @@ final class SqlFailures {
                 : Optional.empty();
     }
 
+    static boolean isOfForeignKey(SQLException e) {
+        return state(e).equals("23503") || state(e).equals("23001");
+    }
+
     static boolean isOfEvent(Outcome outcome) {
         return outcome.fault() == Outcome.Fault.EVENT || outcome.fault() == Outcome.Fault.INVALID_EVENT;
     }
@@ -96,7 +103,7 @@ final class SqlFailures {
             return Outcome.invalid(reason);
         }
         if (OF_SETTINGS.contains(kind)) {
-            return Outcome.misconfigured(reason + "; correct the tables or the role's privileges at the destination");
+            return Outcome.needsRepair(reason + "; correct the tables or the role's privileges at the destination");
         }
         boolean raised = "exec_stmt_raise".equals(details.get().getRoutine());
         return raised || OF_OTHER_ROWS.contains(kind) ? Outcome.rejected(reason) : Outcome.unavailable(reason);

@@ -4,9 +4,12 @@ import dev.penstock.broker.features.destinations.postgres.TargetTable.Column;
 import dev.penstock.storage.model.TableName;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -17,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * array of text. The statement reads these as the rows of {@code v}, whose column {@code n} counts from 1. Pure.
  */
 final class Statements {
+
+    private static final Pattern QUOTED_OR_MARK = Pattern.compile("'[^']*'|\"[^\"]*\"|\\?");
+    private static final String IS_FOUND = "t.tableoid = v.found_table and t.ctid = v.found_row";
 
     private final List<Change> changes;
     private final TargetTable table;
@@ -35,7 +41,16 @@ final class Statements {
         return names.stream().map(TableName::quoted).collect(Collectors.joining(", "));
     }
 
-    /** Returns the parameters of each statement but that of a truncate. */
+    /** Returns the changes whose {@code n} is none of these. */
+    static List<Change> without(List<Change> set, List<Integer> numbers) {
+        Set<Integer> found = new HashSet<>(numbers);
+        return IntStream.range(0, set.size())
+                .filter(i -> !found.contains(i + 1))
+                .mapToObj(set::get)
+                .toList();
+    }
+
+    /** Returns the parameters of each statement. */
     Object[] parameters() {
         List<Object> arrays = new ArrayList<>();
         row.forEach(column -> arrays.add(array(column, Change::row)));
@@ -104,58 +119,106 @@ final class Statements {
 
     /** Returns {@code n} of each change whose row exists. */
     String patch() {
-        return update(hasKey("t", this::oldValue));
+        return update(values(), hasKey("t", this::oldValue));
     }
 
     /** Returns {@code n} of each change whose row exists under the old key, and not under the new one. */
     String move() {
-        return update(hasKey("t", this::oldValue) + " and not exists (select from " + table.onlySql() + " o where "
-                + hasKey("o", this::newValue) + ")");
+        return update(
+                values(),
+                hasKey("t", this::oldValue) + " and not exists (select from " + table.onlySql() + " o where "
+                        + hasKey("o", this::newValue) + ")");
     }
 
     boolean canMove() {
         return match.stream().noneMatch(Column::fixed);
     }
 
-    /** Returns a row if it has found one. */
-    String updateOne() {
-        return update(isOneEqualRow());
-    }
-
-    private String update(String condition) {
+    private String update(String from, String condition) {
         String assignments = joined(updated(), ", ", column -> name(column) + " = " + newValue(column));
         return assignments.isEmpty()
-                ? "select v.n from " + table.onlySql() + " t, " + values() + " where " + condition
-                : "update " + table.onlySql() + " t set " + assignments + " from " + values() + " where " + condition
+                ? "select v.n from " + table.onlySql() + " t, " + from + " where " + condition
+                : "update " + table.onlySql() + " t set " + assignments + " from " + from + " where " + condition
                         + " returning v.n";
     }
 
     String delete() {
-        return delete(hasKey("t", this::oldValue));
+        return "delete from " + table.onlySql() + " t using " + values() + " where " + hasKey("t", this::oldValue);
     }
 
-    /** Returns a row if it has found one. */
+    /** Returns {@code n} of each change for which a row has the old values. */
+    String updateOne() {
+        return update(withEqualRows(), IS_FOUND);
+    }
+
+    /** Returns what {@link #updateOne} does. */
     String deleteOne() {
-        return delete(isOneEqualRow()) + " returning v.n";
+        return "delete from " + table.onlySql() + " t using " + withEqualRows() + " where " + IS_FOUND
+                + " returning v.n";
     }
 
-    private String delete(String condition) {
-        return "delete from " + table.onlySql() + " t using " + values() + " where " + condition;
+    /**
+     * Finds a row for each change in one pass over the table. It compares texts, because json and other types have no equality, and
+     * because 1.0 and 1.00 are two different rows.
+     */
+    private String withEqualRows() {
+        List<String> key = changes.get(0).route().key();
+        return "(select distinct on (v.n) v.*, o.tableoid as found_table, o.ctid as found_row from " + values()
+                + " join " + table.onlySql()
+                + " o on cast(row(" + joined(match.stream(), ", ", column -> "o." + name(column))
+                + ") as text) collate \"C\" = cast(row("
+                + joined(match.stream(), ", ", column -> "cast(" + oldValue(column) + " as " + column.type() + ")")
+                + ") as text)"
+                + joined(
+                        match.stream().filter(column -> key.contains(column.name())),
+                        "",
+                        column -> " and o." + name(column) + " = " + oldValue(column))
+                + ") v";
     }
 
-    /** Compares texts, because json and other types have no equality, and because 1.0 and 1.00 are two different rows. */
-    private String isOneEqualRow() {
-        String equal = joined(
-                match.stream(),
-                "",
-                column -> " and cast(o." + name(column) + " as text) collate \"C\" is not distinct from cast(cast("
-                        + oldValue(column) + " as " + column.type() + ") as text)");
-        return "(t.tableoid, t.ctid) = (select o.tableoid, o.ctid from " + table.onlySql() + " o where true" + equal
-                + " limit 1)";
+    /** Returns a row if the table has one of the new keys more than this many times. */
+    String newKeyOccurs(List<String> key, int moreThan) {
+        return "select from " + values() + " where (select pg_catalog.count(*) from " + table.onlySql() + " t where "
+                + joined(
+                        key.stream().map(table::column),
+                        " and ",
+                        column -> "t." + name(column) + " = " + newValue(column))
+                + ") > " + moreThan + " limit 1";
     }
 
-    /** Postgres does not truncate a table that a foreign key refers to. */
-    String truncate() {
-        return (table.referenced() ? "delete from " : "truncate ") + table.onlySql();
+    /** Deletes the rows with other keys that conflict with the new ones. For each it returns an array with the texts of some columns. */
+    String deleteConflicting(Constraints.Unique unique, List<String> returned) {
+        StringBuilder indexed = new StringBuilder();
+        StringBuilder conflicts = new StringBuilder();
+        for (int i = 0; i < unique.expressions().size(); i++) {
+            indexed.append(", " + forDriver(unique.expressions().get(i)) + " as e" + i);
+            conflicts.append(" and o.e" + i + " " + forDriver(unique.operators().get(i)) + " w.e" + i);
+        }
+        String where = " where " + forDriver(unique.predicate());
+        String newRows = "select row(" + joined(match.stream(), ", ", this::oldValue) + ") as penstock_key, "
+                + joined(
+                        table.columns().values().stream(),
+                        ", ",
+                        column -> (row.contains(column) ? newValue(column) : "cast(null as " + column.baseType() + ")")
+                                + " as " + name(column))
+                + " from " + values();
+        return "delete from " + table.onlySql()
+                + " t using (select o.tableoid as found_table, o.ctid as found_row from (select tableoid, ctid, row("
+                + joined(match.stream(), ", ", Statements::name) + ") as penstock_key" + indexed + " from "
+                + table.onlySql() + where
+                + ") o join (select penstock_key" + indexed + " from (" + newRows + ") r" + where
+                + ") w on cast(o.penstock_key as text) <> cast(w.penstock_key as text)" + conflicts + ") v where "
+                + IS_FOUND
+                + " returning cast(array["
+                + joined(
+                        returned.stream().map(table::column),
+                        ", ",
+                        column -> "pg_catalog.format('%s', t." + name(column) + ")")
+                + "] as text[])";
+    }
+
+    /** Doubles the question marks of operators, which the driver would take for parameters. */
+    private static String forDriver(String sql) {
+        return QUOTED_OR_MARK.matcher(sql).replaceAll(found -> found.group().equals("?") ? "??" : "$0");
     }
 }

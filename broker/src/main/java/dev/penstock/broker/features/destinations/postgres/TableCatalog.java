@@ -18,8 +18,7 @@ import java.util.stream.Stream;
 final class TableCatalog {
 
     private static final String TABLE = """
-            select cast(c.oid as bigint), c.relkind,
-              exists (select from pg_catalog.pg_constraint k where k.confrelid = c.oid)
+            select cast(c.oid as bigint), c.relkind
             from pg_catalog.pg_class c join pg_catalog.pg_namespace n on n.oid = c.relnamespace
             where n.nspname = ? and c.relname = ?
             """;
@@ -27,6 +26,10 @@ final class TableCatalog {
     private static final String SIGNATURES = """
             select (select coalesce(pg_catalog.hashtextextended(cast(pg_catalog.array_agg((attname, atttypid, atttypmod) order by attnum) as text), 0), 0)
                 from pg_catalog.pg_attribute where attrelid = pg_catalog.to_regclass(name) and attnum > 0)
+              + (select coalesce(pg_catalog.sum(pg_catalog.hashtext(cast((tgfoid, tgenabled, tgconstrrelid, tgdeferrable) as text))), 0)
+                 from pg_catalog.pg_trigger where tgrelid = pg_catalog.to_regclass(name))
+              + (select coalesce(pg_catalog.sum(cast(indexrelid as bigint)), 0)
+                 from pg_catalog.pg_index where indrelid = pg_catalog.to_regclass(name) and (indisunique or indisexclusion))
             from pg_catalog.unnest(cast(? as text[])) with ordinality tables(name, n)
             order by n
             """;
@@ -45,7 +48,7 @@ final class TableCatalog {
                 order by a.attnum),
               i.indisreplident, i.indisprimary, (select relname from pg_catalog.pg_class where oid = i.indexrelid)
             from pg_catalog.pg_index i
-            where i.indrelid = cast(? as oid) and i.indisunique and i.indimmediate and i.indisvalid
+            where i.indrelid = cast(? as oid) and i.indisunique and i.indisvalid
               and i.indpred is null and i.indexprs is null
             """;
 
@@ -60,7 +63,7 @@ final class TableCatalog {
     /** The replicator writes values of these types as JSON that can be an array. */
     private static final Set<String> LISTS = Set.of("json", "jsonb", "vector", "halfvec", "int2vector", "oidvector");
 
-    private record Relation(long oid, String kind, boolean referenced) {}
+    private record Relation(long oid, String kind) {}
 
     private record Attribute(String name, long type, String typeSql, boolean generated, boolean fixed) {}
 
@@ -87,17 +90,14 @@ final class TableCatalog {
 
     Optional<TargetTable> find(TableName name) throws SQLException, NotWritten {
         List<Relation> found = session.query(
-                TABLE,
-                row -> new Relation(row.getLong(1), row.getString(2), row.getBoolean(3)),
-                name.schema(),
-                name.table());
+                TABLE, row -> new Relation(row.getLong(1), row.getString(2)), name.schema(), name.table());
         if (found.isEmpty()) {
             return Optional.empty();
         }
         Relation relation = found.get(0);
         boolean partitioned = relation.kind.equals("p");
         if (!partitioned && !relation.kind.equals("r")) {
-            throw NotWritten.misconfigured(
+            throw NotWritten.needsRepair(
                     name.text() + " is not a table at the destination; set target_table to the name of a table");
         }
         String signature = signatures(Stream.of(name)).get(0);
@@ -121,7 +121,7 @@ final class TableCatalog {
                         .flatMap(key -> key.columns().stream())
                         .toList(),
                 signature,
-                relation.referenced));
+                new ConstraintCatalog(session).of(relation.oid)));
     }
 
     /** Returns a type of the source as the destination writes it, or its substitute. So no text of the source gets into a statement. */
@@ -140,7 +140,7 @@ final class TableCatalog {
         return known;
     }
 
-    /** Returns whether the columns of these tables still have the types with which they were read. */
+    /** Returns whether these tables still have the columns and constraints with which they were read. */
     boolean areCurrent(Collection<TargetTable> tables) throws SQLException {
         return signatures(tables.stream().map(TargetTable::name))
                 .equals(tables.stream().map(TargetTable::signature).toList());

@@ -39,13 +39,14 @@ final class TableDefinitions {
         }
     }
 
-    void create(TableName name, Source.Table like) throws SQLException {
+    void create(TableName name, Source.Table like, boolean deferrableKey) throws SQLException {
         List<String> elements = new ArrayList<>();
         for (Source.Column column : like.columns()) {
             elements.add(definition(column));
         }
         if (!like.primaryKey().isEmpty()) {
-            elements.add("primary key (" + Statements.names(like.primaryKey()) + ")");
+            elements.add(
+                    "primary key (" + Statements.names(like.primaryKey()) + (deferrableKey ? ") deferrable" : ")"));
         }
         create(name, String.join(", ", elements));
         if (!like.identityIndex().isEmpty()) {
@@ -128,7 +129,7 @@ final class TableDefinitions {
         Ddl change = Ddl.changeType(table.name(), column, type);
         session.execute("savepoint trial");
         boolean can = attempt(List.of(change), Set.of("22", "23", CANNOT_CAST));
-        session.execute("rollback to trial");
+        session.execute("rollback to trial; release trial");
         return can;
     }
 
@@ -142,10 +143,11 @@ final class TableDefinitions {
                 if (expected.stream().noneMatch(SqlFailures.state(e)::startsWith)) {
                     throw waiting(statement, e);
                 }
-                session.execute("rollback to attempt");
+                session.execute("rollback to attempt; release attempt");
                 return false;
             }
         }
+        session.execute("release attempt");
         return true;
     }
 

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.destinations.postgres;
 
+import dev.penstock.replicator.postgres.SourceTableReader;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SinkEvent;
@@ -8,6 +9,7 @@ import dev.penstock.storage.model.TableName;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,12 +45,31 @@ final class TableTrial {
     private final PostgresSettings settings;
     private final Source source;
     private final Feedback feedback;
+    private final Warnings found;
+    private final List<String> stricter = new ArrayList<>();
+    private final List<String> withPolicies = new ArrayList<>();
+    private boolean maySkipTriggers = true;
 
     TableTrial(Session session, PostgresSettings settings, Source source) {
         this.session = session;
         this.settings = settings;
         this.source = source;
         this.feedback = new Feedback(session, source);
+        this.found = new Warnings(settings);
+    }
+
+    List<String> warnings() {
+        List<String> all = new ArrayList<>(found.ofTest(maySkipTriggers));
+        if (!stricter.isEmpty()) {
+            all.add("the destination has constraints that the source lacks, so a row that violates one holds the sink: "
+                    + Warnings.listed(stricter) + "; drop them, or give them the definitions of the source");
+        }
+        if (!withPolicies.isEmpty()) {
+            all.add("the destination's row-level security can refuse rows or hide them from the sink: "
+                    + Warnings.listed(withPolicies) + "; run ALTER ROLE "
+                    + TableName.quoted(settings.server().user()) + " BYPASSRLS");
+        }
+        return all;
     }
 
     /** Returns the first failure. */
@@ -64,6 +85,7 @@ final class TableTrial {
                     tryTable(route.getKey().to, AuditRows.TABLE, Set.of("INSERT"));
                 }
             }
+            maySkipTriggers = found.ofTest(true).isEmpty() || session.maySkipTriggers();
             return Outcome.ACCEPTED;
         } catch (InvalidEventException e) {
             return Outcome.misconfigured(String.valueOf(e.getMessage()));
@@ -92,12 +114,12 @@ final class TableTrial {
     }
 
     private void tryCopy(Ends route, Set<Action> actions) throws SQLException, NotWritten {
-        Optional<Source.Table> found = source.table(route.from);
-        if (found.isEmpty()) {
+        Optional<Source.Table> original = source.table(route.from);
+        if (original.isEmpty()) {
             return;
         }
-        CopyChanges.refuseHiddenKey(route.from, found);
-        Source.Table model = found.get();
+        CopyChanges.refuseHiddenKey(route.from, original);
+        Source.Table model = original.get();
         Set<String> key =
                 new LinkedHashSet<>(model.primaryKey().isEmpty() ? model.identityIndex() : model.primaryKey());
         Set<String> privileges = new TreeSet<>();
@@ -115,12 +137,33 @@ final class TableTrial {
         if (!key.isEmpty() && !hasIndex) {
             CopyChanges.requireIndex(table, key);
         }
+        compareConstraints(route, model, key);
+    }
+
+    /** A constraint on a column that the transform renames looks like another one, and is named too. */
+    private void compareConstraints(Ends route, Source.Table model, Set<String> key) throws SQLException, NotWritten {
+        Set<String> known = new HashSet<>(source.untransformed().constraints(route.from));
+        Set<String> columns = names(model);
+        session.execute("set local search_path = ''");
+        for (SourceTableReader.Constraint own :
+                session.query(SourceTableReader.CONSTRAINTS, SourceTableReader.Constraint::read, route.to.sql())) {
+            boolean isOfOtherColumn =
+                    !own.column().isEmpty() && (key.contains(own.column()) || !columns.contains(own.column()));
+            if (!isOfOtherColumn && !known.contains(own.definition())) {
+                stricter.add(own.name() + " of " + route.to.text());
+            }
+        }
     }
 
     private TargetTable tryTable(TableName name, Source.Table model, Set<String> privileges)
             throws SQLException, NotWritten {
-        TargetTable table = new Tables(session, settings, feedback, true).with(name, names(model), () -> model);
         session.begin();
+        TargetTable table = new Tables(session, settings, feedback).with(name, names(model), () -> model);
+        session.begin();
+        found.add(table);
+        if (session.hasRows("select where pg_catalog.row_security_active(pg_catalog.to_regclass(?))", name.sql())) {
+            withPolicies.add(name.text());
+        }
         feedback.refusePublished(List.of(name));
         List<String> lacking = new ArrayList<>();
         for (String privilege : privileges) {
@@ -130,7 +173,9 @@ final class TableTrial {
         }
         if (!lacking.isEmpty()) {
             throw NotWritten.misconfigured("the sink's role lacks privileges at the destination; grant it "
-                    + String.join(", ", lacking) + " on " + name.text());
+                    + String.join(", ", lacking) + " on " + name.text() + ", as with GRANT "
+                    + String.join(", ", lacking) + " ON " + name.sql() + " TO "
+                    + TableName.quoted(settings.server().user()));
         }
         List<String> unfilled = new ArrayList<>(session.query(REQUIRED, row -> row.getString(1), name.sql()));
         unfilled.removeAll(names(model));

@@ -14,9 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Knows the tables of the destination, and creates what is missing if the settings allow it. It uses transactions of its
- * own, so it is called before the transaction of a batch. Its knowledge can be out of date, so the sink has it forget all
- * before it believes a failure.
+ * Knows the tables of the destination, and creates what is missing if the settings allow it. All calls are within a transaction
+ * of the session. After a failure or a rollback its knowledge can be out of date, so the sink has it forget all.
  */
 final class Tables {
 
@@ -33,18 +32,12 @@ final class Tables {
     private final Session session;
     private final PostgresSettings settings;
     private final Feedback feedback;
-    private final boolean isTrial;
+
     private TableCatalog catalog;
     private final TableDefinitions definitions;
     private final Map<TableName, TargetTable> known = new HashMap<>();
 
     Tables(Session session, PostgresSettings settings, Feedback feedback) {
-        this(session, settings, feedback, false);
-    }
-
-    /** @param isTrial true to roll back what it creates */
-    Tables(Session session, PostgresSettings settings, Feedback feedback, boolean isTrial) {
-        this.isTrial = isTrial;
         this.session = session;
         this.settings = settings;
         this.feedback = feedback;
@@ -56,7 +49,7 @@ final class Tables {
     Optional<TargetTable> existing(TableName name) throws SQLException, NotWritten {
         Optional<TargetTable> found = find(name);
         if (found.isEmpty() && !settings.has(Option.CREATE_TABLES)) {
-            throw NotWritten.misconfigured("the destination has no table " + name.text()
+            throw NotWritten.needsRepair("the destination has no table " + name.text()
                     + "; create it, or set create_tables, or leave its events out with the filter");
         }
         return found;
@@ -68,9 +61,7 @@ final class Tables {
             return Optional.of(table);
         }
         checkName(name);
-        session.begin();
         Optional<TargetTable> found = catalog.find(name);
-        session.commit();
         return found.map(this::remember);
     }
 
@@ -117,9 +108,8 @@ final class Tables {
     }
 
     private TargetTable create(TableName name, Source.Table model) throws SQLException, NotWritten {
-        session.begin();
-        definitions.create(name, model);
-        return commit(name, "created");
+        definitions.create(name, model, false);
+        return changed(name, "created");
     }
 
     private TargetTable extend(TargetTable table, Set<String> columns, Model model) throws SQLException, NotWritten {
@@ -127,11 +117,10 @@ final class Tables {
                 .filter(name -> !table.columns().containsKey(name))
                 .toList();
         if (!settings.has(Option.CREATE_TABLES)) {
-            throw NotWritten.misconfigured("the table " + table.name().text() + " of the destination has no column "
+            throw NotWritten.needsRepair("the table " + table.name().text() + " of the destination has no column "
                     + Statements.names(missing) + "; add it, or set create_tables, or exclude it in the transform");
         }
         List<Source.Column> typed = model.get().columns();
-        session.begin();
         for (String name : missing) {
             // The source may have dropped or renamed the column since the event.
             Source.Column column = typed.stream()
@@ -140,18 +129,13 @@ final class Tables {
                     .orElse(new Source.Column(name, "text", "text"));
             definitions.add(table.name(), column);
         }
-        return commit(table.name(), "added " + Statements.names(missing) + " to");
+        return changed(table.name(), "added " + Statements.names(missing) + " to");
     }
 
-    private TargetTable commit(TableName name, String done) throws SQLException, NotWritten {
+    private TargetTable changed(TableName name, String done) throws SQLException, NotWritten {
         refusePublished(name);
         TargetTable table = read(name);
-        if (isTrial) {
-            session.rollback();
-        } else {
-            session.commit();
-            LOG.info("Sink {} has {} the table {}", settings.name(), done, name.text());
-        }
+        LOG.debug("Sink {} has {} the table {}", settings.name(), done, name.text());
         return remember(table);
     }
 

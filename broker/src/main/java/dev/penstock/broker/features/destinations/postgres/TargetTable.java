@@ -9,11 +9,10 @@ import java.util.Set;
 /**
  * A table of the destination, as its catalog describes it.
  *
- * @param keys the indexes that {@code ON CONFLICT} can use
+ * @param keys the unique indexes on plain columns that have all rows
  * @param uniqueKeys the columns of each of them
  * @param identityIndex the columns of the replica identity if that is an index, else none
- * @param signature changes when a column is added, renamed or dropped, or gets another type
- * @param referenced whether a foreign key refers to the table
+ * @param signature changes when a column is added, renamed or dropped, or gets another type, and with the triggers and unique indexes
  */
 record TargetTable(
         TableName name,
@@ -24,7 +23,7 @@ record TargetTable(
         Set<Set<String>> uniqueKeys,
         List<String> identityIndex,
         String signature,
-        boolean referenced) {
+        Constraints constraints) {
 
     /**
      * @param baseType has no domain and no length, because a cast to these would cut off a value that is too long

@@ -4,10 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.penstock.broker.expressions.transforms.ColumnRules;
 import dev.penstock.broker.expressions.transforms.TableRules;
+import dev.penstock.broker.features.destinations.postgres.TargetTable.Column;
 import dev.penstock.broker.http.auth.Identity;
 import dev.penstock.sinks.BatchMemory;
 import dev.penstock.sinks.Outcome;
+import dev.penstock.storage.model.PublicationFacts.Table;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -118,5 +121,10 @@ public final class TransformedSource implements Source {
     @Override
     public Source untransformed() {
         return source;
+    }
+
+    @Override
+    public boolean hasDeferrableKey(TableVersion version) throws NotWritten {
+        return source.hasDeferrableKey(version);
     }
 }

@@ -6,6 +6,7 @@ import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableVersion;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,43 @@ record VersionedEvent(SinkEvent event, TableVersion version, Optional<Migration>
         return migration
                 .map(Migration::replacesTable)
                 .orElse(isSchema() && !version.replaces().isEmpty());
+    }
+
+    /**
+     * Returns whether rows may have got other keys without events, so that a backfill would leave the old rows beside the new ones. Postgres
+     * does not tell which columns a rewrite has changed, and a source that lags sees a new type before the rewrite.
+     */
+    boolean mayRewriteKeys() {
+        return migration
+                .filter(one -> !one.after().key().isEmpty() && (one.rewritesValues() || retypesKey(one)))
+                .isPresent();
+    }
+
+    private static boolean retypesKey(Migration migration) {
+        return migration.after().key().stream()
+                .flatMap(name -> migration.after().column(name).stream())
+                .anyMatch(now -> migration
+                        .before()
+                        .column(now.id())
+                        .filter(was -> !was.type().name().equals(now.type().name())
+                                && !SqlType.of(was.type().sql()).isText())
+                        .isPresent());
+    }
+
+    /** Returns whether the key is the likely subject of a rewrite, because its type has changed or no other column explains the rewrite. */
+    boolean isRewriteOfKey() {
+        if (!mayRewriteKeys()) {
+            return false;
+        }
+        Migration rewrite = migration.orElseThrow();
+        List<String> causes = rewrite.after().columns().stream()
+                .filter(now -> rewrite.before()
+                        .column(now.id())
+                        .map(was -> !was.type().equals(now.type()))
+                        .orElse(now.oldRows().kind() == TableColumn.OldRows.Kind.UNKNOWN))
+                .map(TableColumn::name)
+                .toList();
+        return causes.isEmpty() || !Collections.disjoint(causes, rewrite.after().key());
     }
 
     boolean interruptsBackfill() {

@@ -144,7 +144,9 @@ class CopyMigrationIT {
         script.version(1, "t", column(2, "a", "text"));
         SinkEvent overtaken = script.unversioned("t", "{'id':1,'a':'x'}");
 
-        script.write(open(1), script.insert(script.version(1, "t", column(2, "a", "text")), 2, "'a':'y'"), overtaken);
+        script.write(open(1), script.insert(script.version(1, "t", column(2, "a", "text")), 2, "'a':'y'"));
+        script.generation++;
+        script.write(open(2), overtaken);
 
         assertThat(rows("t")).containsExactly("{id:1,a:x}", "{id:2,a:y}");
         assertThat(script.backfills).isEmpty();

@@ -82,11 +82,11 @@ class FaultsIT {
         db.source.tables.put("narrow", new Source.Table(List.of(), List.of(), List.of(), true));
         PostgresSink sink = db.open(1, Mode.COPY);
 
-        assertOutcome(insert("absent", TWO, sink), Fault.CONFIGURATION, "public.absent", "create_tables");
-        assertOutcome(insert("narrow", "{'id':2,'note':'private'}", sink), Fault.CONFIGURATION, "no column \"note\"");
-        assertOutcome(insert("loose", TWO, sink), Fault.CONFIGURATION, "no unique index on (\"id\")");
-        assertOutcome(insert("wide", TWO, sink), Fault.CONFIGURATION, "\"more\"", "default");
-        assertOutcome(insert("seen", TWO, sink), Fault.CONFIGURATION, "is not a table");
+        assertOutcome(insert("absent", TWO, sink), Fault.NEEDS_REPAIR, "public.absent", "create_tables");
+        assertOutcome(insert("narrow", "{'id':2,'note':'private'}", sink), Fault.NEEDS_REPAIR, "no column \"note\"");
+        assertOutcome(insert("loose", TWO, sink), Fault.NEEDS_REPAIR, "no unique index on (\"id\")");
+        assertOutcome(insert("wide", TWO, sink), Fault.NEEDS_REPAIR, "\"more\"", "default");
+        assertOutcome(insert("seen", TWO, sink), Fault.NEEDS_REPAIR, "is not a table");
         assertOutcome(script.delete("narrow", "", "{}").failAt(0, sink), Fault.CONFIGURATION, "needs its key");
     }
 
@@ -101,7 +101,7 @@ class FaultsIT {
         db.open(1, Mode.COPY);
         db.execute("grant select, insert, update, delete on penstock_sinks, penstock_sink_batches to writer");
         assertThat(sink.open(1)).isEqualTo(Outcome.ACCEPTED);
-        assertOutcome(insert("orders", TWO, sink), Fault.CONFIGURATION, "permission denied for table orders");
+        assertOutcome(insert("orders", TWO, sink), Fault.NEEDS_REPAIR, "permission denied for table orders");
         assertOutcome(
                 db.sink(db.settings(server, Mode.COPY, Option.SKIP_TRIGGERS))
                         .check()

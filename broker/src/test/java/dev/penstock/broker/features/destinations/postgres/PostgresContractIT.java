@@ -7,6 +7,7 @@ import dev.penstock.broker.features.destinations.postgres.PostgresSettings.Mode;
 import dev.penstock.broker.features.destinations.postgres.PostgresSettings.Option;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Outcome.Fault;
+import dev.penstock.sinks.Sequence;
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkContract;
@@ -75,39 +76,44 @@ class PostgresContractIT extends SinkContract {
                 .isEqualTo(Collections.nCopies(offsets.length, Outcome.ACCEPTED));
     }
 
-    @Test
-    void shouldWriteEachOffsetOnceAlthoughOffsetsHaveHolesAndDoNotRise() throws SQLException {
-        write(open(1), 1, 0, 2, 5, 9);
-
-        PostgresSink next = open(2);
-        write(next, 1, 0, 1, 3, 5);
-        write(next, 1, 0, 1, 2, 4, 9, 10);
-
-        assertThat(storedOffsets()).containsExactly(2L, 5L, 9L, 1L, 3L, 4L, 10L);
+    private void write(PostgresSink sink, SinkBatch batch, boolean redriven, boolean upgrading) {
+        assertThat(sink.send(batch.with(new Sequence(0, false, batch.sequence().ends(), redriven, upgrading)))
+                        .join())
+                .containsOnly(Outcome.ACCEPTED);
     }
 
     @Test
-    void shouldForgetOnlyOffsetsThatAreSettled() throws SQLException {
+    void shouldGoOnFromTheOffsetsThatAReleaseHasWrittenOutOfOrder() throws SQLException {
+        PostgresSink sink = open(2);
+        db.execute(
+                "insert into penstock_sinks values ('test', 'main', 1, 1, 1, '{first}', now());"
+                        + " insert into penstock_sink_batches values ('test', 'first', 1, 2, 9, '{2,9}'), ('test', 'first', 1, 5, 5, '{5}')");
+
+        write(sink, 1, 1, 1, 2, 3);
+        write(open(3), 1, 1, 1, 2, 3, 4, 5);
+        write(open(4), 1, 6, 8, 9, 10);
+
+        assertThat(storedOffsets()).containsExactly(1L, 3L, 4L, 8L, 10L);
+    }
+
+    @Test
+    void shouldListUnsettledOffsetsOnlyWhileAReleaseCanTakeOver() throws SQLException {
         PostgresSink sink = open(1);
-        write(sink, 1, 0, 0, 1);
-        write(sink, 1, 0, 2, 4);
-
+        write(sink, batch("first", 1, 0, 0, 1), false, true);
+        write(sink, batch("first", 1, 0, 2, 4), false, true);
         write(sink, 1, 4, 5);
-        write(sink, 1, 4, 4);
 
-        assertThat(db.query("select offsets::text from penstock_sink_batches order by last_offset"))
-                .containsExactly("{2,4}", "{5}");
-        assertThat(storedOffsets()).containsExactly(0L, 1L, 2L, 4L, 5L);
+        assertThat(db.query("select offsets::text from penstock_sink_batches")).containsExactly("{2,4}");
+        assertThat(db.query("select settled_below from penstock_sinks")).containsExactly("6");
     }
 
     @Test
     void shouldWriteARedrivenDeadLetterOnce() throws SQLException {
         PostgresSink sink = open(1);
         write(sink, 1, 5, 5);
-
-        write(sink, 1, 6, 3);
-        write(sink, 1, 6, 6);
-        write(sink, 1, 7, 3);
+        write(sink, batch("first", 1, 6, 3), true, false);
+        write(sink, 1, 5, 5, 6);
+        write(sink, batch("first", 1, 7, 3), true, false);
 
         assertThat(storedOffsets()).containsExactly(5L, 3L, 6L);
     }
@@ -157,7 +163,7 @@ class PostgresContractIT extends SinkContract {
         PostgresSettings settings = db.settings(db.server("postgres"), Mode.AUDIT);
         Session frozen = new Session(settings);
         frozen.begin();
-        new Position(frozen, settings, 1).lock(batch("first", 1, 0, 0), new long[] {0});
+        new Position(frozen, settings, 1).lock(batch("first", 1, 0, 0));
 
         write(next, 1, 0, 0);
 

@@ -218,21 +218,21 @@ class PostgresSinkIT {
     }
 
     @Test
-    void shouldMakeADeadLetterOfABadRowAndStopAtANewColumnUntilItExists() throws Exception {
+    void shouldMakeADeadLetterOfABadRowAndWaitAtANewColumnUntilItExists() throws Exception {
         cluster.sql("create table stock (id int primary key, amount text)");
         query("reports", "create table stock (id int primary key, amount int); select 1");
         publish("stock");
-        post("/v1/sinks", sink("stock", url("reports"), "'filter':{'tables':['public.stock']}"), 201);
+        post("/v1/sinks", sink("stock", url("reports"), "'max_deliveries':3,'filter':{'tables':['public.stock']}"), 201);
 
         cluster.sql("insert into stock values (1, '1'), (2, 'many'), (3, '3')");
         awaitRows("stock", "stock", List.of("(1,1)", "(3,3)"));
         cluster.sql("alter table stock add shelf text", "insert into stock values (4, '4', 'top')");
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(cluster.get(follower, "/v1/sinks/stock"))
-                        .contains("\"state\":\"disabled\"", "no column \\\"shelf\\\"", "\"dead_letters\":1"));
+                        .contains("\"held\":{", "no column \\\"shelf\\\"", "\"dead_letters\":1"));
 
         query("reports", "alter table stock add shelf text; select 1");
-        post("/v1/sinks/stock/resume", "", 200);
+        
         awaitRows("stock", "stock", List.of("(1,1,)", "(3,3,)", "(4,4,top)"));
     }
 

@@ -70,7 +70,9 @@ class RestoreIT {
     void shouldWriteOnlyTheRowsThatTheLostClusterHasNotUntilASeek() throws SQLException {
         open(Mode.COPY);
         send(LOST, 0, 0);
-        send(LOST, 1, 2);
+        // Version 0.2.0 has written offsets out of order.
+        db.execute(
+                "insert into visits values (2); insert into penstock_sink_batches values ('test', 'lost', 1, 2, 2, '{2}')");
 
         send(restored(1, false), 0, 0, 1, 2, 3);
         assertThat(db.rows("visits")).containsExactly("(0)", "(1)", "(2)", "(3)");

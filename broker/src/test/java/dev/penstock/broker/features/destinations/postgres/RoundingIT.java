@@ -47,15 +47,15 @@ class RoundingIT {
             throws SQLException {
         db.execute("create domain price as numeric(5,2); create table t (id int primary key, v " + own + ")");
         TableVersion version = script.version(1, "t", column(2, "v", source));
-        SinkEvent held = script.insert(version, 2, "'v':" + wider);
+        SinkEvent fitting = script.insert(version, 1, "'v':" + fits); SinkEvent held = script.insert(version, 2, "'v':" + wider);
         PostgresSink sink = db.open(1, Mode.COPY);
 
-        List<Outcome> outcomes = script.send(sink, script.insert(version, 1, "'v':" + fits), held);
+        List<Outcome> outcomes = script.send(sink, fitting, held);
 
         assertThat(outcomes)
                 .extracting(Outcome::fault)
                 .as("%s", outcomes)
-                .containsExactly(Outcome.Fault.NONE, Outcome.Fault.DESTINATION);
+                .containsExactly(Outcome.Fault.NONE, Outcome.Fault.NEEDS_REPAIR);
         String reason = outcomes.get(1).reason();
         db.execute(reason.substring(reason.indexOf("ALTER TABLE")));
         script.write(sink, held);
@@ -72,7 +72,7 @@ class RoundingIT {
                         script.insert(script.version(1, "t", column(2, "v", "text")), 1, "'v':'private'"))
                 .get(0);
 
-        assertThat(held.fault()).isEqualTo(Outcome.Fault.DESTINATION);
+        assertThat(held.fault()).isEqualTo(Outcome.Fault.NEEDS_REPAIR);
         assertThat(held.reason()).contains("TYPE text").doesNotContain("private");
     }
 

@@ -3,11 +3,13 @@ package dev.penstock.broker.features.destinations.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.Sequence;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.TestEvents;
 import dev.penstock.storage.model.Action;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 
@@ -51,6 +53,32 @@ final class Script {
 
     List<Outcome> sendTo(PostgresSink sink) {
         return sink.send(new SinkBatch(take(), 1, 1)).join();
+    }
+
+    /** Sends the events as a part of one transaction. */
+    List<Outcome> sendPart(PostgresSink sink, boolean continues, boolean ends) {
+        return sink.send(asPart(new SinkBatch(take(), 1, 1), continues, ends)).join();
+    }
+
+    static SinkBatch asPart(SinkBatch batch, boolean continues, boolean ends) {
+        BitSet last = new BitSet();
+        last.set(batch.events().size() - 1, ends);
+        return batch.with(new Sequence(0, continues, last, false, false));
+    }
+
+    void commitTo(PostgresSink sink) {
+        assertThat(sendPart(sink, false, true)).containsOnly(Outcome.ACCEPTED);
+    }
+
+    /** Adds a change of a row with the key id and these other members. */
+    Script row(Action action, String table, int id, String members) {
+        return add(
+                action,
+                table,
+                "{'id':" + id + "}",
+                "{'id':" + id + (members.isEmpty() ? "" : ",") + members + "}",
+                "{}",
+                "[]");
     }
 
     void writeTo(PostgresSink sink) {

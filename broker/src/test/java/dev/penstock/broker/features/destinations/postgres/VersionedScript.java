@@ -17,8 +17,10 @@ import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** A stream with versions in memory. It makes events, sends them, and keeps what the sink asks for. A single quote stands for a double one. */
@@ -26,6 +28,8 @@ final class VersionedScript implements SourceTables {
 
     final List<Integer> backfills = new ArrayList<>();
     final List<String> reports = new ArrayList<>();
+    final Set<TableName> backfilling = new HashSet<>();
+    List<String> warnings = List.of();
     boolean refusesBackfills;
     long generation = 1;
 
@@ -110,5 +114,15 @@ final class VersionedScript implements SourceTables {
     @Override
     public void reportStale(String reason) {
         reports.add(reason);
+    }
+
+    @Override
+    public Set<TableName> backfilling(long offset) {
+        return Set.copyOf(backfilling);
+    }
+
+    @Override
+    public void warn(List<String> found) {
+        warnings = found;
     }
 }

@@ -1,0 +1,71 @@
+package dev.penstock.broker.features.destinations.postgres;
+
+import dev.penstock.sinks.Migration;
+import dev.penstock.sinks.SourceTables;
+import dev.penstock.storage.model.StreamTables;
+import dev.penstock.storage.model.TableName;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Keeps what a transaction asks of the cluster until just before its commit. So an attempt that is rolled back starts no backfill, and a
+ * leader that fails in between repeats the request and does not lose it. Only the sink's thread uses it.
+ */
+final class PendingRequests implements SourceTables {
+
+    private final SourceTables cluster;
+    private final Set<Integer> backfills = new LinkedHashSet<>();
+    private final Map<Integer, Boolean> comparisons = new LinkedHashMap<>();
+    private final Set<String> reports = new LinkedHashSet<>();
+
+    PendingRequests(SourceTables cluster) {
+        this.cluster = cluster;
+    }
+
+    void send() {
+        backfills.forEach(cluster::backfill);
+        comparisons.forEach(cluster::verify);
+        reports.forEach(cluster::reportStale);
+    }
+
+    @Override
+    public void backfill(int tableId) {
+        backfills.add(tableId);
+    }
+
+    @Override
+    public void verify(int tableId, boolean repair) {
+        comparisons.merge(tableId, repair, Boolean::logicalOr);
+    }
+
+    @Override
+    public void reportStale(String reason) {
+        reports.add(reason);
+    }
+
+    @Override
+    public StreamTables versions() {
+        return cluster.versions();
+    }
+
+    @Override
+    public boolean wasBackfilling(Migration migration) {
+        return backfills.contains(migration.after().tableId()) || cluster.wasBackfilling(migration);
+    }
+
+    @Override
+    public Set<TableName> backfilling(long offset) {
+        Set<TableName> all = new HashSet<>(cluster.backfilling(offset));
+        backfills.forEach(tableId -> versions().history(tableId).forEach(version -> all.add(version.name())));
+        return all;
+    }
+
+    @Override
+    public void warn(List<String> warnings) {
+        cluster.warn(warnings);
+    }
+}

@@ -1,0 +1,325 @@
+package dev.penstock.broker.features.destinations.postgres;
+
+import dev.penstock.sinks.BatchMemory;
+import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.SinkBatch;
+import dev.penstock.sinks.SinkEvent;
+import dev.penstock.sinks.SourceTables;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.TableName;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The open transaction at the destination, which holds whole transactions of the source and the position. It is written in parts, and
+ * keeps nothing of a part in memory but the last one. Only the sink's thread uses it.
+ */
+final class Transaction {
+
+    /** A check that had waited until the commit has failed, so any event of the transaction may be to blame. */
+    static final class RefusedCommit extends SQLException {
+        private static final long serialVersionUID = 1;
+        final SQLException violation;
+
+        RefusedCommit(SQLException violation) {
+            super(violation);
+            this.violation = violation;
+        }
+    }
+
+    /** The foreign keys were suspended for one transaction of the source, and are violated at its end too. */
+    static final Outcome HAS_ORPHANS = Outcome.deferred("the transaction is written again with checks of foreign keys");
+
+    static final Outcome ALTERED = Outcome.unavailable("a table of the destination is being altered");
+
+    private final Session session;
+    private final PostgresSettings settings;
+    private final Feedback feedback;
+    private final Position position;
+    private final Repeats repeats;
+    private final Tables tables;
+    private final Routes routes;
+    private final CopyChanges copies;
+    private final ForeignKeys foreignKeys;
+    private final ChangeWriter.Parts parts;
+    private final Warnings warnings;
+    private final Suspension suspension = new Suspension();
+    /** The changes of the present batch, by the offsets of their events. */
+    private final Map<Long, Change> changes = new HashMap<>();
+
+    private PendingRequests requests = new PendingRequests(SourceTables.NONE);
+    private boolean isOpen;
+    private boolean hasParts;
+    private long firstOffset;
+    private boolean hasDeferredChecks;
+    private boolean hasFiredTriggers;
+
+    Transaction(Session session, PostgresSettings settings, Source source, long term) {
+        this.session = session;
+        this.settings = settings;
+        this.feedback = new Feedback(session, source);
+        this.position = new Position(session, settings, term);
+        this.repeats = new Repeats(session, settings, source, position);
+        this.tables = new Tables(session, settings, feedback);
+        this.routes = new Routes(session, settings, source, tables);
+        this.copies = new CopyChanges(settings, source, tables, routes);
+        this.foreignKeys = new ForeignKeys(session);
+        this.parts = new ChangeWriter.Parts(
+                session, source, new BulkInserts(session), foreignKeys, new EarlyDeletes(session, settings));
+        this.warnings = new Warnings(settings);
+    }
+
+    /** Checks the destination and creates the tables of the position, in a transaction that the caller ends. */
+    void prepare() throws SQLException, NotWritten {
+        session.begin();
+        feedback.refuseCopyOntoItself(settings);
+        position.prepare();
+        routes.prepare();
+        feedback.refusePublished(position.tables());
+    }
+
+    boolean isOpen() {
+        return isOpen;
+    }
+
+    void endBatch() {
+        changes.clear();
+        routes.endBatch();
+    }
+
+    /** Returns what an event of the present batch has tried to do. */
+    Optional<Change> changeOf(SinkEvent event) {
+        return Optional.ofNullable(changes.get(event.offset()));
+    }
+
+    /**
+     * Writes events from the beginning of a range, and commits if the last of them ends its transaction. After an exception the caller calls
+     * {@link #undoPart} or {@link #rollback}.
+     *
+     * @return the index after the last event that it has written
+     */
+    int write(SinkBatch given, int from, int limit, Deadline deadline) throws SQLException, NotWritten {
+        SinkEvent first = given.events().get(from);
+        beginPart(given, first);
+        SinkBatch batch = given.with(requests);
+        int to = endOfPart(batch, from, limit);
+        List<SinkEvent> events = position.unwritten(batch, batch.events().subList(from, to));
+        writeEvents(events, batch, isReplay(first, batch), deadline);
+        position.list(batch, events);
+        if (batch.sequence().endsTransaction(to - 1)) {
+            commit(batch, batch.events().subList(batch.sequence().startOfTransaction(from), to), deadline);
+        } else {
+            if (!hasFiredTriggers) {
+                tryDeferredChecks();
+            }
+            if (hasParts) {
+                session.execute("release part");
+            }
+            hasParts = true;
+        }
+        return to;
+    }
+
+    private void beginPart(SinkBatch batch, SinkEvent first) throws SQLException, NotWritten {
+        if (isOpen) {
+            session.execute("savepoint part");
+            return;
+        }
+        isOpen = true;
+        firstOffset = first.offset();
+        requests = new PendingRequests(batch.tables());
+        session.begin();
+        position.lock(batch);
+    }
+
+    /** What is allowed for a replay or for one transaction must not apply to the events after it. */
+    private int endOfPart(SinkBatch batch, int from, int limit) {
+        boolean isReplay = isReplay(batch.events().get(from), batch);
+        for (int i = from + 1; i < limit; i++) {
+            if (batch.sequence().endsTransaction(i - 1)
+                    && (suspension.isFor(firstOffset)
+                            || isReplay != isReplay(batch.events().get(i), batch))) {
+                return i;
+            }
+        }
+        return limit;
+    }
+
+    private boolean isReplay(SinkEvent event, SinkBatch batch) {
+        return settings.mode() == PostgresSettings.Mode.COPY
+                && !batch.sequence().redriven()
+                && position.isReplay(event);
+    }
+
+    private void writeEvents(List<SinkEvent> events, SinkBatch batch, boolean isReplay, Deadline deadline)
+            throws SQLException, NotWritten {
+        List<SinkEvent> pending = new ArrayList<>();
+        long excessBytes = 0;
+        for (SinkEvent event : events) {
+            deadline.check();
+            if (routes.mayAlter(event, () -> changesOf(pending).stream().map(Change::route))) {
+                flush(pending, batch, isReplay, deadline);
+                pending.clear();
+            }
+            if (event.action() == Action.SCHEMA) {
+                tryDeferredChecks();
+            }
+            Optional<Change> change = settings.mode() == PostgresSettings.Mode.COPY
+                    ? copies.of(event, batch, isReplay)
+                    : Optional.of(AuditRows.of(event, settings.target(event), tables));
+            long bytes = change.map(Change::bytes).orElse(0L);
+            Change.checkSize(bytes);
+            // The runner has reserved two copies of each event for the sink.
+            excessBytes += bytes - 2L * event.json().length;
+            if (excessBytes > 0 && !batch.memory().reserve(excessBytes)) {
+                throw new NotWritten(BatchMemory.WAITS);
+            }
+            if (change.isPresent()) {
+                changes.put(event.offset(), change.get());
+                pending.add(event);
+            }
+        }
+        flush(pending, batch, isReplay, deadline);
+    }
+
+    private List<Change> changesOf(List<SinkEvent> events) {
+        List<Change> all = new ArrayList<>(events.size());
+        events.forEach(event -> changeOf(event).ifPresent(all::add));
+        return all;
+    }
+
+    private void flush(List<SinkEvent> events, SinkBatch batch, boolean isReplay, Deadline deadline)
+            throws SQLException, NotWritten {
+        List<Change> wanted = changesOf(repeats.without(events, batch));
+        Map<TableName, TargetTable> targets = new LinkedHashMap<>();
+        wanted.forEach(change -> targets.put(change.table().name(), change.table()));
+        feedback.refusePublished(Stream.concat(position.tables().stream(), targets.keySet().stream())
+                .toList());
+        if (wanted.isEmpty()) {
+            return;
+        }
+        note(targets.values());
+        CopyPhase phase =
+                new CopyPhase(isReplay, requests.backfilling(events.get(0).offset()));
+        if (isReplay && position.wasPassed(events.get(0))) {
+            reportRepeatedRows(wanted, phase);
+        }
+        new ChangeWriter(parts, batch, phase, deadline).write(wanted, suspension.applies(firstOffset, phase, wanted));
+        // A cast to a column's former type can lose digits without an error. By now the tables are locked.
+        if (!new TableCatalog(session).areCurrent(targets.values())) {
+            throw new NotWritten(ALTERED);
+        }
+    }
+
+    private void note(Collection<TargetTable> targets) {
+        boolean isNew = false;
+        for (TargetTable table : targets) {
+            isNew |= warnings.add(table);
+            hasDeferredChecks |= table.constraints().deferrable();
+            hasFiredTriggers |= table.constraints().hasTriggers();
+        }
+        if (isNew) {
+            requests.warn(warnings.standing());
+        }
+    }
+
+    private void reportRepeatedRows(List<Change> replayed, CopyPhase phase) {
+        replayed.stream()
+                .filter(change -> change.findsByValues() || change.kind() == Change.Kind.APPEND)
+                .filter(change -> !phase.isBackfilling(change))
+                .map(change -> change.route().source())
+                .distinct()
+                .forEach(table -> requests.reportStale("a replay may have repeated changes of " + table.text()
+                        + ", which has no key; start a backfill of it for this sink"));
+    }
+
+    /** Pending checks keep Postgres from altering a table, and those of millions of rows would outlast the timeout at the commit. */
+    private void tryDeferredChecks() throws SQLException, NotWritten {
+        hasDeferredChecks = hasDeferredChecks
+                && session.attempt(session::checkDeferred, "23", "P0").isPresent();
+    }
+
+    private void commit(SinkBatch batch, List<SinkEvent> events, Deadline deadline) throws SQLException, NotWritten {
+        SinkEvent last = events.get(events.size() - 1);
+        if (hasDeferredChecks) {
+            try {
+                session.checkDeferred();
+            } catch (SQLException e) {
+                throw new RefusedCommit(e);
+            }
+        }
+        new DeferrableKeys(session).check(changesOf(events));
+        if (suspension.isFor(firstOffset) && !isReplay(last, batch)) {
+            if (foreignKeys.check().isPresent()) {
+                suspension.endForTransaction(deadline.nowMillis());
+                throw new NotWritten(HAS_ORPHANS);
+            }
+        } else if (foreignKeys.hasUnchecked()
+                && position.endsReplay(last)
+                && requests.backfilling(last.offset() + 1).isEmpty()) {
+            foreignKeys.check().ifPresent(requests::reportStale);
+        }
+        position.store(batch, last);
+        requests.send();
+        session.commit();
+        ended();
+    }
+
+    /** Takes back the part that has failed, and keeps the earlier ones. */
+    void undoPart() throws SQLException {
+        if (hasParts) {
+            session.execute("rollback to part; release part");
+            hasDeferredChecks = true;
+            forget();
+        } else {
+            rollback();
+        }
+    }
+
+    void rollback() throws SQLException {
+        ended();
+        forget();
+        session.rollback();
+    }
+
+    private void ended() {
+        isOpen = false;
+        hasParts = false;
+        hasDeferredChecks = false;
+        hasFiredTriggers = false;
+    }
+
+    private void forget() {
+        routes.forgetAll();
+        foreignKeys.rolledBack();
+    }
+
+    /** Suspends the foreign keys if a backfill may still bring the missing parent. Returns false if that changes nothing. */
+    boolean suspendForBackfill(SQLException violation, SinkEvent event) throws SQLException {
+        List<TableName> incomplete = requests.backfilling(event.offset()).stream()
+                .flatMap(table -> settings.home(table, event).stream())
+                .toList();
+        return !incomplete.isEmpty() && foreignKeys.refersTo(violation, incomplete) && suspension.beginForBackfill();
+    }
+
+    /** Suspends the foreign keys for the transaction that has just failed. Returns false if that was tried a short while ago. */
+    boolean suspendForTransaction(long nowMillis) {
+        return suspension.beginForTransaction(firstOffset, nowMillis);
+    }
+
+    /** Stores a refusal in a transaction of its own, because a restored cluster would take a skipped event for one that is written. */
+    void storeRefusal(SinkBatch batch, SinkEvent event) throws SQLException {
+        if (repeats.matter(event)) {
+            session.begin();
+            position.storeRefusal(batch, event.offset());
+            session.commit();
+        }
+    }
+}
