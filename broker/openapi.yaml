@@ -5374,6 +5374,50 @@ paths:
           $ref: "#/components/responses/Problem.UNKNOWN_GROUP"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+  /v1/sinks/{sink}/skip:
+    post:
+      operationId: skipSinkEvent
+      tags:
+      - sinks
+      summary: Leave out the event at which a sink is held.
+      description: The destination then lacks it.
+      security:
+      - bearer:
+        - admin
+      parameters:
+      - name: sink
+        in: path
+        schema:
+          type: string
+        required: true
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SkipRequest"
+      responses:
+        "200":
+          description: The event that is left out.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Skipped"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.UNKNOWN_GROUP"
+        "409":
+          $ref: "#/components/responses/Problem.GROUP_CHANGED"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
   /api/http_pull_consumers/{group}/receive:
     post:
       operationId: sequinConsumerReceive
@@ -8354,6 +8398,42 @@ components:
       required:
       - group
       - state
+    HeldAt:
+      type: object
+      properties:
+        offset:
+          type: string
+          pattern: "^[0-9]{16,19}$"
+        id:
+          type: string
+        action:
+          type: string
+        table:
+          type:
+          - string
+          - "null"
+        key:
+          type: string
+          description: "The first 200 bytes of the row's key as JSON, if it has one."
+        attempts:
+          type: integer
+          format: int32
+          description: How often the destination has refused it under the present leader.
+        since:
+          type: string
+          format: date-time
+        withheld:
+          type: array
+          items:
+            type: string
+          description: The members that the key may not see. Missing if there are none.
+      required:
+      - offset
+      - id
+      - action
+      - table
+      - attempts
+      - since
     IssuedKey:
       type: object
       properties:
@@ -8629,7 +8709,7 @@ components:
           type: integer
           minimum: 0
           maximum: 2147483647
-          description: "Failed deliveries after which a message becomes a dead letter. Default: 10."
+          description: "Failed deliveries after which a message becomes a dead letter. Default: 0, no limit."
         dead_letter_group:
           type: string
           description: "Group of the same stream and ordering that receives the dead letters as messages. Default: '', dead letters are kept."
@@ -8861,7 +8941,7 @@ components:
           type: integer
           minimum: 0
           maximum: 2147483647
-          description: "Failed deliveries after which a message becomes a dead letter. Default: 10."
+          description: "Failed deliveries after which a message becomes a dead letter. Default: 0, no limit."
         dead_letter_group:
           type: string
           description: "Group of the same stream and ordering that receives the dead letters as messages. Default: '', dead letters are kept."
@@ -8959,7 +9039,7 @@ components:
           type: integer
           minimum: 0
           maximum: 2147483647
-          description: "Failed deliveries after which a message becomes a dead letter. Default: 10."
+          description: "Failed deliveries after which a message becomes a dead letter. Default: 0, no limit."
         dead_letter_group:
           type: string
           description: "Group of the same stream and ordering that receives the dead letters as messages. Default: '', dead letters are kept."
@@ -9063,7 +9143,7 @@ components:
           type: integer
           minimum: 0
           maximum: 2147483647
-          description: "Failed deliveries after which a message becomes a dead letter. Default: 10."
+          description: "Failed deliveries after which a message becomes a dead letter. Default: 0, no limit."
         dead_letter_group:
           type: string
           description: "Group of the same stream and ordering that receives the dead letters as messages. Default: '', dead letters are kept."
@@ -9179,7 +9259,7 @@ components:
           type: integer
           minimum: 0
           maximum: 2147483647
-          description: "Failed deliveries after which a message becomes a dead letter. Default: 10."
+          description: "Failed deliveries after which a message becomes a dead letter. Default: 0, no limit."
         dead_letter_group:
           type: string
           description: "Group of the same stream and ordering that receives the dead letters as messages. Default: '', dead letters are kept."
@@ -9286,7 +9366,7 @@ components:
           type: integer
           minimum: 0
           maximum: 2147483647
-          description: "Failed deliveries after which a message becomes a dead letter. Default: 10."
+          description: "Failed deliveries after which a message becomes a dead letter. Default: 0, no limit."
         dead_letter_group:
           type: string
           description: "Group of the same stream and ordering that receives the dead letters as messages. Default: '', dead letters are kept."
@@ -10661,6 +10741,9 @@ components:
           - string
           - "null"
           description: Why its messages wait now.
+        held:
+          $ref: "#/components/schemas/HeldAt"
+          description: "The event that the destination refuses, for the reason in `failure`. Nothing after it is written."
         gap:
           anyOf:
           - $ref: "#/components/schemas/SinkGap"
@@ -10957,6 +11040,23 @@ components:
       - type: string
       - minimum: 0
       description: "Bytes, or text such as `20GiB`."
+    SkipRequest:
+      type: object
+      properties:
+        offset:
+          $ref: "#/components/schemas/OffsetInput"
+          description: Skips only if the sink is held at this offset.
+        transaction:
+          type: boolean
+          description: Also skips all events of its transaction that are not written yet. The default is `false`.
+      additionalProperties: false
+    Skipped:
+      type: object
+      properties:
+        skipped:
+          $ref: "#/components/schemas/HeldAt"
+      required:
+      - skipped
     SkippedEntry:
       type: object
       description: "An entry of the Raft log that no node could apply, and that an operator has skipped."
@@ -11625,6 +11725,11 @@ components:
           description: Why the destination cannot be used.
         destination:
           type: string
+        warnings:
+          type: array
+          items:
+            type: string
+          description: "What does not stop the sink but may hurt, with the fix. It is absent if there is nothing."
         status:
           type:
           - integer

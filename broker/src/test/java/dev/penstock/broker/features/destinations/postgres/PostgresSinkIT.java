@@ -222,7 +222,10 @@ class PostgresSinkIT {
         cluster.sql("create table stock (id int primary key, amount text)");
         query("reports", "create table stock (id int primary key, amount int); select 1");
         publish("stock");
-        post("/v1/sinks", sink("stock", url("reports"), "'max_deliveries':3,'filter':{'tables':['public.stock']}"), 201);
+        post(
+                "/v1/sinks",
+                sink("stock", url("reports"), "'max_deliveries':3,'filter':{'tables':['public.stock']}"),
+                201);
 
         cluster.sql("insert into stock values (1, '1'), (2, 'many'), (3, '3')");
         awaitRows("stock", "stock", List.of("(1,1)", "(3,3)"));
@@ -232,7 +235,7 @@ class PostgresSinkIT {
                         .contains("\"held\":{", "no column \\\"shelf\\\"", "\"dead_letters\":1"));
 
         query("reports", "alter table stock add shelf text; select 1");
-        
+
         awaitRows("stock", "stock", List.of("(1,1,)", "(3,3,)", "(4,4,top)"));
     }
 

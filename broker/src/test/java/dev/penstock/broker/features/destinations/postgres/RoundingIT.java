@@ -47,7 +47,8 @@ class RoundingIT {
             throws SQLException {
         db.execute("create domain price as numeric(5,2); create table t (id int primary key, v " + own + ")");
         TableVersion version = script.version(1, "t", column(2, "v", source));
-        SinkEvent fitting = script.insert(version, 1, "'v':" + fits); SinkEvent held = script.insert(version, 2, "'v':" + wider);
+        SinkEvent fitting = script.insert(version, 1, "'v':" + fits);
+        SinkEvent held = script.insert(version, 2, "'v':" + wider);
         PostgresSink sink = db.open(1, Mode.COPY);
 
         List<Outcome> outcomes = script.send(sink, fitting, held);
