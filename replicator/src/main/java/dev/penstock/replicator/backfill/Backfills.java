@@ -17,6 +17,7 @@ import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BackfillState.Phase;
 import dev.penstock.storage.model.ChangeEvent;
+import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.ForeignText;
@@ -278,7 +279,7 @@ public final class Backfills implements AutoCloseable {
 
     private void begin(long nowNanos) {
         List<BackfillState> running = log.backfills().stream()
-                .filter(one -> one.phase() == Phase.RUNNING)
+                .filter(one -> one.phase() == Phase.RUNNING && !isOfDocuments(one))
                 .toList();
         waits.keepOnly(running.stream().map(BackfillState::id).toList());
         if (running.isEmpty() && works.isEmpty()) {
@@ -295,6 +296,13 @@ public final class Backfills implements AutoCloseable {
             }
             begin(next.get(), nowNanos);
         }
+    }
+
+    private boolean isOfDocuments(BackfillState one) {
+        return one.schema().equals(DocumentDefinition.SCHEMA)
+                && log.documents()
+                        .flatMap(documents -> documents.definition(one.table()))
+                        .isPresent();
     }
 
     private boolean isFree(BackfillState one) {

@@ -12,7 +12,9 @@ public interface SourceServer {
     RowReader rows();
 
     /** Returns a reader of documents, which connects at its first use. */
-    DocumentSource documents(NumberForms forms, int maxEventBytes);
+    default DocumentSource documents(NumberForms forms, int maxEventBytes) {
+        throw new UnsupportedOperationException("this server cannot join tables");
+    }
 
     /** Probe, which connects at its first use. */
     SourceProbe probe();

@@ -1,6 +1,7 @@
 package dev.penstock.replicator.flow;
 
 import dev.penstock.replicator.backfill.Backfills;
+import dev.penstock.replicator.documents.DocumentBuilders;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceProbe;
 import dev.penstock.replicator.log.BatchAssembler;
@@ -25,6 +26,7 @@ final class Markers {
     private final BatchAssembler batches;
     private final PendingAppends pendingAppends;
     private final Backfills backfills;
+    private final DocumentBuilders documents;
     private final TableVersions versions;
     private final MigrationWatch migrations;
 
@@ -39,6 +41,7 @@ final class Markers {
             BatchAssembler batches,
             PendingAppends pendingAppends,
             Backfills backfills,
+            DocumentBuilders documents,
             TableVersions versions,
             MigrationWatch migrations,
             Lsn walEnd) {
@@ -46,6 +49,7 @@ final class Markers {
         this.batches = batches;
         this.pendingAppends = pendingAppends;
         this.backfills = backfills;
+        this.documents = documents;
         this.versions = versions;
         this.migrations = migrations;
         this.walEnd = walEnd;
@@ -58,7 +62,10 @@ final class Markers {
         }
         if (content.startsWith(MigrationWatch.QUIET_MARKER)) {
             mayLackVersions = true;
-        } else if (!backfills.awaits(content) && !migrations.awaits(content) && log.retraces()) {
+        } else if (!backfills.awaits(content)
+                && !documents.awaits(content)
+                && !migrations.awaits(content)
+                && log.retraces()) {
             diverge(nowNanos);
         }
     }
@@ -76,6 +83,7 @@ final class Markers {
     /** The marker was alone in its transaction. */
     void arrived(String content, TableVersions.Marker place, long nowNanos) throws SourceFault {
         backfills.markerArrived(content, place, nowNanos);
+        documents.markerArrived(content, place, nowNanos);
         migrations.markerArrived(content, place, nowNanos);
     }
 

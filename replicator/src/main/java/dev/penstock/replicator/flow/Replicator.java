@@ -154,6 +154,7 @@ public final class Replicator implements AutoCloseable {
                 LockSupport.parkNanos(this, Math.min(waitNanos, LONGEST_WAIT_NANOS));
             }
         }
+        loop.disconnect();
     }
 
     private boolean mayYield() {

@@ -470,7 +470,8 @@ final class SourceLoop {
                 + " resync', which reads all rows again, or 'penstock sources accept-gap', which goes on without them";
     }
 
-    private void disconnect() {
+    /** Also ends the builders of documents. */
+    void disconnect() {
         opener = null;
         acceptance = null;
         if (run != null) {

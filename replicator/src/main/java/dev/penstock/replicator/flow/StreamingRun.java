@@ -2,6 +2,7 @@ package dev.penstock.replicator.flow;
 
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.backfill.Backfills;
+import dev.penstock.replicator.documents.DocumentBuilders;
 import dev.penstock.replicator.feed.ChangeFeed;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceServer;
@@ -48,6 +49,7 @@ final class StreamingRun {
     private final BatchAssembler batches;
     private final ChangeAssembler changes;
     private final Backfills backfills;
+    private final DocumentBuilders documents;
     private final MigrationWatch migrations;
     private final IdleSlotAdvance idleAdvance;
     private final StatusReporter reporter;
@@ -103,6 +105,14 @@ final class StreamingRun {
                 limits.maxEventBytes(),
                 wake,
                 nowNanos);
+        this.documents = new DocumentBuilders(
+                log,
+                () -> rows.server().documents(config.numbers(), limits.maxEventBytes()),
+                batches,
+                pendingAppends,
+                versions,
+                wake,
+                nowNanos);
         this.changes = new ChangeAssembler(
                 config.slot(),
                 state.epoch(),
@@ -113,7 +123,7 @@ final class StreamingRun {
                 batches,
                 backfills,
                 versions,
-                new Markers(log, batches, pendingAppends, backfills, versions, migrations, opened.walEnd()),
+                new Markers(log, batches, pendingAppends, backfills, documents, versions, migrations, opened.walEnd()),
                 new CurrentContext(log::featureLevel));
         this.idleAdvance = new IdleSlotAdvance(log, wake, nowNanos);
         this.reporter = new StatusReporter(feed, flushed, watches.silence(), limits.walSenderTimeoutMillis());
@@ -143,6 +153,7 @@ final class StreamingRun {
         int taken = readable ? read(nowNanos) : 0;
         boolean drained = readable && taken < MESSAGES_PER_STEP;
         backfills.step(nowNanos);
+        documents.step(nowNanos);
         migrations.step(written(), nowNanos);
         board.backfillWaits(backfills.waits(nowNanos));
         batches.closeIfDue(drained, pendingAppends.isEmpty(), nowNanos);
@@ -235,6 +246,7 @@ final class StreamingRun {
         watches.commits().storedUpTo(Lsn.ZERO);
         board.backfillWaits(Map.of());
         backfills.close();
+        documents.close();
     }
 
     /** Proposes all assembled batches, before a stop without loss. */
@@ -247,6 +259,7 @@ final class StreamingRun {
         while (stored != null) {
             accepted = true;
             flushed.stored(stored.endLsn());
+            documents.logGrew();
             lastCommitMicros = Math.max(lastCommitMicros, stored.maxCommitMicros());
             stored = pendingAppends.takeStored();
         }

@@ -109,6 +109,11 @@ public interface ReplicatedLog {
     /** Advances the backfill by a chunk without rows to store. */
     CompletableFuture<Outcome> advance(Chunk chunk);
 
+    /** Empty for a log that cannot have documents. */
+    default Optional<DocumentLog> documents() {
+        return Optional.empty();
+    }
+
     /** True while a restored log may be storing again what a lost cluster had at the same offsets. */
     boolean retraces();
 

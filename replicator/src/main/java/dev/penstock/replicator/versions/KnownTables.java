@@ -44,11 +44,17 @@ final class KnownTables {
     /** The end of the snapshot in which the catalog was last read for a change of each table, by oid. */
     private final Map<Integer, Long> describedAt = new HashMap<>();
 
+    private final DerivedTables derived = new DerivedTables();
+
     private int lastNumber;
 
     KnownTables(String systemId, StreamTables stored) {
         this.systemId = systemId;
         stored.all().forEach(one -> add(one.version()));
+    }
+
+    DerivedTables derived() {
+        return derived;
     }
 
     int lastNumber() {
@@ -65,6 +71,10 @@ final class KnownTables {
 
     void add(TableVersion version) {
         lastNumber = version.number();
+        if (version.isDerived()) {
+            derived.add(version);
+            return;
+        }
         if (version.isDropped()) {
             idsByPlace.remove(Place.of(version));
         } else {

@@ -28,9 +28,7 @@ record Migration(Optional<TableVersion> before, TableVersion after) {
     }
 
     ChangeEvent event(SourcePosition at, long commitMicros, int xid) {
-        EventSubject table = EventSubject.table(
-                        after.name().schema(), after.name().table(), after.key())
-                .withVersion(after.number());
+        EventSubject table = EventSubject.of(after);
         EventSubject subject = before.map(TableVersion::name)
                 .filter(name -> !name.equals(after.name()))
                 .map(table::renamedFrom)

@@ -1,6 +1,7 @@
 package dev.penstock.replicator.versions;
 
 import dev.penstock.replicator.feed.CatalogView;
+import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession;
 import dev.penstock.replicator.feed.TableShape;
@@ -8,8 +9,10 @@ import dev.penstock.replicator.log.BatchAssembler;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.render.TableRenderer;
+import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
+import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -131,6 +134,42 @@ public final class TableVersions {
                         Stream.of(announced),
                         announced.shape().map(shape -> Sighting.inCatalog(shape, view, view.walEnd())).stream())
                 .map(known::compare));
+    }
+
+    // ---- tables of documents ----
+
+    /** Gives a table of documents the version that its plan calls for. */
+    public void derive(DocumentPlan plan, Marker marker, long nowNanos) {
+        known.derived().replacedBy(plan).ifPresent(this::dropDerived);
+        Migration migration =
+                known.derived().compare(plan, known.lastNumber() + 1, marker.at.commitLsn(), marker.commitMicros);
+        if (migration.needsVersion()) {
+            apply(migration, Optional.of(marker), nowNanos);
+        }
+        batches.closeVersions(nowNanos);
+    }
+
+    /** Returns the subject of the next documents of a table that was {@linkplain #derive derived}. */
+    public EventSubject ofDocuments(TableName name) {
+        return EventSubject.of(known.derived().live(name).orElseThrow());
+    }
+
+    /** Marks all other tables of documents as dropped. That has no event, so that copies of them stay. */
+    public void keepDerived(Set<TableName> defined, long nowNanos) {
+        for (TableVersion table : known.derived().live()) {
+            if (!defined.contains(table.name()) && batches.mayCloseVersions()) {
+                dropDerived(table);
+                batches.closeVersions(nowNanos);
+            }
+        }
+    }
+
+    private void dropDerived(TableVersion table) {
+        add(NextVersion.dropped(
+                table,
+                known.lastNumber() + 1,
+                batches.lastAdded().commitLsn(),
+                table.origin().micros()));
     }
 
     // ---- what only the catalog shows ----

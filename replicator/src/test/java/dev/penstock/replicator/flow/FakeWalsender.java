@@ -2,7 +2,6 @@ package dev.penstock.replicator.flow;
 
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.ChangeFeed;
-import dev.penstock.replicator.feed.DocumentSource;
 import dev.penstock.replicator.feed.RowReader;
 import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.replicator.feed.SourceFault;
@@ -14,7 +13,6 @@ import dev.penstock.replicator.feed.SourceSession.TimelineSwitch;
 import dev.penstock.replicator.pgoutput.PgOutputBytes;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.pgoutput.TypeDefinition;
-import dev.penstock.replicator.render.NumberForms;
 import dev.penstock.storage.model.Lsn;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -159,11 +157,6 @@ final class FakeWalsender {
     /** Server as one node reaches it. */
     SourceServer serverFor(String applicationName) {
         return new SourceServer() {
-            @Override
-            public DocumentSource documents(NumberForms forms, int maxEventBytes) {
-                throw new UnsupportedOperationException();
-            }
-
             @Override
             public SourceSession connect() throws SourceFault {
                 if (random.nextInt(20) == 0) {

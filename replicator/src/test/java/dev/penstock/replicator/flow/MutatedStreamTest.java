@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.ThreadMXBean;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.backfill.Backfills;
+import dev.penstock.replicator.documents.DocumentBuilders;
 import dev.penstock.replicator.feed.ChangeFeed;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceServer;
@@ -164,7 +165,22 @@ class MutatedStreamTest {
                 batches,
                 none,
                 versions,
-                new Markers(log, batches, pending, none, versions, migrations, Lsn.ZERO),
+                new Markers(
+                        log,
+                        batches,
+                        pending,
+                        none,
+                        new DocumentBuilders(
+                                log,
+                                () -> server.documents(NumberForms.USUAL, 1 << 20),
+                                batches,
+                                pending,
+                                versions,
+                                () -> {},
+                                0),
+                        versions,
+                        migrations,
+                        Lsn.ZERO),
                 new CurrentContext(() -> TransactionContext.FEATURE_LEVEL));
     }
 

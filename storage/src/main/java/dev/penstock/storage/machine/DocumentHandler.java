@@ -38,10 +38,11 @@ final class DocumentHandler {
                 DocumentTable.get(entry.tx, c.streamId(), definition.name()).orElse(null);
         if (was != null) {
             boolean rebuilds = c.rebuild() || !was.definition().root().equals(definition.root());
+            DocumentProgress progress = rebuilds ? was.progress().withProblem(Optional.empty()) : was.progress();
             DocumentTable.put(
                     entry.tx,
                     new DocumentState(
-                            c.streamId(), was.id(), was.revision() + (rebuilds ? 1 : 0), definition, was.progress()));
+                            c.streamId(), was.id(), was.revision() + (rebuilds ? 1 : 0), definition, progress));
         } else if (DocumentTable.all(entry.tx, c.streamId()).size() < DocumentDefinition.MAX_PER_SOURCE) {
             DocumentTable.put(
                     entry.tx,

@@ -81,8 +81,12 @@ public record DocumentProgress(
         return problem.filter(Problem::broken).isPresent();
     }
 
-    public DocumentProgress with(long newToken, Problem newProblem) {
+    public DocumentProgress withToken(long next) {
+        return new DocumentProgress(next, revision, position, linkSet, shape, mustTruncate, scans, oversized, problem);
+    }
+
+    public DocumentProgress withProblem(Optional<Problem> newProblem) {
         return new DocumentProgress(
-                newToken, revision, position, linkSet, shape, mustTruncate, scans, oversized, Optional.of(newProblem));
+                token, revision, position, linkSet, shape, mustTruncate, scans, oversized, newProblem);
     }
 }

@@ -75,6 +75,7 @@ class DocumentsTest {
 
         apply(new DocumentCommand.PutDocuments(1, ORDERS, true));
         assertThat(stored().isBuilding()).isTrue();
+        assertThat(stored().progress().problem()).isEmpty();
     }
 
     @Test
@@ -108,7 +109,7 @@ class DocumentsTest {
         append(id, progress(10), batch());
         assertThat(trim()).isZero();
 
-        append(10, progress(10).with(11, new DocumentProgress.Problem(true, "dropped", 0)), NO_BATCH);
+        append(10, progress(11).withProblem(Optional.of(new DocumentProgress.Problem(true, "dropped", 0))), NO_BATCH);
 
         assertThat(trim()).isEqualTo(1);
     }

@@ -4,6 +4,7 @@ import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.CommandSubmitter;
 import dev.penstock.broker.base.ports.CommandSubmitter.SubmitFailed;
 import dev.penstock.broker.base.ports.ReadWhenApplied;
+import dev.penstock.replicator.log.DocumentLog;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.BackfillCommand;
@@ -196,6 +197,11 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     }
 
     @Override
+    public Optional<DocumentLog> documents() {
+        return Optional.of(new RaftDocumentLog(streamId(), submitter, state, term));
+    }
+
+    @Override
     public boolean retraces() {
         try (MachineView view = state.openView()) {
             return view.numbering(streamId()).retraces();
@@ -269,7 +275,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         return submitter.submit(List.of(command), term).handle((result, failure) -> outcomeOf(reply(result, failure)));
     }
 
-    private static Reply reply(CommandSubmitter.@Nullable SubmitResult result, @Nullable Throwable failure) {
+    static Reply reply(CommandSubmitter.@Nullable SubmitResult result, @Nullable Throwable failure) {
         if (result != null) {
             return result.replies().get(0);
         }
@@ -280,7 +286,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         throw new CompletionException(cause);
     }
 
-    private static Outcome outcomeOf(Reply reply) {
+    static Outcome outcomeOf(Reply reply) {
         if (reply instanceof Reply.Done || reply instanceof Reply.SourceOpened) {
             return new Outcome.Accepted();
         }
@@ -293,7 +299,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         throw new IllegalStateException("expected a reply to a fact of a source, but got " + reply);
     }
 
-    private static AppendOutcome appendOutcomeOf(Reply reply) {
+    static AppendOutcome appendOutcomeOf(Reply reply) {
         if (reply instanceof Reply.Appended appended) {
             return new AppendOutcome.Stored(appended.baseOffset(), appended.endOffset());
         }

@@ -1,0 +1,80 @@
+package dev.penstock.broker.features.sources;
+
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.base.ports.CommandSubmitter;
+import dev.penstock.broker.features.groups.stats.Step;
+import dev.penstock.replicator.log.DocumentLog;
+import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.storage.codec.BatchCodec;
+import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.DocumentCommand;
+import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.BatchHeader;
+import dev.penstock.storage.model.DocumentState;
+import dev.penstock.storage.model.EventBatch;
+import dev.penstock.storage.model.StoredBatch;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** The documents of one stream in Raft, for the replicator of one term. Thread-safe. */
+record RaftDocumentLog(int streamId, CommandSubmitter submitter, AppliedState state, long term) implements DocumentLog {
+
+    @Override
+    public List<DocumentState> definitions() {
+        return read(view -> view.documents(streamId));
+    }
+
+    @Override
+    public Optional<DocumentState> definition(String name) {
+        return read(view -> view.documents(streamId, name));
+    }
+
+    @Override
+    public long endOffset() {
+        return read(view -> view.stream(streamId)).orElseThrow().end();
+    }
+
+    @Override
+    public Optional<Batch> batchAt(long offset) {
+        return read(view -> view.batchAt(streamId, offset)).map(RaftDocumentLog::batch);
+    }
+
+    private static Batch batch(StoredBatch stored) {
+        BatchHeader header = BatchCodec.header(stored.encoded());
+        return new Batch(stored.baseOffset(), header, stored.tables(), beforeRead -> {
+            EventBatch.Columns columns = BatchCodec.columns(stored.encoded());
+            beforeRead.accept(columns.unpackedBytes());
+            return new EventBatch(header, columns, BatchCodec.bodies(stored.encoded(), columns));
+        });
+    }
+
+    @Override
+    public byte[] links(long linkSet, long page) {
+        return read(view -> view.links(linkSet, page));
+    }
+
+    @Override
+    public CompletableFuture<ReplicatedLog.AppendOutcome> append(Step step, EventBatch documents) {
+        return submit(step, BatchCodec.encode(documents)).thenApply(RaftReplicatedLog::appendOutcomeOf);
+    }
+
+    @Override
+    public CompletableFuture<ReplicatedLog.Outcome> advance(Step step) {
+        return submit(step, new byte[0]).thenApply(RaftReplicatedLog::outcomeOf);
+    }
+
+    private CompletableFuture<Reply> submit(Step step, byte[] batch) {
+        Command command = new DocumentCommand.AppendDocuments(
+                streamId, step.name(), step.id(), step.previousToken(), step.progress(), step.pages(), batch);
+        return submitter.append(command, term).handle(RaftReplicatedLog::reply);
+    }
+
+    private <T> T read(Function<MachineView, T> reading) {
+        try (MachineView view = state.openView()) {
+            return reading.apply(view);
+        }
+    }
+}

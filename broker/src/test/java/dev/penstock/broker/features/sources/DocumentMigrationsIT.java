@@ -1,0 +1,144 @@
+package dev.penstock.broker.features.sources;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.penstock.storage.command.DocumentCommand;
+import dev.penstock.storage.command.RetentionCommand;
+import dev.penstock.storage.model.Retention;
+import dev.penstock.storage.model.TableName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Documents stay right when their definition, the catalog or the publication changes, and when events are lost. */
+@Tag("slow")
+class DocumentMigrationsIT extends DocumentsTestBase {
+
+    @Test
+    void shouldBuildAgainOnlyAfterAMigrationThatChangesDocuments() throws Exception {
+        build(ORDERS);
+
+        assertThat(after(
+                        "create index on items(order_id)",
+                        "alter table items replica identity full",
+                        "delete from items where id = 200"))
+                .containsExactly("UPDATE 2");
+        assertThat(state().progress().linkSet()).isZero();
+
+        sql("alter table orders add paid boolean default true");
+        await(() -> news().contains("READ 3"));
+        assertEqualTo(ORDERS_IN_SQL);
+
+        sql("alter table products alter title type text using upper(title)");
+        await(() -> documents().stream().anyMatch(document -> document.contains("PEN")));
+        assertEqualTo(ORDERS_IN_SQL);
+    }
+
+    @Test
+    void shouldReportABreakingMigrationAndCatchUpAfterItsRepair() throws Exception {
+        build(ORDERS);
+
+        sql("alter table items rename order_id to purchase_id");
+        await(() -> state().progress().isBroken());
+        assertThat(state().progress().problem().orElseThrow().text())
+                .contains("public.items has no published column order_id");
+
+        after(
+                "update items set purchase_id = 3 where id = 9",
+                "delete from orders where id = 2",
+                "alter table items rename purchase_id to order_id");
+        assertEqualTo(ORDERS_IN_SQL);
+        assertThat(state().progress().problem()).isEmpty();
+    }
+
+    @Test
+    void shouldRemoveTheOldDocumentsOnlyIfTheirKeysAreVoid() throws Exception {
+        build(ORDERS);
+
+        define(root("orders"), 0);
+        assertThat(after()).containsExactly("SCHEMA", "READ 1", "READ 2", "READ 3");
+
+        define(root("customers"), 0);
+        assertThat(after()).containsExactly("SCHEMA", "TRUNCATE", "READ 1", "READ 2");
+
+        submit(new DocumentCommand.RemoveDocuments(1, NAME));
+        await(() -> read(view -> view.tables(1))
+                .named(new TableName("documents", NAME))
+                .orElseThrow()
+                .isDropped());
+        sql("delete from customers where id = 2");
+        awaitSource();
+        define(root("customers"), 0);
+        assertThat(after()).containsExactly("SCHEMA", "TRUNCATE", "READ 1");
+    }
+
+    @Test
+    void shouldShowOnlyWhatThePublicationSends() throws Exception {
+        build(ORDERS, "for table orders where (id < 3), customers (id), items where (id <> 9), products");
+
+        after(
+                "update items set id = 8 where id = 9",
+                "update items set id = 9 where id = 10",
+                "update orders set id = 7 where id = 2");
+
+        assertThat(documents()).containsExactly("""
+                {"id":1,"customer_id":1,"note":null,"customers":{"id":1},\
+                "items":[{"id":8,"order_id":1,"product_id":2,"products":{"id":2,"title":"ink"}}]}""");
+        sql("alter publication penstock drop table products");
+        await(() -> state().progress().isBroken());
+        after("update products set title = 'unseen'", "alter publication penstock add table products");
+        assertThat(documents()).singleElement().asString().contains("unseen");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldFollowPartitionsAndTheirRows(boolean viaRoot) throws Exception {
+        sql("""
+            drop table items, orders;
+            create table orders(id int primary key, customer_id int) partition by range (id);
+            create table old_orders partition of orders for values from (0) to (3);
+            create table new_orders partition of orders default;
+            create table items(id int primary key, order_id int, product_id int) partition by range (id);
+            create table old_items partition of items for values from (0) to (100);
+            insert into orders values (1, 1), (2, 2), (3, 1);
+            insert into items values (1, 1, 1), (2, 3, 2)
+            """);
+        build(
+                ORDERS,
+                "for table orders, items, customers, products with (publish_via_partition_root = " + viaRoot + ")");
+
+        assertThat(after(
+                        "create table new_items partition of items default",
+                        "update items set id = 100, order_id = 2 where id = 1"))
+                .containsExactlyInAnyOrder("UPDATE 1", "UPDATE 2");
+        after("alter table items detach partition old_items", "update customers set name = 'Cy' where id = 2");
+        assertEqualTo(ORDERS_IN_SQL);
+        after("truncate old_orders", "update customers set name = 'Di' where id = 2");
+        assertEqualTo(ORDERS_IN_SQL);
+    }
+
+    @Test
+    void shouldBuildAgainAfterRetentionHasDeletedUnreadEventsAndAfterAGap() throws Exception {
+        build(ORDERS);
+        sql("alter table products rename to goods");
+        await(() -> state().progress().isBroken());
+        sql("delete from orders where id = 1");
+        awaitSource();
+        submit(new RetentionCommand.SetRetention(1, new Retention(0, 1, 0)));
+        submit(new RetentionCommand.Trim(1, 1_000));
+
+        assertThat(after("alter table goods rename to products")).containsExactly("TRUNCATE", "READ 2", "READ 3");
+
+        stopLeader();
+        sql(
+                "select pg_terminate_backend(active_pid, 30000) from pg_replication_slots",
+                "select pg_drop_replication_slot('penstock')",
+                "update items set order_id = 3");
+        startLeader();
+        acceptGap();
+        assertThat(after()).containsExactly("READ 2", "READ 3");
+        after("delete from items");
+        assertEqualTo(ORDERS_IN_SQL);
+    }
+}

@@ -1,0 +1,117 @@
+package dev.penstock.replicator.documents;
+
+import dev.penstock.replicator.feed.BackfillRefused;
+import dev.penstock.replicator.feed.DocumentPlan;
+import dev.penstock.replicator.feed.DocumentSource;
+import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.storage.model.DocumentDefinition;
+import dev.penstock.storage.model.DocumentState;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Decides what happens next for one definition. It is given up after any exception. One thread. */
+final class Builder {
+
+    /** The interval of looks at the catalog while there is no work. */
+    private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The interval at which a position is stored that has only passed other tables, and at which requests are noticed. */
+    private static final long REST_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private final Ports ports;
+    private final Progress progress;
+    private final Visibility visibility;
+    private final DocumentWriter writer;
+    private final Pace ofBuilds = new Pace();
+    private final Pace ofChanges = new Pace();
+    private final Lane linking;
+    private final Queue<Lane> lanes;
+    private @Nullable DocumentPlan plan;
+    private long lookedNanos;
+    private long savedNanos;
+
+    Builder(DocumentState stored, Ports ports, ChunkSize chunkSize) {
+        this.ports = ports;
+        this.progress = new Progress(stored, ports);
+        this.visibility = new Visibility(ports.log().state().orElseThrow().epoch());
+        this.writer = new DocumentWriter(ports, progress, chunkSize);
+        this.linking = new LinkLane(ports.source(), progress);
+        ChangeLane changes = new ChangeLane(ports, progress, visibility, writer, ofChanges);
+        this.lanes = new ArrayDeque<>(List.of(
+                changes,
+                new OvertakingLane(ports, progress, visibility, writer, changes),
+                new ScanLane(ports.source(), progress, writer, ofBuilds, ofChanges),
+                new BackfillLane(stored.definition().table(), ports, writer)));
+    }
+
+    boolean holdsManyLinks() {
+        return progress.links().holdsMany();
+    }
+
+    /** Does one piece of work, and returns how long the thread may rest unless the log grows. */
+    @SuppressWarnings("ReferenceEquality") // the source makes a new plan only when something has changed
+    long turn(DocumentState state, long nowNanos) throws SourceFault, BackfillRefused {
+        int rate = state.definition().rate();
+        ofBuilds.limitTo(rate);
+        ofChanges.limitTo(rate == 0 ? DocumentDefinition.DEFAULT_RATE : rate);
+        if (ports.outbox().isConfirmed()) {
+            progress.links().confirmed();
+        }
+        boolean isCurrent = state.revision() == progress.revision();
+        Next next = plan != null && isCurrent ? next(plan, nowNanos) : new Next(linking, 0);
+        if (next.restNanos > 0 && nowNanos - lookedNanos < LOOK_NANOS) {
+            saveNowAndThen(nowNanos);
+            return Math.min(next.restNanos, REST_NANOS);
+        }
+        DocumentSource.Look look = ports.source().begin(state.definition());
+        lookedNanos = nowNanos;
+        if (look.plan() != plan || !isCurrent) {
+            adopt(look.plan(), state.revision(), nowNanos);
+        } else if (progress.mustTruncate()) {
+            writer.truncate();
+        } else if (next.restNanos <= 0
+                && visibility.seesAllBefore(progress.uncheckedBuild(), ports.source(), look.snapshot(), nowNanos)) {
+            next.lane.work(look, nowNanos);
+        }
+        return 0;
+    }
+
+    private record Next(Lane lane, long restNanos) {}
+
+    /** No document is built before all links are stored, because a row could otherwise leave it unnoticed. */
+    private Next next(DocumentPlan known, long nowNanos) {
+        if (visibility.restNanos(nowNanos) > 0) {
+            return new Next(linking, visibility.restNanos(nowNanos));
+        }
+        if (progress.mustTruncate() || linking.restNanos(known, nowNanos) <= 0) {
+            return new Next(linking, 0);
+        }
+        Next soonest = new Next(linking, Lane.IDLE);
+        for (int i = 0; i < lanes.size() && soonest.restNanos > 0; i++) {
+            Lane lane = lanes.remove();
+            lanes.add(lane);
+            long restNanos = lane.restNanos(known, nowNanos);
+            soonest = restNanos < soonest.restNanos ? new Next(lane, restNanos) : soonest;
+        }
+        return soonest;
+    }
+
+    private void adopt(DocumentPlan next, long revision, long nowNanos) throws SourceFault, BackfillRefused {
+        progress.adopt(next, revision);
+        progress.save();
+        savedNanos = nowNanos;
+        ports.outbox().send(new Write.Version(next), ports.source());
+        plan = next;
+    }
+
+    private void saveNowAndThen(long nowNanos) throws SourceFault, BackfillRefused {
+        visibility.longWait(nowNanos).ifPresentOrElse(text -> progress.report(false, text), progress::recovered);
+        if (nowNanos - savedNanos >= REST_NANOS && progress.isUnsaved()) {
+            savedNanos = nowNanos;
+            progress.save();
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package dev.penstock.replicator.documents;
+
+import dev.penstock.replicator.feed.BackfillRefused;
+import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.storage.model.DocumentState;
+import dev.penstock.storage.model.ForeignText;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the builder of one definition. After any failure it records the problem, and starts a new builder from the stored progress. */
+final class BuilderThread {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BuilderThread.class);
+    private static final long RETRY_MILLIS = 1_000;
+
+    private final String name;
+    private final long id;
+    private final Ports ports;
+    private final Thread thread;
+    private final Semaphore news = new Semaphore(0);
+    private final ChunkSize chunkSize = new ChunkSize();
+    private volatile boolean closed;
+
+    BuilderThread(DocumentState state, Ports ports) {
+        this.name = state.name();
+        this.id = state.id();
+        this.ports = ports;
+        this.thread = new Thread(this::run, "penstock-documents-" + name);
+        thread.setDaemon(true);
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    boolean builds(DocumentState state) {
+        return state.id() == id && state.name().equals(name);
+    }
+
+    Outbox outbox() {
+        return ports.outbox();
+    }
+
+    void wake() {
+        if (news.availablePermits() == 0) {
+            news.release();
+        }
+    }
+
+    /** Does not wait for the thread, whose writes nobody proposes any more. */
+    void close() {
+        closed = true;
+        ports.source().close();
+        thread.interrupt();
+    }
+
+    private void run() {
+        try {
+            while (!closed) {
+                try {
+                    build();
+                } catch (SourceFault | BackfillRefused | RuntimeException | VirtualMachineError e) {
+                    chunkSize.shrink();
+                    report(e);
+                }
+                Thread.sleep(RETRY_MILLIS);
+                outbox().reset();
+            }
+        } catch (InterruptedException closing) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void build() throws SourceFault, BackfillRefused, InterruptedException {
+        Builder builder = null;
+        for (Optional<DocumentState> state = stored(); state.isPresent(); state = stored()) {
+            long restNanos;
+            try {
+                if (builder == null) {
+                    builder = new Builder(state.get(), ports, chunkSize);
+                }
+                restNanos = builder.turn(state.get(), System.nanoTime());
+                ports.source().end();
+                outbox().await(ports.largeTurn().isMine() || builder.holdsManyLinks());
+            } finally {
+                ports.largeTurn().leave();
+            }
+            news.tryAcquire(restNanos, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private Optional<DocumentState> stored() {
+        return closed ? Optional.empty() : ports.documents().definition(name).filter(this::builds);
+    }
+
+    private void report(Throwable failure) throws InterruptedException {
+        boolean isBroken = failure instanceof BackfillRefused;
+        boolean isExpected = isBroken || failure instanceof SourceFault;
+        String text = isExpected ? String.valueOf(failure.getMessage()) : "unexpected failure, see the leader's log";
+        try {
+            ports.source().end();
+            outbox().reset();
+            Optional<Progress> progress = stored().map(state -> new Progress(state, ports));
+            if (progress.isPresent() && progress.get().report(isBroken, text)) {
+                LOG.warn(
+                        "The documents {} are not being built: {}",
+                        name,
+                        ForeignText.beforeQuote(text),
+                        isExpected ? null : ForeignText.forLog(failure));
+                progress.get().save();
+            }
+        } catch (SourceFault | BackfillRefused | RuntimeException e) {
+            LOG.debug("The problem of the documents {} is left to the next attempt", name, ForeignText.forLog(e));
+        }
+    }
+}

@@ -1,0 +1,240 @@
+package dev.penstock.replicator.documents;
+
+import dev.penstock.replicator.feed.BackfillRefused;
+import dev.penstock.replicator.feed.DocumentPlan;
+import dev.penstock.replicator.feed.DocumentSource;
+import dev.penstock.replicator.feed.JoinedTable;
+import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.log.DocumentLog;
+import dev.penstock.storage.model.ChangeEvent;
+import dev.penstock.storage.model.DocumentProgress;
+import dev.penstock.storage.model.DocumentScan;
+import dev.penstock.storage.model.DocumentShape;
+import dev.penstock.storage.model.DocumentState;
+import dev.penstock.storage.model.LinkPage;
+import dev.penstock.storage.model.TableName;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** A builder's progress, which is ahead of the stored one by the writes in its {@link Outbox}. One thread. */
+final class Progress {
+
+    private static final int MAX_OVERSIZED = 100;
+    private static final int MAX_KEY_CHARACTERS = 200;
+    private static final int MAX_PROBLEM_CHARACTERS = 2_000;
+
+    private final TableName table;
+    private final long id;
+    private final Ports ports;
+    private final Scans scans;
+    private final Links links;
+    private final Set<String> oversized;
+    private DocumentProgress saved;
+    private long revision;
+    private long position;
+    private DocumentShape shape;
+    private boolean mustTruncate;
+    private boolean hasMoreOversized;
+    private Optional<DocumentProgress.Problem> problem;
+    private int uncheckedBuild;
+    private int restarts;
+
+    Progress(DocumentState stored, Ports ports) {
+        this.table = stored.definition().table();
+        this.id = stored.id();
+        this.ports = ports;
+        this.saved = stored.progress();
+        this.scans = new Scans(saved.scans());
+        this.links = new Links(ports.documents(), saved.linkSet());
+        this.oversized = new LinkedHashSet<>(saved.oversized().keys());
+        this.hasMoreOversized = saved.oversized().more();
+        this.revision = saved.revision();
+        this.position = saved.position();
+        this.shape = saved.shape();
+        this.mustTruncate = saved.mustTruncate();
+        this.problem = saved.problem();
+        this.uncheckedBuild =
+                saved.scans().stream().anyMatch(scan -> scan.kind() == DocumentScan.Kind.BUILD && !scan.hasBegun())
+                        ? 1
+                        : 0;
+    }
+
+    long revision() {
+        return revision;
+    }
+
+    long position() {
+        return position;
+    }
+
+    void moveTo(long offset) {
+        position = offset;
+    }
+
+    Scans scans() {
+        return scans;
+    }
+
+    Links links() {
+        return links;
+    }
+
+    /** Changes whenever a build begins that {@link Visibility} has to check. */
+    int uncheckedBuild() {
+        return uncheckedBuild;
+    }
+
+    /** Changes whenever the keys that were found for earlier events have become void. */
+    int restarts() {
+        return restarts;
+    }
+
+    /** Compares the catalog with that of the last build, and starts what is needed. */
+    void adopt(DocumentPlan plan, long newRevision) throws SourceFault, BackfillRefused {
+        DocumentShape now = Shapes.upTo(plan, shape.lastPartition());
+        if (now.root() != shape.root()) {
+            restart(plan);
+        } else if (newRevision != revision
+                || now.content() != shape.content()
+                || Shapes.hasAttachedRows(plan, shape.lastPartition())) {
+            rebuild(plan);
+        } else if (!shape.links().containsAll(now.links())) {
+            touchAll(plan, true);
+        } else if (now.links().isEmpty()) {
+            relink(plan);
+        }
+        shape = Shapes.of(plan);
+        revision = newRevision;
+    }
+
+    /** Removes all documents and builds them again, because some may be gone whose keys nobody knows. */
+    void restart(DocumentPlan plan) throws SourceFault, BackfillRefused {
+        mustTruncate |= revision > 0
+                || ports.log().tables().latest().stream()
+                        .anyMatch(
+                                version -> version.isDerived() && version.name().equals(table));
+        position = ports.documents().endOffset();
+        restarts++;
+        rebuild(plan);
+    }
+
+    void rebuild(DocumentPlan plan) throws SourceFault, BackfillRefused {
+        uncheckedBuild++;
+        scans.replaceByBuild(ports.source().estimate(DocumentSource.Roots.ALL));
+        relink(plan);
+        forgetOversized();
+    }
+
+    /** Handles a change that may concern any document. */
+    void touchAll(DocumentPlan plan, boolean outdatesLinks) throws SourceFault, BackfillRefused {
+        scans.add(DocumentSource.Roots.ALL, position, ports.source().estimate(DocumentSource.Roots.ALL));
+        if (outdatesLinks) {
+            relink(plan);
+        }
+    }
+
+    private void relink(DocumentPlan plan) {
+        links.startOver(plan.linked().isEmpty() ? 0 : newId());
+        scans.relink(plan.linked().stream().map(JoinedTable::index).toList(), position);
+    }
+
+    boolean mustTruncate() {
+        return mustTruncate;
+    }
+
+    void truncateNext() {
+        mustTruncate = true;
+    }
+
+    void truncated() {
+        mustTruncate = false;
+        forgetOversized();
+    }
+
+    private void forgetOversized() {
+        oversized.clear();
+        hasMoreOversized = false;
+    }
+
+    void noteSize(DocumentSource.Document document) {
+        if (document.oversized() || !oversized.isEmpty()) {
+            String key = cut(new String(document.absence().key(), StandardCharsets.UTF_8), MAX_KEY_CHARACTERS);
+            if (!document.oversized()) {
+                oversized.remove(key);
+            } else if (oversized.size() < MAX_OVERSIZED) {
+                oversized.add(key);
+            } else {
+                hasMoreOversized |= !oversized.contains(key);
+            }
+        }
+    }
+
+    /** Returns whether the problem is news. */
+    boolean report(boolean isBroken, String text) {
+        long since = problem.map(DocumentProgress.Problem::sinceWallMillis).orElseGet(System::currentTimeMillis);
+        problem = Optional.of(new DocumentProgress.Problem(isBroken, cut(text, MAX_PROBLEM_CHARACTERS), since));
+        return !problem.equals(saved.problem());
+    }
+
+    void recovered() {
+        problem = Optional.empty();
+    }
+
+    private static String cut(String text, int characters) {
+        return text.length() > characters ? text.substring(0, characters) + "…" : text;
+    }
+
+    boolean isUnsaved() {
+        return !current().equals(saved);
+    }
+
+    void save() throws SourceFault, BackfillRefused {
+        save(List.of(), List.of());
+    }
+
+    /** Ends the source's transaction. If the events need several batches, only the last one has the new progress. */
+    void save(List<ChangeEvent> events, List<LinkPage> pages) throws SourceFault, BackfillRefused {
+        if (events.isEmpty() && pages.isEmpty() && !isUnsaved()) {
+            return;
+        }
+        List<List<ChangeEvent>> batches = Write.batches(events);
+        for (List<ChangeEvent> batch : batches.subList(0, batches.size() - 1)) {
+            send(batch, saved, List.of());
+        }
+        send(batches.get(batches.size() - 1), current(), pages);
+    }
+
+    private void send(List<ChangeEvent> events, DocumentProgress next, List<LinkPage> pages)
+            throws SourceFault, BackfillRefused {
+        DocumentLog log = ports.documents();
+        DocumentLog.Step step = new DocumentLog.Step(table.table(), id, saved.token(), next.withToken(newId()), pages);
+        saved = step.progress();
+        ports.outbox()
+                .send(
+                        events.isEmpty()
+                                ? new Write.Advance(() -> log.advance(step))
+                                : new Write.Events(table, events, 0, batch -> log.append(step, batch)),
+                        ports.source());
+    }
+
+    private DocumentProgress current() {
+        return new DocumentProgress(
+                saved.token(),
+                revision,
+                position,
+                links.set(),
+                shape,
+                mustTruncate,
+                scans.all(),
+                new DocumentProgress.Oversized(List.copyOf(oversized), hasMoreOversized),
+                problem);
+    }
+
+    private static long newId() {
+        return ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+    }
+}

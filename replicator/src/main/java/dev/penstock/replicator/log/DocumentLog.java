@@ -1,0 +1,45 @@
+package dev.penstock.replicator.log;
+
+import dev.penstock.storage.model.BatchHeader;
+import dev.penstock.storage.model.DocumentProgress;
+import dev.penstock.storage.model.DocumentState;
+import dev.penstock.storage.model.EventBatch;
+import dev.penstock.storage.model.LinkPage;
+import dev.penstock.storage.model.StreamTables;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+
+/** The part of a {@link ReplicatedLog} for builders of documents. Any thread reads what this node has applied. The source's thread writes. */
+public interface DocumentLog {
+
+    /** @param events decompresses them, after it has told their size to its argument */
+    record Batch(long baseOffset, BatchHeader header, StreamTables tables, Function<IntConsumer, EventBatch> events) {
+        public long endOffset() {
+            return baseOffset + header.eventCount();
+        }
+    }
+
+    /** The next progress of the definition with this name and id. */
+    record Step(String name, long id, long previousToken, DocumentProgress progress, List<LinkPage> pages) {}
+
+    List<DocumentState> definitions();
+
+    Optional<DocumentState> definition(String name);
+
+    long endOffset();
+
+    /** Returns the batch with a stored offset, or nothing if retention has deleted it. */
+    Optional<Batch> batchAt(long offset);
+
+    /** Returns no bytes if the page does not exist. */
+    byte[] links(long linkSet, long page);
+
+    /** Stores documents and the step atomically, in the order of the source's appends. */
+    CompletableFuture<ReplicatedLog.AppendOutcome> append(Step step, EventBatch documents);
+
+    /** Stores a step without documents, in the same order. */
+    CompletableFuture<ReplicatedLog.Outcome> advance(Step step);
+}
