@@ -46,7 +46,7 @@ const EXAMPLES = [
     actions.testTransform('crm', filter, transform), actions.updateGroup('billing', {transform}),
     actions.updateGroup('billing', {transform: null}), actions.createSink({...consumer, transform}, 'postgres', destination, definitions),
     actions.testDestination(actions.createSink({name: 'NAME', stream: 'crm'}, 'postgres', destination, definitions)),
-    actions.testSink('copy'), actions.acceptSinkGap('copy'),
+    actions.testSink('copy'), actions.acceptSinkGap('copy'), actions.skipSinkEvent('copy', '0000000000000042', true),
     actions.updateSink('copy', {password: null, truncate: false}, definitions), actions.controlGroup(sink, 'pause'),
     actions.deleteGroup(sink), actions.updateSource('crm', {url: database.url, password: SECRET, bigint: 'text'}),
     actions.setFullIdentity('crm', ['public.a'], role), actions.createGroup({name: 'mail', stream: 'crm', delivery: 'pulse'}),

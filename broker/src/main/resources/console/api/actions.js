@@ -163,6 +163,10 @@ export const updateSink = (sink, changes, definitions) => ({
 /** @type {(sink: string) => Api.Action<unknown>} */
 export const acceptSinkGap = (sink) => post(['sinks', sink, 'accept-gap'], words('sinks accept-gap', [sink]));
 
+/** @type {(sink: string, offset: string, transaction: boolean) => Api.Action<unknown>} */
+export const skipSinkEvent = (sink, offset, transaction) =>
+    post(['sinks', sink, 'skip'], words('sinks skip', [sink], {offset, transaction}), {offset, transaction});
+
 /** @type {(group: string, change: Api.Settings) => Api.Action<unknown>} */
 export function updateGroup(group, change) {
     const unfiltered = change.filter !== undefined && Object.values(change.filter).every((part) => part === undefined);

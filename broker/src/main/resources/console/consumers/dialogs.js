@@ -39,8 +39,8 @@ export const Seek = component(({group}) => {
 });
 
 /** @param {string} value @param {(value: string) => void} onInput @param {string} [placeholder] what applies if it is empty */
-export const maxDeliveriesField = (value, onInput, placeholder = 'No limit') => Field({
-    label: 'Deliveries before a dead letter', value, onInput, pattern: '\\d{1,9}', placeholder,
+export const maxDeliveriesField = (value, onInput) => Field({
+    label: 'Deliveries before a dead letter', value, onInput, pattern: '\\d{1,9}', placeholder: 'No limit',
 });
 
 /** Sends only what was changed, so that the command shows just that. @type {Component<{group: Api.Group}>} */

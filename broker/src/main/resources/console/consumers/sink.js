@@ -92,6 +92,18 @@ const acceptGap = (name) => confirmButton({label: 'Accept the gap', about: `of $
     action: actions.acceptSinkGap(name), done: () => `The gap of ${name} is accepted.`,
 });
 
+/** @param {string} name @param {string} at the offset @param {'event' | 'transaction'} what */
+const skip = (name, at, what) => confirmButton({label: `Skip the ${what}`, about: `of ${name}`, small: true}, {
+    question: `Skip the ${what} at offset ${offset(at)}?`,
+    consequence: 'The destination never gets it, and so differs from the source. If you repair the cause instead, the sink goes on by itself.',
+    action: actions.skipSinkEvent(name, at, what === 'transaction'), done: () => `The ${what} is skipped.`,
+});
+
+/** @param {string} name @param {NonNullable<Api.Sink['held']>} held */
+const heldEvent = (name, {offset: at, action, table, key}) => h('div.actions',
+    h('span', `offset ${offset(at)}: `, mono([action, table, key].filter(Boolean).join(' '))),
+    skip(name, at, 'event'), skip(name, at, 'transaction'));
+
 /** @param {Api.Sink} sink */
 export const sinkCard = (sink) => card({title: 'Destination',
     actions: dialogButton({label: 'Edit', about: 'the destination', small: true}, `Destination of ${sink.name}`, Edit({sink}))},
@@ -99,6 +111,7 @@ facts([
     ['Type', titleOf(sink.type)],
     ['Address', mono(sink.destination)],
     sink.failing_since !== null && ['Failing since', Time({at: sink.failing_since})],
+    sink.held !== undefined && ['Held at', heldEvent(sink.name, sink.held)],
     sink.gap !== null && ['Gap', h('div.actions', `at offset ${offset(sink.gap.offset)}`, acceptGap(sink.name))],
     proposesSkipping(sink.warnings) && ['Triggers', h('div.actions', 'They fire.', skipTriggersOf(sink.name))],
 ]), sinkTest(actions.testSink(sink.name), skipTriggersOf(sink.name)));

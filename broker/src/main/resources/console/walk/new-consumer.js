@@ -127,7 +127,7 @@ const delivery = (stream, fields, set, sinkTypes) => card({title: 'Where they go
         fields.delivery === 'pull'
             && Field({label: 'Visibility timeout', value: fields.visibility, onInput: (visibility) => set({visibility}),
             placeholder: '30s', hint: 'A message that is not acknowledged in this time comes again.'}),
-        maxDeliveriesField(fields.most, (most) => set({most}), fields.delivery === 'sink' ? '10' : undefined)));
+        maxDeliveriesField(fields.most, (most) => set({most}))));
 
 /** @type {Component<{stream: string, choice: Child}>} */
 const NewConsumer = component(({stream, choice}) => {

@@ -44,7 +44,7 @@ public record Outcome(Fault fault, String reason, boolean counts, long retryAfte
         this(fault, reason, counts, retryAfterMillis, Optional.empty());
     }
 
-    /** The destination works, but refuses this event. It becomes a dead letter when its deliveries are used up. */
+    /** The destination works, but refuses this event. The event holds the sink, at most until its deliveries are used up. */
     public static Outcome rejected(String reason) {
         return new Outcome(Fault.EVENT, reason, true, 0);
     }
@@ -54,7 +54,7 @@ public record Outcome(Fault fault, String reason, boolean counts, long retryAfte
         return new Outcome(Fault.EVENT, reason, false, 0);
     }
 
-    /** Sending this event again cannot help, so it becomes a dead letter at once. */
+    /** The event breaks a limit or a rule. It holds the sink, or becomes a dead letter at once if the sink asks for dead letters. */
     public static Outcome invalid(String reason) {
         return new Outcome(Fault.INVALID_EVENT, reason, true, 0);
     }

@@ -6,7 +6,7 @@ import java.util.BitSet;
  * Says how a batch relates to the batches before it, and to the transactions of the source.
  *
  * <p>A sink that writes whole transactions gets batches of two kinds. One kind has only whole transactions. The other has a part of a
- * single transaction that does not fit into a batch.
+ * single transaction that does not fit into a batch. For any other sink, each event is a transaction of its own.
  *
  * @param run rises each time that the runner goes back to the first event that is not confirmed. Offsets rise within a run. After an event
  *     that it has not accepted, a sink must write nothing more of that run

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Writes events to one destination. The runner takes care of leases, order, retries, memory and pace. It makes all calls
- * from one thread, and they may block unless the sink's limits forbid it. An exception counts as {@link
+ * Writes events to one destination. The runner takes care of the position, order, retries, memory and pace. It makes all calls
+ * from one thread, and they may block unless the sink is a webhook. An exception counts as {@link
  * Outcome#unavailable}, and its message is shown to users. After one, the runner closes the sink and opens a new one.
  */
 public interface Sink {
@@ -36,7 +36,8 @@ public interface Sink {
 
     /**
      * Writes the events in their order, and returns an outcome for each. The list may end with the first event that is not
-     * accepted, and the rest are then sent again. Only an event that the destination has confirmed may be accepted.
+     * accepted, and the rest are then sent again. Only an event that the destination has confirmed may be accepted. The one
+     * exception is a sink that writes whole transactions, whose events count only with the end of their transaction.
      */
     CompletableFuture<List<Outcome>> send(SinkBatch batch) throws Exception;
 

@@ -2,6 +2,7 @@ package dev.penstock.sinks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -17,6 +18,7 @@ public abstract class SinkContract {
     private final TestEvents events = new TestEvents();
     private final SinkCalls calls = new SinkCalls();
     private long term = 1;
+    private long run;
 
     /** Returns a sink that is not open, and takes batches of 100 events. */
     protected abstract Sink newSink();
@@ -42,8 +44,28 @@ public abstract class SinkContract {
     }
 
     private List<Outcome> send(Supplier<Sink> sinks, int from, int count) {
-        return calls.send("contract", sinks, term, new SinkBatch(events.range(from, count), 1, 1))
-                .join();
+        return send(sinks, from, count, false, Sequence.ofSingleEvents(count).ends());
+    }
+
+    /** Begins a new run after each failure, as the runner does. */
+    private List<Outcome> send(Supplier<Sink> sinks, int from, int count, boolean continues, BitSet ends) {
+        SinkBatch batch =
+                new SinkBatch(events.range(from, count), 1, 1).with(new Sequence(run, continues, ends, false, false));
+        List<Outcome> outcomes = calls.send("contract", sinks, term, batch).join();
+        run += outcomes.stream().allMatch(Outcome::isAccepted) ? 0 : 1;
+        return outcomes;
+    }
+
+    @Test
+    void shouldStoreATransactionThatComesInParts() throws Exception {
+        insert("orders", 3);
+
+        assertThat(send(this::newSink, 0, 2, false, new BitSet())).hasSize(2).allMatch(Outcome::isAccepted);
+        assertThat(send(this::newSink, 2, 1, true, Sequence.ofSingleEvents(1).ends()))
+                .hasSize(1)
+                .allMatch(Outcome::isAccepted);
+
+        assertThat(storedOffsets()).containsExactly(0L, 1L, 2L);
     }
 
     @Test

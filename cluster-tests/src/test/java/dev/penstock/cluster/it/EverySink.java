@@ -49,6 +49,10 @@ final class EverySink implements AutoCloseable {
             for (SinkDestination.Sink sink : sinksOf(type.required("name").asText())) {
                 Map<String, Object> settings = new HashMap<>(sink.settings());
                 settings.put("timeout", "2m");
+                if (!sink.type().equals("webhook")) {
+                    // An event beyond the limits of a destination would otherwise hold its sink.
+                    settings.putIfAbsent("max_deliveries", 10);
+                }
                 groups.add("every-" + sink.name());
                 client.sinks().create(GroupSpec.named("every-" + sink.name()).on(stream), sink.type(), settings);
             }

@@ -95,7 +95,7 @@ class LargestRowsSinksClusterIT {
     private static void createCopy(PenstockClient client, TestPostgres copies, String schema) {
         client.sinks()
                 .create(
-                        GroupSpec.named(schema).on("main"),
+                        GroupSpec.named(schema).on("main").atMostDelivered(1),
                         "postgres",
                         Map.of("database", copies.server().url(), "target_schema", schema, "timeout", "2m"));
     }

@@ -35,7 +35,7 @@ final class SinkScenario {
 
     private static final int CHANGES_BETWEEN_FAULTS = 150;
 
-    /** After a fail-over, the events in flight wait for this time and ten seconds more. */
+    /** A batch that a restarted destination never answers fails after this time. */
     private static final String TIMEOUT = "5s";
 
     private final TestPostgres source;
@@ -105,7 +105,7 @@ final class SinkScenario {
         client.sinks().create(GroupSpec.named(sink.name()).on(ClusterRig.STREAM), sink.type(), settings);
     }
 
-    /** Waits until each sink has read past the present end of the log, so that the next fault hits it at work. */
+    /** Waits until each sink has written past the present end of the log, so that the next fault hits it at work. */
     private void awaitDeliveries() throws Exception {
         workload.awaitChanges(CHANGES_BETWEEN_FAULTS);
         long end = rig.logEnd();

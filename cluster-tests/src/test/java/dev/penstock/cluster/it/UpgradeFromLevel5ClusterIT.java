@@ -13,6 +13,9 @@ import dev.penstock.client.PenstockClient;
 import dev.penstock.client.StartAt;
 import dev.penstock.client.Transform;
 import dev.penstock.cluster.rig.ClusterRig;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +53,7 @@ class UpgradeFromLevel5ClusterIT {
             insertAndAwaitDelivery(cluster);
 
             // when
+            changeOverAndBack(cluster, destination);
             int level = cluster.upgradeUnderLoad(5);
             insertAndAwaitDelivery(cluster);
 
@@ -66,6 +70,42 @@ class UpgradeFromLevel5ClusterIT {
             assertThatMigrationsAreStored(cluster, events);
             cluster.assertSameState();
         }
+    }
+
+    /** The released leader is killed with leases that would last ten minutes. It leads again after this version has written their events. */
+    private static void changeOverAndBack(ReleasedCluster cluster, TestPostgres destination) throws Exception {
+        ClusterRig rig = cluster.rig();
+        PenstockClient client = cluster.client();
+        String released = rig.leader();
+        for (String follower : rig.followers()) {
+            cluster.upgrade(follower);
+        }
+        lead(cluster, released);
+        try (Connection lock = DriverManager.getConnection(destination.server().jdbcUrl());
+                Statement sql = lock.createStatement()) {
+            lock.setAutoCommit(false);
+            sql.execute("lock table penstock_audit");
+            Rows.insert(rig, cluster.postgres(), 100);
+            await().atMost(TIMEOUT).until(() -> client.sinks().show(SINK).inFlight() > 0);
+            rig.process(released).kill();
+        }
+        cluster.downgrade(released);
+        insertAndAwaitDelivery(cluster);
+        lead(cluster, released);
+        insertAndAwaitDelivery(cluster);
+    }
+
+    private static void lead(ReleasedCluster cluster, String node) {
+        await("the leadership of " + node)
+                .atMost(TIMEOUT)
+                .pollInterval(Duration.ofMillis(500))
+                .ignoreExceptions()
+                .until(() -> {
+                    if (!cluster.rig().leader().equals(node)) {
+                        cluster.client().members().transferLeader(node);
+                    }
+                    return cluster.rig().leader().equals(node);
+                });
     }
 
     /** The consumer and the sink from before the upgrade notice nothing. */
@@ -92,7 +132,15 @@ class UpgradeFromLevel5ClusterIT {
                 .create(
                         GroupSpec.named(SINK).on(ClusterRig.STREAM).from(StartAt.earliest()),
                         "postgres",
-                        Map.of("database", destination.server().url(), "create_tables", true, "write_mode", "audit"));
+                        Map.of(
+                                "database",
+                                destination.server().url(),
+                                "create_tables",
+                                true,
+                                "write_mode",
+                                "audit",
+                                "timeout",
+                                "10m"));
         client.createGroup(GroupSpec.named(GROUP)
                 .on(ClusterRig.STREAM)
                 .from(StartAt.earliest())

@@ -95,7 +95,7 @@ public record LimitSettings(
 
         @ConfigKey(
                 key = "webhook_connections",
-                doc = "Requests in flight of all webhooks and sinks together, each on a connection of its own.",
+                doc = "Requests in flight of all webhooks together, each on a connection of its own.",
                 fallback = "2000",
                 atLeast = "1",
                 atMost = "100000")

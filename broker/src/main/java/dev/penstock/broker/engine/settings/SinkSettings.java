@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.settings;
 
+import dev.penstock.storage.model.GroupConfig;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -9,7 +10,7 @@ public final class SinkSettings {
     /** The feature level from which a group can be a sink's. */
     public static final int LEVEL = 5;
 
-    /** Version 0.2.0 gave each sink this {@code max_deliveries} unless its request had another. */
+    /** Version 0.2.0 gave each sink this {@code max_deliveries} by default. A repeated request or a file that names none keeps it. */
     public static final int RELEASED_MAX_DELIVERIES = 10;
 
     private static final long MAX_TIMEOUT_MILLIS = TimeUnit.HOURS.toMillis(1);
@@ -34,4 +35,11 @@ public final class SinkSettings {
             .toList();
 
     private SinkSettings() {}
+
+    /** Returns after how many deliveries a refused event becomes a dead letter, or 0 if the sink does not ask for dead letters. */
+    public static int maxDeliveries(GroupConfig sink) {
+        return sink.maxDeliveries() == 0 && !sink.deadLetterGroup().isEmpty()
+                ? RELEASED_MAX_DELIVERIES
+                : sink.maxDeliveries();
+    }
 }

@@ -1,6 +1,7 @@
 package dev.penstock.broker.engine.sinks;
 
 import dev.penstock.broker.engine.delivery.HeldEvent;
+import dev.penstock.broker.engine.settings.SinkSettings;
 import dev.penstock.broker.engine.sinks.Run.Batch;
 import dev.penstock.broker.engine.sinks.log.Checkpoint;
 import dev.penstock.broker.engine.sinks.log.Course;
@@ -22,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  * first event that is not confirmed. So two runs never overlap.
  */
 final class Follower {
-
-    private static final long READ_AGAIN_MILLIS = 500;
 
     /** Keeps a sink that only defers its events from occupying a processor. */
     private static final long DEFERRED_MILLIS = 10;
@@ -136,7 +135,7 @@ final class Follower {
 
     void readFailed(Effect.Read read, Now now) {
         read(read, Optional.empty(), now);
-        retryMillis = now.millis() + READ_AGAIN_MILLIS;
+        setPace(pace.failed(true, 0, now.millis()), now);
     }
 
     void stored(Checkpoint checkpoint, boolean succeeded) {
@@ -167,7 +166,7 @@ final class Follower {
         if (verdict.outcome().isAccepted()) {
             of.succeeded(now.millis());
         } else {
-            of.fail();
+            of.fail(batch, verdict.outcome());
         }
         // An outcome for an earlier revision says nothing about the present destination.
         if (isCurrent(of.spec)) {
@@ -232,7 +231,7 @@ final class Follower {
     }
 
     private void holdOrGiveUp(Run of, Outcome outcome, String kind, Now now) {
-        int maxDeliveries = seen.group.config().maxDeliveries();
+        int maxDeliveries = SinkSettings.maxDeliveries(seen.group.config());
         if (progress.isSkipped(hold.message())) {
             hold.end();
         } else if (hold.isLastDelivery(outcome, maxDeliveries)) {

@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.sinks;
 
+import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.engine.sinks.log.Checkpoint;
 import dev.penstock.broker.engine.sinks.log.CheckpointCommands;
 import dev.penstock.broker.engine.sinks.log.SinkReader;
@@ -151,13 +152,18 @@ final class LogRunner implements SinkRunner {
                     if (failure == null) {
                         follower.read(read, portion, parts.now());
                     } else {
-                        LOG.warn(
-                                "Cannot read the events of sink {}; it is tried again",
-                                group,
-                                ForeignText.forLog(failure));
-                        follower.readFailed(read, parts.now());
+                        readFailed(read, failure);
                     }
                 }));
+    }
+
+    /** A refusal only says that the readers are busy. */
+    private void readFailed(Effect.Read read, Throwable failure) {
+        if (!(failure instanceof Refused)) {
+            LOG.error("Cannot read the events of sink {}; it is tried again", group, ForeignText.forLog(failure));
+            catalog.showFailure(group, "the leader cannot read its events, and has logged the cause");
+        }
+        follower.readFailed(read, parts.now());
     }
 
     /** A reader's thread calls it. There is only one read at a time. */

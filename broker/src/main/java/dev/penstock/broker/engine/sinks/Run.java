@@ -61,11 +61,15 @@ final class Run {
         }
     }
 
-    /** Ends the run after an outcome for which the sink has rolled back. The later batches in flight do not count. */
-    void fail() {
+    /**
+     * Ends the run, whose later batches in flight do not count. The sink has rolled back what it has judged itself. If a check in front of
+     * it may have failed instead, its transaction counts as open, so that it keeps no locks during the wait.
+     */
+    void fail(Batch batch, Outcome outcome) {
         end();
         failed = true;
-        inTransaction = false;
+        inTransaction = batch.portion.sequence().continues()
+                && (outcome.fault() == Outcome.Fault.NEEDS_REPAIR || outcome.fault() == Outcome.Fault.DESTINATION);
     }
 
     void succeeded(long nowMillis) {

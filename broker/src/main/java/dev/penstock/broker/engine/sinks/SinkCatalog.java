@@ -24,6 +24,9 @@ public interface SinkCatalog {
     /** Shows users whether a call of the sink goes on although it was interrupted. It is called every second. */
     default void showHanging(String group, boolean hangs) {}
 
+    /** Shows users a failure that belongs to no batch. */
+    default void showFailure(String group, String reason) {}
+
     /** Reports that the events of the last failure do not wait any more. */
     default void forgetFailure(String group) {}
 

@@ -51,6 +51,10 @@ final class SinkActivity {
         return failure.filter(found -> wallMillis >= worksUntilWallMillis);
     }
 
+    synchronized void fail(Outcome outcome) {
+        failure = Optional.of(outcome);
+    }
+
     synchronized void forgetFailure() {
         failure = Optional.empty();
     }

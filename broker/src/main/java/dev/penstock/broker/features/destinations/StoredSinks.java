@@ -210,6 +210,11 @@ public final class StoredSinks implements SinkCatalog {
     }
 
     @Override
+    public void showFailure(String group, String reason) {
+        activity(group).fail(Outcome.unavailable(reason));
+    }
+
+    @Override
     public void forgetFailure(String group) {
         activity(group).forgetFailure();
     }

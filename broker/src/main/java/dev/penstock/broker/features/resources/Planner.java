@@ -6,6 +6,7 @@ import dev.penstock.broker.engine.resources.Change;
 import dev.penstock.broker.engine.resources.Kind;
 import dev.penstock.broker.engine.resources.Problem;
 import dev.penstock.broker.engine.resources.Resource;
+import dev.penstock.broker.engine.settings.SinkSettings;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -29,6 +30,8 @@ public final class Planner {
     /** A key or a webhook always has one, so a file that leaves it out keeps it. */
     private static final String SECRET = "secret";
 
+    private static final String MAX_DELIVERIES = "max_deliveries";
+
     private Planner() {}
 
     /** @param prune whether resources that are not wanted are deleted. A stream never is, because it has the events */
@@ -39,7 +42,7 @@ public final class Planner {
         List<Problem> problems = new ArrayList<>();
         for (Resource resource : wanted) {
             Optional<Resource> before = Optional.ofNullable(others.remove(resource.identity()));
-            change(withStoredSecrets(resource, before, problems), before).ifPresent(changes::add);
+            change(withStoredValues(resource, before, problems), before).ifPresent(changes::add);
         }
         // Retention follows the groups, so that it cannot trim what one of them is about to hold.
         changes.sort(Comparator.comparing((Change change) -> change.resource().kind() == Kind.STREAM)
@@ -75,12 +78,18 @@ public final class Planner {
                 : Optional.of(new Change(Change.Action.UPDATE, wanted, before, differing));
     }
 
-    private static Resource withStoredSecrets(Resource wanted, Optional<Resource> before, List<Problem> problems) {
+    private static Resource withStoredValues(Resource wanted, Optional<Resource> before, List<Problem> problems) {
         ObjectNode members = wanted.members().deepCopy();
         ObjectNode stored = before.map(Resource::members).orElseGet(members::objectNode);
         if (!members.has(SECRET)
                 && (wanted.kind() == Kind.KEY || (wanted.kind() == Kind.WEBHOOK && stored.has(SECRET)))) {
             members.set(SECRET, Resource.STORED);
+        }
+        // An upgrade must not make a file differ from the sink that it has created.
+        if (wanted.kind() == Kind.SINK
+                && !wanted.named().contains(MAX_DELIVERIES)
+                && stored.path(MAX_DELIVERIES).asInt() == SinkSettings.RELEASED_MAX_DELIVERIES) {
+            members.set(MAX_DELIVERIES, stored.get(MAX_DELIVERIES));
         }
         for (String name : new TreeSet<>(wanted.secrets())) {
             fill(members, stored, name, wanted.key() + "." + name, problems);

@@ -127,13 +127,35 @@ class EveryDestinationTest {
         assertThat(node.webhooks.served.ofSinks.counted).containsOnly("copy 0 1 1");
         assertThat(node.webhooks.served.ofWebhooks.counted).containsOnly("hook 0 1 1");
 
+        assertThat(run("sinks retry-now copy")).isEqualTo("retried 1\n");
+
         memory.verdict = event -> Outcome.ACCEPTED;
         node.webhooks.status = 200;
+        // The time of this log stands still, so only the command ends the webhook's delay. A held sink goes on by
+        // itself.
+        assertThat(run("sinks retry-now hook")).isEqualTo("retried 1\n");
         for (String name : List.of("hook", "copy")) {
-            // The time of this log stands still, so only the command ends the delay.
-            assertThat(run("sinks retry-now " + name)).isEqualTo("retried 1\n");
             await().until(() -> client.sinks().attempts(name, null).get(0).failed() == 0);
         }
+    }
+
+    @Test
+    void shouldNameTheRowThatHoldsASinkAndSkipIt() {
+        MemorySinkType memory =
+                (MemorySinkType) node.webhooks.service.destinations().type("memory");
+        memory.verdict = event -> event.offset() == 0 ? Outcome.invalid("Alice is too long") : Outcome.ACCEPTED;
+        node.webhooks.events.insert(Events.ORDERS, 2);
+        await().until(() -> client.sinks().show("copy").held().has("key"));
+
+        assertThat(viewed("/v1/sinks/copy"))
+                .contains("\"table\":\"public.orders\"")
+                .doesNotContain("Alice", "\"key\":");
+        assertThatThrownBy(() -> client.sinks().skip("copy", 1, false)).hasMessageContaining("held at offset 0");
+        assertThat(run("sinks skip copy")).isEqualTo("skipped offset 0 (insert of public.orders {\"id\":1})\n");
+
+        await().until(() -> client.sinks().show("copy").backlog() == 0);
+        assertThat(client.sinks().show("copy").failure()).isEmpty();
+        assertThatThrownBy(() -> client.sinks().skip("copy", 0, false)).hasMessageContaining("not held");
     }
 
     @Test

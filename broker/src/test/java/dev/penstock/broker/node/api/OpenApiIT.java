@@ -211,6 +211,9 @@ class OpenApiIT {
             live.put(BROKER, URI.create(endpoint.url()).getAuthority());
             expect(201, send("POST", "/v1/sinks", ADMIN, living(SINK)));
         }
+        if (path.endsWith("/skip") && example.status() == 200) {
+            holdTheSink();
+        }
         if (path.contains("/backfills")) {
             backfill(example);
         }
@@ -362,5 +365,16 @@ class OpenApiIT {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** A transform that fails holds the sink before it needs its destination. */
+    private void holdTheSink() throws Exception {
+        String failing =
+                "{\"filter\":{\"tables\":[\"public.orders\"]},\"transform\":{\"body\":\"1 / (record.id - record.id)\"}}";
+        expect(200, send("PATCH", "/v1/sinks/orders-topic", ADMIN, failing));
+        expect(200, send("POST", "/v1/groups/orders-topic/seek", ADMIN, "{\"to\":\"earliest\"}"));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> expect(200, send("GET", "/v1/sinks/orders-topic", ADMIN, ""))
+                        .has("held"));
     }
 }

@@ -4,6 +4,7 @@ import dev.penstock.broker.engine.delivery.LogAccess;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.EventOrders;
 import dev.penstock.broker.engine.planning.GroupEvent;
+import dev.penstock.broker.engine.settings.SinkSettings;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.Reply;
@@ -33,7 +34,7 @@ import java.util.stream.Stream;
  */
 public final class CheckpointCommands {
 
-    private static final int MAX_DISCARDS = 1_000;
+    private static final int MAX_COMMANDS = 1_000;
     private static final int MAX_KEYS = 10_000;
 
     /** An event is leased only until the next entry rejects it. */
@@ -93,13 +94,13 @@ public final class CheckpointCommands {
 
     /** Settles the {@link Leftovers} that have a message, and the redriven dead letters. */
     private List<Command> discards() {
-        Stream<Long> leftovers = view.unsettled(group, earliest, MAX_DISCARDS, Leftovers::isOpen).stream()
+        Stream<Long> leftovers = view.unsettled(group, earliest, MAX_COMMANDS, Leftovers::isOpen).stream()
                 .map(UnsettledMessage::offset)
                 .filter(offset -> offset < checkpoint.position());
         Stream<Long> redriven = checkpoint.redriven().stream()
                 .filter(message -> view.unsettled(group, message).isPresent());
         return Stream.concat(leftovers, redriven)
-                .limit(MAX_DISCARDS)
+                .limit(MAX_COMMANDS)
                 .map(this::discard)
                 .toList();
     }
@@ -134,7 +135,7 @@ public final class CheckpointCommands {
         return commands;
     }
 
-    /** Only a message can become a dead letter, so the event is first granted, once for each time that it was sent. */
+    /** Only a message can become a dead letter, so the event is granted in one entry and rejected in the next. */
     private List<Command> giveUp(Checkpoint.Dead dead, BatchCache batches) {
         Optional<UnsettledMessage> message = view.unsettled(group, dead.message());
         if (message.isPresent() || RedrivenOffset.isRedriven(dead.message())) {
@@ -164,7 +165,15 @@ public final class CheckpointCommands {
                             new KeyPlan(List.of(), offset, List.of(order), keys),
                             LEASE_MILLIS));
         }
-        int repeats = Math.min(dead.deliveries(), group.config().maxDeliveries()) - 1;
+        return grantsOfFresh(dead, order);
+    }
+
+    /** The event is granted once for each time that it was sent, so that its dead letter has that number of deliveries. */
+    private List<Command> grantsOfFresh(Checkpoint.Dead dead, KeyOrder order) {
+        long[] offset = {dead.message()};
+        long after = dead.message() + 1;
+        int repeats =
+                Math.min(Math.min(dead.deliveries(), MAX_COMMANDS), SinkSettings.maxDeliveries(group.config())) - 1;
         List<Command> grants = new ArrayList<>();
         grants.add(grant(after, offset, fresh(List.of(order)), repeats > 0 ? 0 : LEASE_MILLIS));
         for (int left = repeats; left > 0; left--) {

@@ -157,15 +157,17 @@ record Described(
     Progress progress() {
         GroupState group = sink.group();
         String state = !sink.disabled().isEmpty() ? "disabled" : group.paused() ? "paused" : "active";
+        // A held event waits for its next attempt, although it has no message in the group.
+        long held = status.held().isPresent() && group.unsettledRows() == 0 ? Math.min(1, backlog) : 0;
         return new Progress(
                 state,
                 time(sink.failingSinceWallMillis()),
                 time(status.pausedUntilWallMillis()),
                 sink.stream(),
                 group.config().ordering(),
-                backlog,
+                backlog - held,
                 group.leased(),
-                group.delayed(),
+                group.delayed() + held,
                 group.deadLetters(),
                 Warnings.of(warnings),
                 made);

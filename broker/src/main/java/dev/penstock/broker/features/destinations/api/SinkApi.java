@@ -11,6 +11,7 @@ import dev.penstock.broker.base.ports.DefaultStream;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.broker.engine.settings.SettingValues;
+import dev.penstock.broker.engine.settings.SinkSettings;
 import dev.penstock.broker.engine.sinks.Attempt;
 import dev.penstock.broker.expressions.ValueExpression;
 import dev.penstock.broker.features.deadletters.api.Redriven;
@@ -50,6 +51,7 @@ import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -198,7 +200,7 @@ public record SinkApi(
     }
 
     CompletableFuture<Response> create(Prefix<?> at, ObjectNode body) {
-        SinkRequests.Creation request = requests().creation(body, Optional.empty());
+        SinkRequests.Creation request = requests().creation(withReleasedDefault(body), Optional.empty());
         SinkService.Wanted sink = request.sink();
         GroupMembers.checkDeadLetterGroup(groups, sink.name(), sink.group().deadLetterGroup());
         GroupBackfill.Wanted wanted = request.group().wantedBackfill();
@@ -213,6 +215,17 @@ public record SinkApi(
         return backfill.others(readers)
                 .thenCompose(others -> service.create(sink, request.group().start())
                         .thenCompose(created -> withBackfill(at, created, backfill, others)));
+    }
+
+    /** A program that creates its sink at each start must still find the one that an earlier version has made of the same request. */
+    private ObjectNode withReleasedDefault(ObjectNode body) {
+        boolean keeps = !body.hasNonNull("max_deliveries")
+                && groups.state(body.path("name").asText())
+                        .map(GroupState::config)
+                        .filter(known ->
+                                known.isSink() && known.maxDeliveries() == SinkSettings.RELEASED_MAX_DELIVERIES)
+                        .isPresent();
+        return keeps ? body.deepCopy().put("max_deliveries", SinkSettings.RELEASED_MAX_DELIVERIES) : body;
     }
 
     /** A repeated request begins the backfills that the first one did not come to. */

@@ -104,6 +104,15 @@ class SinkRoutesTest {
                 .hasMessageContaining("exists with other settings");
     }
 
+    @Test
+    void shouldFindASinkWithTheDefaultOfTheLastReleaseAgain() {
+        sinks.create(GroupSpec.named("copy").atMostDelivered(10), "memory", SETTINGS);
+
+        create("copy");
+
+        assertThat(client.group("copy").maxDeliveries()).isEqualTo(10);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
                     'type':'kafak'                                                  | expected one of memory for 'type'
