@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.RowReader;
+import dev.penstock.replicator.feed.SourceProbe;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.replicator.postgres.PgServer;
 import dev.penstock.storage.model.Action;
@@ -357,6 +358,29 @@ class FailoverIT {
     private void insertAndAwait(int port) throws SQLException {
         insert(port);
         await().atMost(Duration.ofSeconds(60)).until(() -> stored().contains(ids.toString()));
+    }
+
+    @Test
+    void shouldCountWhatAStandbyHasReceivedAsCommitted() throws Exception {
+        startAll(false).close();
+        SourceConfig standby = config().withAccount(
+                        "jdbc:postgresql://localhost:" + standbyPort + "/postgres?targetServerType=any",
+                        "postgres",
+                        () -> "");
+        sql(standbyPort, "select pg_wal_replay_pause()");
+        insert(primaryPort);
+        Lsn written =
+                Lsn.parse(ask(primaryPort, "select pg_current_wal_insert_lsn()").get(0));
+        insert(primaryPort);
+
+        try (SourceProbe probe = new PgServer(Replicator.settings(standby, 1)).probe()) {
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> probe.commitsEnd().lsn().isAfter(written));
+            assertThat(probe.commitsEnd().standby()).isTrue();
+            kill("primary");
+            await().atMost(Duration.ofSeconds(60))
+                    .untilAsserted(() -> assertThatThrownBy(probe::commitsEnd).hasMessageContaining("receives no WAL"));
+        }
     }
 
     @Test
