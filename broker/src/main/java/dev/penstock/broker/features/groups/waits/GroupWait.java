@@ -13,10 +13,12 @@ import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.features.groups.waits.WaitCursor.Stage;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.StreamState;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -118,8 +120,14 @@ final class GroupWait {
             case DATABASE, SOURCE -> Optional.empty();
             case OFFSET ->
                 moveTo(at.at(
-                        Stage.GROUP,
+                        Stage.DOCUMENTS,
                         at.lsn().equals(Lsn.ZERO) ? stream.end() : lookup.afterLsn(view, stream, at.lsn())));
+            case DOCUMENTS -> {
+                List<DocumentState> documents = AwaitedDocuments.of(view, group);
+                yield unless(
+                        AwaitedDocuments.unfinished(documents, at.end()),
+                        () -> at.at(Stage.GROUP, documents.isEmpty() ? at.end() : stream.end()));
+            }
             case GROUP, NEWER_VERSIONS -> {
                 FailedEvents.requireNone(view, group, at);
                 yield unless(unfinished.first(view, group, filter, at.end()), () -> afterGroup(view, group, stream));

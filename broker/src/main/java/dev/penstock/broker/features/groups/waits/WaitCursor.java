@@ -22,6 +22,7 @@ public record WaitCursor(
         DATABASE,
         SOURCE,
         OFFSET,
+        DOCUMENTS,
         GROUP,
         NEWER_VERSIONS
     }

@@ -1,0 +1,41 @@
+package dev.penstock.broker.features.groups.waits;
+
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.DocumentState;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.TableFilter;
+import java.util.List;
+import java.util.Optional;
+
+/** The documents that a wait includes. They enter the log some time after the changes that cause them. Stateless. */
+final class AwaitedDocuments {
+
+    private AwaitedDocuments() {}
+
+    static List<DocumentState> of(MachineView view, GroupState group) {
+        TableFilter tables = new TableFilter(group.config().filter().tables());
+        return view.documents(group.streamId()).stream()
+                .filter(one -> tables.named().contains(one.definition().table()))
+                .toList();
+    }
+
+    /** Names a definition that lacks documents for events below the stored offset. Throws {@link Refused} if it is broken. */
+    static Optional<String> unfinished(List<DocumentState> definitions, long end) {
+        for (DocumentState one : definitions) {
+            if (one.settledOffset() < end) {
+                String documents = "the documents '" + one.name() + "'";
+                if (one.progress().isBroken() && one.progress().revision() == one.revision()) {
+                    throw new Refused(
+                            ErrorCode.WAIT_FAILED, documents + " cannot be built; penstock status has the fix");
+                }
+                return Optional.of(documents
+                        + (one.progress().problem().isPresent()
+                                ? " cannot be built at the moment"
+                                : " are being built"));
+            }
+        }
+        return Optional.empty();
+    }
+}
