@@ -7357,6 +7357,9 @@ components:
         transform:
           $ref: "#/components/schemas/Transform"
           description: "Columns to include, exclude, mask or rename, and the format or body of each message."
+        remove_unmatched:
+          type: boolean
+          description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
         filter:
           $ref: "#/components/schemas/Filter"
         ordering:
@@ -8107,6 +8110,9 @@ components:
         transform:
           $ref: "#/components/schemas/Transform"
           description: "Columns to include, exclude, mask or rename, and the format or body of each message."
+        remove_unmatched:
+          type: boolean
+          description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
         filter:
           $ref: "#/components/schemas/Filter"
         ordering:
@@ -8290,6 +8296,11 @@ components:
           - $ref: "#/components/schemas/Transform"
           - type: "null"
           description: "Columns to include, exclude, mask or rename, and the format or body of each message. Null restores the default."
+        remove_unmatched:
+          type:
+          - boolean
+          - "null"
+          description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so. Null restores the default."
         ordering:
           type: string
           enum:
@@ -8728,6 +8739,9 @@ components:
         transform:
           $ref: "#/components/schemas/Transform"
           description: "Columns to include, exclude, mask or rename, and the format or body of each message. Default: {}, events as they are."
+        remove_unmatched:
+          type: boolean
+          description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
         type:
           type: string
           enum:
@@ -8805,6 +8819,9 @@ components:
         transform:
           $ref: "#/components/schemas/Transform"
           description: "Columns to include, exclude, mask or rename, and the format or body of each message. Default: {}, events as they are."
+        remove_unmatched:
+          type: boolean
+          description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
         delivery:
           type: string
           enum:
@@ -8960,6 +8977,9 @@ components:
         transform:
           $ref: "#/components/schemas/Transform"
           description: "Columns to include, exclude, mask or rename, and the format or body of each message. Default: {}, events as they are."
+        remove_unmatched:
+          type: boolean
+          description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
         type:
           type: string
           enum:
@@ -9058,6 +9078,9 @@ components:
         transform:
           $ref: "#/components/schemas/Transform"
           description: "Columns to include, exclude, mask or rename, and the format or body of each message. Default: {}, events as they are."
+        remove_unmatched:
+          type: boolean
+          description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
         type:
           type: string
           enum:
@@ -9162,6 +9185,9 @@ components:
         transform:
           $ref: "#/components/schemas/Transform"
           description: "Columns to include, exclude, mask or rename, and the format or body of each message. Default: {}, events as they are."
+        remove_unmatched:
+          type: boolean
+          description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
         type:
           type: string
           enum:
@@ -9278,6 +9304,9 @@ components:
         transform:
           $ref: "#/components/schemas/Transform"
           description: "Columns to include, exclude, mask or rename, and the format or body of each message. Default: {}, events as they are."
+        remove_unmatched:
+          type: boolean
+          description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
         type:
           type: string
           enum:
@@ -9385,6 +9414,9 @@ components:
         transform:
           $ref: "#/components/schemas/Transform"
           description: "Columns to include, exclude, mask or rename, and the format or body of each message. Default: {}, events as they are."
+        remove_unmatched:
+          type: boolean
+          description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
         type:
           type: string
           enum:
@@ -9531,6 +9563,9 @@ components:
         transform:
           $ref: "#/components/schemas/Transform"
           description: "Columns to include, exclude, mask or rename, and the format or body of each message. Default: {}, events as they are."
+        remove_unmatched:
+          type: boolean
+          description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
       additionalProperties: false
       required:
       - name
@@ -9659,6 +9694,9 @@ components:
         transform:
           $ref: "#/components/schemas/Transform"
           description: "Columns to include, exclude, mask or rename, and the format or body of each message. Default: {}, events as they are."
+        remove_unmatched:
+          type: boolean
+          description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
         type:
           type: string
           enum:
@@ -10941,6 +10979,11 @@ components:
           - $ref: "#/components/schemas/Transform"
           - type: "null"
           description: "Columns to include, exclude, mask or rename, and the format or body of each message. Null restores the default."
+        remove_unmatched:
+          type:
+          - boolean
+          - "null"
+          description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so. Null restores the default."
       additionalProperties: true
       description: It may also have the settings of the sink's type. Null restores the default of one.
     SinkGap:
@@ -12669,6 +12712,11 @@ components:
           - $ref: "#/components/schemas/Transform"
           - type: "null"
           description: "Columns to include, exclude, mask or rename, and the format or body of each message. Null restores the default."
+        remove_unmatched:
+          type:
+          - boolean
+          - "null"
+          description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so. Null restores the default."
       additionalProperties: false
     Webhooks:
       type: object

@@ -31,6 +31,8 @@ export interface GroupSettings {
     start?: 'earliest' | 'latest' | {offset: string} | {time: string} | {lsn: string};
     filter?: Filter;
     transform?: Transform;
+    /** Delivers a delete for a row that leaves the filter or is deleted. */
+    remove_unmatched?: boolean;
     visibility_timeout?: Duration;
     delay?: Duration;
     max_deliveries?: number;

@@ -43,11 +43,25 @@ export const maxDeliveriesField = (value, onInput) => Field({
     label: 'Deliveries before a dead letter', value, onInput, pattern: '\\d{1,9}', placeholder: 'No limit',
 });
 
+/**
+ * Only an expression lets rows leave a filter. A setting that was given is changed but not unset, because the command cannot do that.
+ * @param {{filter: Api.Filter, mode: string, removes: string}} fields @param {boolean} isSink @param {(removes: string) => void} onChange
+ */
+export function removalField({filter, mode, removes}, isSink, onChange) {
+    /** @type {[string, string][]} */
+    const options = [['', 'A delete if the destination keeps rows'], ['true', 'A delete with its key'], ['false', 'Nothing']];
+    const hasDefault = isSink && removes === '';
+    return (removes === 'true' || (Boolean(filter.where) && mode !== 'rows')) && Select({
+        label: 'When a row stops matching, send', value: hasDefault ? '' : removes || 'false', onChange,
+        options: options.slice(hasDefault ? 0 : 1), hint: 'With deletes, a cache or a copy holds the rows that match now.',
+    });
+}
+
 /** Sends only what was changed, so that the command shows just that. @type {Component<{group: Api.Group}>} */
 export const Settings = component(({group}) => {
     const before = {
         filter: group.filter, mode: group.mode, retention: group.retention, timeout: group.visibility_timeout,
-        most: String(group.max_deliveries || ''),
+        most: String(group.max_deliveries || ''), removes: String(group.remove_unmatched ?? ''),
     };
     const [fields, set] = useForm({...before, shape: fieldsOf(group.transform)});
     const published = useTables(group.stream) ?? [];
@@ -60,6 +74,7 @@ export const Settings = component(({group}) => {
         ...(fields.retention !== before.retention && {retention: fields.retention}),
         ...(fields.timeout !== before.timeout && {visibility_timeout: fields.timeout}),
         ...(fields.most !== before.most && {max_deliveries: Number(fields.most)}),
+        ...(fields.removes !== before.removes && {remove_unmatched: fields.removes === 'true'}),
         ...(isReshaped && {transform: transform ?? null}),
     };
     const action = Object.keys(change).length > 0 ? actions.updateGroup(group.name, change) : undefined;
@@ -74,7 +89,9 @@ export const Settings = component(({group}) => {
                 Select({label: 'Retention', value: fields.retention, onChange: (retention) => set({retention}),
                     options: [['trim', 'Does not wait for it'], ['hold', 'Keeps its events']]})),
             filterFields(published, fields.filter, (filter) => set({filter})),
-            change.filter && h('p.hint', 'A new filter applies to events that the group has not read yet. For older ones, seek back.'),
+            removalField(fields, group.delivery === 'sink', (removes) => set({removes})),
+            change.filter && h('p.hint', 'A new filter applies to events that the group has not read yet. For older ones, seek back.',
+                group.delivery === 'sink' && ' A sink that keeps rows reads its tables again when the condition on them changes.'),
             (change.filter ?? change.mode) && FilterTrial({stream: group.stream, filter: fields.filter, settings: {mode: fields.mode}}),
             group.delivery !== 'pulse' && TransformFields({stream: group.stream, fields: fields.shape, onChange: (shape) => set({shape})}),
             change.transform && TransformTrial({stream: group.stream, filter: fields.filter, transform: change.transform}),

@@ -59,6 +59,7 @@ export function settingsCard(group, actions) {
             h('span.hint', h('a', {href: events}, 'See the events that it selects'))]],
         group.transform ? ['Transform', isolated(transformText(group.transform))] : undefined,
         !group.queue && ['Gets', group.mode === 'rows' ? 'the newest version of each row, and no deletes' : 'every change'],
+        group.remove_unmatched !== undefined && ['Rows that stop matching', group.remove_unmatched ? 'are deleted' : 'stay'],
         ['Order', group.ordering === 'key' ? `in order for each ${group.queue ? 'message group' : 'row'}` : 'any order'],
         group.delivery === 'pull' && ['Visibility timeout', duration(group.visibility_timeout)],
         group.delay !== undefined && ['Delay', duration(group.delay)],

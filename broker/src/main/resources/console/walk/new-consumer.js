@@ -3,7 +3,7 @@ import * as actions from '../api/actions.js';
 import {useForm, useQuery, useRunner} from '../api/hooks.js';
 import {send} from '../api/http.js';
 import * as queries from '../api/queries.js';
-import {maxDeliveriesField} from '../consumers/dialogs.js';
+import {maxDeliveriesField, removalField} from '../consumers/dialogs.js';
 import {filterFields, FilterTrial, tidy} from '../consumers/filter.js';
 import {definitionsOf, sinkFields, sinkTest} from '../consumers/sink.js';
 import {TransformFields, TransformTrial} from '../consumers/transform.js';
@@ -27,7 +27,7 @@ import {issued, stepper} from './steps.js';
 
 const DEFAULTS = {
     name: '', filter: /** @type {Api.Filter} */ ({}), mode: 'changes', ordering: 'none', start: 'latest', delivery: 'pull',
-    visibility: '', most: '', wantsOldValues: false, ...endpointFieldsOf(),
+    visibility: '', most: '', removes: '', wantsOldValues: false, ...endpointFieldsOf(),
     shape: fieldsOf(), type: 'postgres',
 };
 
@@ -60,7 +60,7 @@ function actionOf(stream, fields, definitions) {
         name: name || 'NAME', stream, filter: filterOf(fields), mode: mode === 'rows' ? mode : undefined,
         ordering: ordering === orderingOf(fields.delivery) && mode !== 'rows' ? undefined : ordering, transform: transformOf(fields.shape),
         start: start === 'earliest' ? start : undefined, exclusive_backfill: start === 'rows' || undefined,
-        max_deliveries: Number(most) || undefined,
+        max_deliveries: Number(most) || undefined, remove_unmatched: fields.removes === '' ? undefined : fields.removes === 'true',
     };
     if (fields.delivery === 'sink') {
         return actions.createSink(consumer, fields.type, changesOf(definitions, fields.sink), definitions);
@@ -152,6 +152,7 @@ const NewConsumer = component(({stream, choice}) => {
             fieldRow(Field({label: 'Name', value: fields.name, onInput: (name) => set({name}), required: true, pattern: NAME_PATTERN,
                 placeholder: 'billing', hint: 'Letters, digits, - and _.'}), choice),
             filterFields(published, fields.filter, (filter) => set({filter})),
+            !isPulse && removalField(fields, fields.delivery === 'sink', (removes) => set({removes})),
             checkbox('It needs old values', fields.wantsOldValues, (wantsOldValues) => set({wantsOldValues}),
                 selected.length > 0 && lacking.length === 0 ? 'The updates and deletes of these tables have them.'
                     : 'Without them, an update does not say what has changed, and a delete has only the key.')),

@@ -1,6 +1,7 @@
 package dev.penstock.broker.expressions;
 
 import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.model.Action;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,30 @@ sealed interface EventValues {
                     | (bytes[at + 1] & 0xff) << 16
                     | (bytes[at + 2] & 0xff) << 8
                     | (bytes[at + 3] & 0xff);
+        }
+    }
+
+    /** An event with the metadata and the context of another, but with its own action and row, and without old values. */
+    record Assumed(EventValues other, Action action, JsonSlice record, JsonSlice key) implements EventValues {
+
+        @Override
+        public JsonSlice fragment(Fragment fragment) {
+            return switch (fragment) {
+                case RECORD -> record;
+                case KEY -> key;
+                case CHANGES -> JsonSlice.ABSENT;
+                case UNCHANGED, EVENT, CONTEXT, CONTEXT_ERROR -> other.fragment(fragment);
+            };
+        }
+
+        @Override
+        public Value metadata(MetadataMember member) {
+            return member == MetadataMember.ACTION ? new Value.Text(action.word()) : other.metadata(member);
+        }
+
+        @Override
+        public int bytes() {
+            return other.bytes();
         }
     }
 

@@ -129,6 +129,10 @@ public final class Where {
         return members.keySet().stream().anyMatch(Fragment::isOfContext);
     }
 
+    public RowCondition rowCondition() {
+        return new RowCondition(expression, members, slots);
+    }
+
     public AskedNames askedNames() {
         return AskedNames.in(expression);
     }

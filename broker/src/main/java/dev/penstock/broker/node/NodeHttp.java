@@ -180,7 +180,7 @@ final class NodeHttp implements AutoCloseable {
                         stream),
                 readers,
                 responses));
-        routes.add(new WaitApi(services.waits).route());
+        routes.add(new WaitApi(services.waits, groups.delivery().holds()).route());
         routes.addAll(SourceRoutes.of(
                 services.ports,
                 services.report,

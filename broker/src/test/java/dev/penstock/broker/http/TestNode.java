@@ -311,7 +311,7 @@ public final class TestNode implements AutoCloseable {
                 commits,
                 new BatchCache(1 << 20),
                 counters.responseMemory().turn());
-        routes.add(new WaitApi(waits).route());
+        routes.add(new WaitApi(waits, service.delivery().holds()).route());
         SourceService sources = sourceService(masterKey);
         routes.addAll(new TableApi(stored, sources.doctor(), readers).routes());
         routes.addAll(

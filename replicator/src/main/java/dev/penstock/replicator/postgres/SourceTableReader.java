@@ -26,7 +26,7 @@ public final class SourceTableReader implements AutoCloseable {
     public static final class Unreadable extends Exception {
         private static final long serialVersionUID = 1;
 
-        private Unreadable(String reason) {
+        Unreadable(String reason) {
             super(reason, null, false, false);
         }
     }
@@ -247,6 +247,10 @@ public final class SourceTableReader implements AutoCloseable {
             }
             throw SqlFaults.of(e, settings, "reading a row");
         }
+    }
+
+    Connection connection() {
+        return connection;
     }
 
     private static String selectValues(TableName table, Set<String> key, List<String> columns, long maxBytes) {

@@ -236,7 +236,7 @@ public record JsonSlice(byte[] bytes, int from, int length) {
     }
 
     /** Returns the slice with the white space around it. The result is only for copying. */
-    JsonSlice padded() {
+    public JsonSlice padded() {
         int start = from;
         int end = from + length;
         while (start > 0 && JsonScan.isSpace(bytes[start - 1])) {

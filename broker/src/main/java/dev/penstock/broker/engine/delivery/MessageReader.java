@@ -94,7 +94,9 @@ final class MessageReader {
     /** Leaves to the follower the events that it has, if no transform applies: only the leader can act on a failing one. */
     private Function<GroupEvent, RenderedEvent> renderer(MachineView view, GroupState group, long followerIndex) {
         EventRenderer renderer = EventRenderer.forGroup(view, group, transforms);
-        if (followerIndex < group.generation() || !transforms.of(group).isNone()) {
+        if (followerIndex < group.generation()
+                || !transforms.of(group).isNone()
+                || transforms.removals(group).isPresent()) {
             return renderer::render;
         }
         return event -> event.deadLetter().isEmpty() && event.batch().logIndex() <= followerIndex

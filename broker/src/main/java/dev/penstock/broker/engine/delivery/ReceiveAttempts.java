@@ -45,7 +45,7 @@ final class ReceiveAttempts {
         CompletableFuture<ReceiveResult> response = new CompletableFuture<>();
         CompletableFuture<?> unused = commands.execute(again, (index, reply) -> {
                     if (reply instanceof Reply.Granted granted) {
-                        GroupFilter filter = GroupFilter.compile(group.config());
+                        GroupFilter filter = GroupFilter.of(group);
                         responder.read(
                                 new GrantResponder.Grant(group, filter, index, kept(granted), plannedNanos),
                                 new GrantResponder.Reading(request, response, () -> false));

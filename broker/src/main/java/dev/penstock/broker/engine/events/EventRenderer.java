@@ -2,6 +2,7 @@ package dev.penstock.broker.engine.events;
 
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.LogBatch;
+import dev.penstock.broker.engine.planning.Removals;
 import dev.penstock.broker.expressions.formats.MessageContext;
 import dev.penstock.broker.expressions.transforms.ColumnRewriter;
 import dev.penstock.broker.expressions.transforms.ContextRule;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,6 +95,10 @@ public final class EventRenderer {
     private final Transform shaping;
 
     private final Function<DeadLetter, List<BoundTransform>> ofEarlierGroups;
+
+    /** Turns the event of a row that has left the filter into a delete. */
+    private final UnaryOperator<GroupEvent> delivered;
+
     private final ByteWriter out = new ByteWriter(1_024);
     private @Nullable SubjectText lastSubject;
     private @Nullable CommitText lastCommit;
@@ -104,14 +110,15 @@ public final class EventRenderer {
 
     /** @param transforms their rules for columns apply in this order, and the last format or body among them counts */
     EventRenderer(String stream, List<BoundTransform> transforms) {
-        this(stream, "", transforms, deadLetter -> List.of());
+        this(stream, "", transforms, deadLetter -> List.of(), event -> event);
     }
 
     private EventRenderer(
             String stream,
             String group,
             List<BoundTransform> bound,
-            Function<DeadLetter, List<BoundTransform>> ofEarlierGroups) {
+            Function<DeadLetter, List<BoundTransform>> ofEarlierGroups,
+            UnaryOperator<GroupEvent> delivered) {
         List<Transform> all = written(bound);
         this.stream = stream;
         this.group = group;
@@ -119,6 +126,7 @@ public final class EventRenderer {
         this.rewriter = rewriterOf(List.of(), bound);
         this.contextRule = ContextRule.UNSTATED.and(all);
         this.ofEarlierGroups = ofEarlierGroups;
+        this.delivered = delivered;
         Transform last = Transform.NONE;
         for (Transform transform : all) {
             last = transform.isShaped() ? transform : last;
@@ -133,11 +141,15 @@ public final class EventRenderer {
 
     /** The renderer reads from the view, which must stay open. */
     public static EventRenderer forGroup(MachineView view, GroupState group, StoredTransforms stored) {
+        Optional<Removals> removals = stored.removals(group);
         return new EventRenderer(
                 view.stream(group.streamId()).orElseThrow().name(),
                 group.name(),
                 stored.bound(view, group),
-                deadLetter -> stored.ofEarlierGroups(view, group, deadLetter));
+                deadLetter -> stored.ofEarlierGroups(view, group, deadLetter),
+                event -> removals.isEmpty() || event.deadLetter().isPresent()
+                        ? event
+                        : removals.get().delivered(event));
     }
 
     /** Throws {@link TransformFailed}. */
@@ -146,7 +158,8 @@ public final class EventRenderer {
     }
 
     /** Throws {@link TransformFailed}. */
-    public RenderedEvent render(GroupEvent event) {
+    public RenderedEvent render(GroupEvent selected) {
+        GroupEvent event = delivered.apply(selected);
         EventSubject subject = subject(event);
         List<BoundTransform> earlier = event.deadLetter().map(ofEarlierGroups).orElse(List.of());
         ColumnRewriter columns = earlier.isEmpty() ? rewriter : rewriterOf(earlier, transforms);

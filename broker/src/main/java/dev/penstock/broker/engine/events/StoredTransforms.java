@@ -1,5 +1,8 @@
 package dev.penstock.broker.engine.events;
 
+import dev.penstock.broker.engine.planning.CompiledFilters;
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.planning.Removals;
 import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.broker.expressions.transforms.StreamRules;
 import dev.penstock.broker.expressions.transforms.Transform;
@@ -11,6 +14,7 @@ import dev.penstock.storage.model.TableVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Parses the stored transforms of groups, each text once, because every receive needs one. Thread-safe. */
@@ -21,6 +25,15 @@ public final class StoredTransforms {
 
     private final Map<String, Transform> byText = new ConcurrentHashMap<>();
     private final StreamRulesCache rules = new StreamRulesCache();
+    private final CompiledFilters filters = new CompiledFilters();
+
+    /** Returns what turns the group's events into removals, if it has any. */
+    public Optional<Removals> removals(GroupState group) {
+        return group.config().filter().where().isEmpty()
+                        || group.config().settings().isEmpty()
+                ? Optional.empty()
+                : filters.of(group).flatMap(GroupFilter::removals);
+    }
 
     public Transform of(GroupState group) {
         return of(group.config().settings().get(GroupConfig.TRANSFORM_TAG));

@@ -1,7 +1,10 @@
 package dev.penstock.broker.engine.planning;
 
+import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.TableVersion;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -30,5 +33,15 @@ public record GroupEvent(LogBatch batch, int index, long offset, Optional<DeadLe
 
     public Optional<TableVersion> version() {
         return batch.version(index);
+    }
+
+    /** Returns an update with these of its unchanged large values. It must have a version. */
+    public GroupEvent completedBy(Map<String, JsonSlice> large) {
+        return replacedBy(new ChangedRow(batch, index).completedBy(large));
+    }
+
+    /** Returns the same message with another content. */
+    GroupEvent replacedBy(ChangeEvent other) {
+        return new GroupEvent(batch.inPlaceOf(index, other), 0, offset, deadLetter);
     }
 }

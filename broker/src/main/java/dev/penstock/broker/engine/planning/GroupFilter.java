@@ -1,7 +1,8 @@
 package dev.penstock.broker.engine.planning;
 
+import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.broker.engine.settings.MigrationField;
-import dev.penstock.broker.expressions.EventAt;
+import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.broker.expressions.EventShape;
 import dev.penstock.broker.expressions.FilterResult;
 import dev.penstock.broker.expressions.Where;
@@ -50,7 +51,9 @@ public final class GroupFilter {
     private final boolean namesSchema;
 
     private final @Nullable Where where;
-    /** The text of {@link #where}; empty without it. */
+    private final @Nullable Removals removals;
+
+    /** The text of {@link #where}, and what else its verdicts depend on; empty without it. */
     private final String expression;
 
     private final @Nullable GroupState queue;
@@ -75,6 +78,19 @@ public final class GroupFilter {
         this.where = where;
         this.expression = expression;
         this.queue = queue;
+        this.removals = null;
+    }
+
+    private GroupFilter(GroupFilter plain, Removals removals) {
+        this.groupId = plain.groupId;
+        this.tables = plain.tables;
+        this.actions = plain.actions;
+        this.namesMessages = plain.namesMessages;
+        this.namesSchema = plain.namesSchema;
+        this.where = plain.where;
+        this.expression = plain.expression + removals.verdictKey();
+        this.queue = plain.queue;
+        this.removals = removals;
     }
 
     /** The filter of a group as it is. Throws as {@link #compile} does. */
@@ -89,8 +105,18 @@ public final class GroupFilter {
                         "",
                         group,
                         group.id())
-                : compile(
-                        group.config().filter(), group.config().mode(), group.id(), followsMigrations(group.config()));
+                : compile(group.config().filter(), group.config().mode(), group.id(), followsMigrations(group.config()))
+                        .withRemovalsOf(group);
+    }
+
+    private GroupFilter withRemovalsOf(GroupState group) {
+        Removals found = where == null ? null : Removals.of(group, where);
+        return found == null ? this : new GroupFilter(this, found);
+    }
+
+    /** Present if the filter also selects the events with which rows leave it. Only the filter {@linkplain #of of} a group can. */
+    public Optional<Removals> removals() {
+        return Optional.ofNullable(removals);
     }
 
     /** Empty if a newer version made the filter and this node cannot read it. */
@@ -104,6 +130,10 @@ public final class GroupFilter {
 
     /** Throws {@link IllegalArgumentException} saying which part cannot be understood; of an expression, where in it. */
     public static GroupFilter compile(GroupConfig config) {
+        if (GroupSettings.REMOVE_UNMATCHED.in(config.settings()).orElse(false) && !RemovalField.takesDeletes(config)) {
+            throw new IllegalArgumentException(
+                    "expected the mode changes and the action delete with remove_unmatched, because a removal is a delete");
+        }
         return compile(config.filter(), config.mode(), 0, followsMigrations(config));
     }
 
@@ -297,7 +327,9 @@ public final class GroupFilter {
                 || batch.columns().action(i) == Action.SCHEMA) {
             return MATCHES;
         }
-        return where.evaluate(new EventAt(
-                batch.header(), batch.columns(), i, () -> batch.decoded().bodies()));
+        FilterResult result = where.evaluate(batch.valuesAt(i));
+        return removals != null && result.verdict() == FilterResult.Verdict.DOES_NOT_MATCH
+                ? removals.reconsider(batch, i, result)
+                : result;
     }
 }

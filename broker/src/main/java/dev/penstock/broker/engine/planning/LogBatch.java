@@ -1,10 +1,13 @@
 package dev.penstock.broker.engine.planning;
 
+import dev.penstock.broker.expressions.EventAt;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BatchHeader;
+import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.Numbering;
+import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StoredBatch;
 import dev.penstock.storage.model.TableVersion;
 import java.util.BitSet;
@@ -36,6 +39,22 @@ public final class LogBatch {
         this.columns = BatchCodec.columns(stored.encoded());
         this.verdicts = new FilterVerdicts(header.eventCount());
         stored.duplicates().forEach(duplicates::set);
+    }
+
+    private LogBatch(StoredBatch stored, EventBatch alone, Optional<TableVersion> version) {
+        this.stored = stored;
+        this.header = alone.header();
+        this.versions = List.of(version);
+        this.columns = alone.columns();
+        this.verdicts = new FilterVerdicts(1);
+        this.decoded = alone;
+    }
+
+    /** Returns a batch of one event that stands for an event of this one. It is for rendering, and its offsets mean nothing. */
+    LogBatch inPlaceOf(int i, ChangeEvent event) {
+        EventBatch.Builder alone = new EventBatch.Builder(header.source(), header.database(), SourcePosition.ORIGIN);
+        alone.add(event);
+        return new LogBatch(stored, alone.build(), version(i));
     }
 
     /** Reads the batch that holds the offset. For a large one it waits for the {@link LargeEventTurn}. */
@@ -106,6 +125,10 @@ public final class LogBatch {
             decoded = batch;
         }
         return batch;
+    }
+
+    EventAt valuesAt(int i) {
+        return new EventAt(header, columns, i, () -> decoded().bodies());
     }
 
     FilterVerdicts verdicts() {

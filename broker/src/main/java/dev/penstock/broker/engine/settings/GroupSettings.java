@@ -67,8 +67,16 @@ public final class GroupSettings {
                     "Columns to include, exclude, mask or rename, and the format or body of each message.")
             .byDefault(Transform.NONE, "events as they are");
 
+    /** It has no default value, because false must be stored for a sink that keeps rows. */
+    public static final Setting<Boolean> REMOVE_UNMATCHED = Setting.tagged(
+            5,
+            RemovalField.FEATURE_LEVEL,
+            "remove_unmatched",
+            ValueType.flag(),
+            "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so.");
+
     /** The settings that are stored in {@link GroupConfig#settings}. */
-    public static final List<Setting<?>> FURTHER = List.of(TRANSFORM);
+    public static final List<Setting<?>> FURTHER = List.of(TRANSFORM, REMOVE_UNMATCHED);
 
     public static final List<Setting<?>> ALL = Stream.concat(
                     Stream.<Setting<?>>of(

@@ -2,8 +2,11 @@ package dev.penstock.broker.features.deadletters;
 
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.CommandSubmitter;
+import dev.penstock.broker.engine.planning.GroupEvent;
+import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
 import dev.penstock.broker.engine.planning.LogBatch;
+import dev.penstock.broker.engine.planning.Removals;
 import dev.penstock.broker.engine.tasks.LeaderTask;
 import dev.penstock.broker.engine.tasks.TaskSchedule;
 import dev.penstock.storage.codec.BatchCodec;
@@ -18,6 +21,7 @@ import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.table.ExhaustedTable.Exhausted;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -152,6 +156,7 @@ public final class DeadLetterTask implements LeaderTask {
     private DeadLetterCommand.@Nullable DeadLetter commandOf(MachineView view, GroupState group, List<Exhausted> rows) {
         long until = nanoTime.getAsLong() + MAX_READ_NANOS;
         List<DeadLetterCommand.Dead> dead = new ArrayList<>();
+        Optional<Removals> removals = GroupFilter.ifReadable(group).flatMap(GroupFilter::removals);
         LogBatch batch = null;
         int bytes = 0;
         for (Exhausted row : rows) {
@@ -169,7 +174,9 @@ public final class DeadLetterTask implements LeaderTask {
                         group.name());
                 continue;
             }
-            byte[] payload = payload(batch, row.offset());
+            GroupEvent event = new GroupEvent(batch, Math.toIntExact(row.offset() - batch.baseOffset()), row.offset());
+            byte[] payload =
+                    payload(removals.map(found -> found.delivered(event)).orElse(event));
             if (!dead.isEmpty() && bytes + payload.length > MAX_COMMAND_BYTES) {
                 break;
             }
@@ -179,11 +186,11 @@ public final class DeadLetterTask implements LeaderTask {
         return dead.isEmpty() ? null : new DeadLetterCommand.DeadLetter(group.id(), group.generation(), dead);
     }
 
-    /** The event as it stands in the log, as a batch of its own. */
-    private static byte[] payload(LogBatch batch, long offset) {
-        BatchHeader header = batch.header();
+    /** The event as a batch of its own. A removal is stored as its delete, because a group with another filter may get it. */
+    private static byte[] payload(GroupEvent event) {
+        BatchHeader header = event.batch().header();
         EventBatch.Builder alone = new EventBatch.Builder(header.source(), header.database(), SourcePosition.ORIGIN);
-        alone.add(batch.decoded().event(Math.toIntExact(offset - batch.baseOffset())));
+        alone.add(event.batch().decoded().event(event.index()));
         return BatchCodec.encode(alone.build());
     }
 

@@ -23,7 +23,7 @@ record SinkPositions(SinkService service, AppliedState state) {
 
     Sink around(Sink sink, GroupState group) {
         return new PositionedSink(
-                sink,
+                CompletingSink.around(sink, group, service.destinations()),
                 refusal(group),
                 origins(group),
                 service.tablesOf(group),

@@ -69,6 +69,7 @@ public final class SinkService {
     private final GroupService groups;
     private final AppliedState state;
     private final SinkDestinations destinations;
+    private final FilteredCopies filtered;
     private final SinkTester tester = new SinkTester();
     private final Map<Integer, List<String>> warnings = new ConcurrentHashMap<>();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
@@ -77,6 +78,7 @@ public final class SinkService {
         this.groups = groups;
         this.state = destinations.ports().state();
         this.destinations = destinations;
+        this.filtered = new FilteredCopies(groups, destinations.types(), () -> listeners.forEach(Runnable::run));
         groups.beforeChange(this::checkChangeOfGroup);
     }
 
@@ -137,6 +139,7 @@ public final class SinkService {
         GroupConfig config = sink.group.withSettings(sink.group.settings().changedBy(write.fields()));
         config = config.withSettings(
                 config.settings().changedBy(migrationMark(config).orElse(TaggedFields.NONE)));
+        config = filtered.mark(config).addedTo(config);
         return groups.create(sink.name, sink.stream, start, config, new TreeMap<>(), write.parts())
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(explained(sink.name, failure)))
                 .thenApply(created -> {
@@ -146,6 +149,14 @@ public final class SinkService {
                     }
                     return changed(new Created(created, secret));
                 });
+    }
+
+    /** Returns the configuration of a sink's group with what its type adds to the filter, for the warnings before it is stored. */
+    public GroupConfig withDefaultsOfType(Wanted sink) {
+        return filtered.mark(sink.group.withSettings(sink.group
+                        .settings()
+                        .changedBy(creation(sink, sink.values).fields())))
+                .addedTo(sink.group);
     }
 
     private StoredForm.Write creation(Wanted sink, SettingValues values) {
@@ -246,6 +257,10 @@ public final class SinkService {
 
     private TaggedFields freshMark() {
         return new MigrationField("", destinations.ports().wallClock().millis()).stored();
+    }
+
+    FilteredCopies filteredCopies() {
+        return filtered;
     }
 
     SourceTables tablesOf(GroupState sink) {

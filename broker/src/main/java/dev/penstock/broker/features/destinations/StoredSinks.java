@@ -85,7 +85,9 @@ public final class StoredSinks implements SinkCatalog {
                 names(sinks, sink -> !sink.isWebhook()),
                 names(sinks, sink -> !sink.isWebhook() && !sink.disabled().isEmpty()));
         return sinks.stream()
-                .filter(sink -> isMarked(sink.group()) && !sink.group().paused())
+                .filter(sink -> isMarked(sink.group())
+                        && service.filteredCopies().prepare(sink.group())
+                        && !sink.group().paused())
                 .flatMap(sink -> opened(sink).spec.stream())
                 .toList();
     }

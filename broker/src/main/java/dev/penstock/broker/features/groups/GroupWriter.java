@@ -11,11 +11,14 @@ import dev.penstock.broker.engine.delivery.RetryService;
 import dev.penstock.broker.engine.events.StartLookup;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.settings.PatternLevel;
+import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.broker.engine.settings.SinkFields;
+import dev.penstock.broker.expressions.Where;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupParts;
@@ -111,7 +114,11 @@ public final class GroupWriter {
                 PatternLevel.require(state, config);
                 StartLookup.requireStored(view, of, start);
             }
-            return new GroupCommand.CreateGroup(name, of.id(), lookup.resolved(view, of, start), config);
+            // A repeated request must find the same group, whatever the cluster has recorded in it since.
+            GroupConfig recorded = view.group(name)
+                    .map(known -> RemovalField.of(known.config()).addedTo(config))
+                    .orElse(config);
+            return new GroupCommand.CreateGroup(name, of.id(), lookup.resolved(view, of, start), recorded);
         }
     }
 
@@ -170,8 +177,8 @@ public final class GroupWriter {
                 .ifPresent(filter -> PatternLevel.require(state, group.config().filter(), filter));
         TaggedFields settings = resumes(change) ? change.settings().followedBy(SinkFields.RESUMED) : change.settings();
         // A setting that keeps its value needs no feature level.
-        GroupChange effective =
-                change.withSettings(settings.differingFrom(group.config().settings()));
+        GroupChange effective = change.withSettings(settings.followedBy(formerFilter(group, change))
+                .differingFrom(group.config().settings()));
         GroupCommand.UpdateGroup update =
                 new GroupCommand.UpdateGroup(group.id(), group.generation(), group.planVersion(), effective);
         GroupParts given = parts.apply(group);
@@ -179,6 +186,28 @@ public final class GroupWriter {
                         update,
                         resumes(change) && given.webhook().isEmpty() ? withResumedEndpoint(group, given) : given)
                 .simplest();
+    }
+
+    /** Records a replaced expression, so that the rows which only it has selected can be removed. */
+    private TaggedFields formerFilter(GroupState group, GroupChange change) {
+        GroupConfig after = change.applyTo(group.config());
+        String where = group.config().filter().where();
+        if (where.equals(after.filter().where())
+                || !RemovalField.isOn(after)
+                || !(testsRows(where) || testsRows(after.filter().where()))) {
+            return TaggedFields.NONE;
+        }
+        try (MachineView view = state.openView()) {
+            long lastBackfill = view.backfills(group.streamId()).stream()
+                    .mapToLong(BackfillState::id)
+                    .max()
+                    .orElse(0);
+            return RemovalField.of(after).after(where, lastBackfill).stored();
+        }
+    }
+
+    private static boolean testsRows(String where) {
+        return !where.isEmpty() && Where.compile(where).rowCondition().testsRows();
     }
 
     private static boolean resumes(GroupChange change) {

@@ -164,7 +164,8 @@ public final class RowChanges {
         }
 
         public void truncate() {
-            batch.add(renderer.truncate(next(), commitMicros(), transactions + 1));
+            batch.add(
+                    renderer.truncate(next(), commitMicros(), transactions + 1).withContext(context));
         }
 
         private boolean sendsKeyOnly() {

@@ -97,7 +97,8 @@ public record SinkResources(Kind kind, SinkService sinks, DefaultStream defaultS
         consumers.check(change, config, checks);
         SinkService.Wanted sink = wanted(resource);
         sinks.check(sink);
-        checks.warn(consumers.warnings(resource, config, sink.type().expressions(sink.values()::get)));
+        checks.warn(consumers.warnings(
+                resource, sinks.withDefaultsOfType(sink), sink.type().expressions(sink.values()::get)));
     }
 
     @Override

@@ -16,6 +16,7 @@ import dev.penstock.broker.features.destinations.types.SinkConfig;
 import dev.penstock.broker.features.destinations.types.SinkPorts;
 import dev.penstock.broker.features.destinations.types.SinkType;
 import dev.penstock.sinks.SinkEvent;
+import dev.penstock.storage.model.TaggedFields;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -173,6 +174,11 @@ public final class KafkaSinkType implements SinkType {
                 SASL,
                 USER,
                 PASSWORD);
+    }
+
+    @Override
+    public boolean keepsRows(TaggedFields settings) {
+        return COMPACT.in(settings).orElseThrow();
     }
 
     @Override

@@ -132,6 +132,11 @@ public final class PostgresSinkType implements SinkType {
     }
 
     @Override
+    public boolean readsLargeValues() {
+        return true;
+    }
+
+    @Override
     public boolean followsMigrations(TaggedFields settings) {
         return WRITE_MODE.in(settings).orElseThrow().equals("copy");
     }

@@ -85,6 +85,21 @@ public interface SinkType {
         return false;
     }
 
+    /** Returns whether the destination keeps the present state of each row, so that a row which leaves the filter is removed by default. */
+    default boolean keepsRows(TaggedFields settings) {
+        return followsMigrations(settings);
+    }
+
+    /** Returns whether every update must have its unchanged large values, which are then read from the source. */
+    default boolean needsWholeRows(TaggedFields settings) {
+        return false;
+    }
+
+    /** Returns whether the sink itself reads the unchanged large values of a row that its destination lacks. */
+    default boolean readsLargeValues() {
+        return false;
+    }
+
     /** Returns what the sink reads of each event, by the name of the setting, so that it is warned of missing old values. */
     default Map<String, ValueExpression> expressions(Function<Setting<?>, Optional<?>> values) {
         Map<String, ValueExpression> all = new TreeMap<>();

@@ -149,6 +149,9 @@ public record ConsumerResources(
             case UPDATE ->
                 change.effectsOfMembers(member -> member.equals("filter")
                         ? "It keeps its position, so it does not get earlier events that only the new filter selects."
+                                + (group.kind() == Kind.SINK
+                                        ? " If it keeps rows, a new condition on them starts a backfill of its tables."
+                                        : "")
                         : ofOwnMembers.getOrDefault(member, ""));
             case DELETE ->
                 List.of("The " + group.kind().word()

@@ -1,6 +1,7 @@
 package dev.penstock.broker.features.groups.api;
 
 import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.engine.delivery.HeldEvents;
 import dev.penstock.broker.features.groups.waits.GroupWaits;
 import dev.penstock.broker.features.groups.waits.WaitCursor;
 import dev.penstock.broker.http.HttpFailure;
@@ -23,7 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The route that waits for a group, a webhook or a sink. Thread-safe. */
-public record WaitApi(GroupWaits waits) {
+public record WaitApi(GroupWaits waits, HeldEvents holds) {
 
     private static final long MAX_TIMEOUT_MILLIS = 3_600_000;
 
@@ -81,11 +82,14 @@ public record WaitApi(GroupWaits waits) {
                 .thenApply(result -> reply(group, result));
     }
 
-    private static Reply<Waited> reply(String group, GroupWaits.Result result) {
+    private Reply<Waited> reply(String group, GroupWaits.Result result) {
         if (result instanceof GroupWaits.TimedOut late) {
+            String held = holds.of(group)
+                    .map(event -> "; the destination refuses " + event.inWords() + ", and penstock sinks show says why")
+                    .orElse("");
             throw new HttpFailure(
                     ErrorCode.WAIT_TIMEOUT,
-                    "group '" + group + "' has not finished in time: " + late.reason(),
+                    "group '" + group + "' has not finished in time: " + late.reason() + held,
                     Map.of("cursor", late.cursor().text()));
         }
         GroupWaits.Finished finished = (GroupWaits.Finished) result;

@@ -3,6 +3,7 @@ package dev.penstock.broker.features.groups.inspect;
 import dev.penstock.broker.engine.planning.CompiledFilters;
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.broker.expressions.FilterResult;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
@@ -47,6 +48,9 @@ final class GroupVerdicts {
                 new Key(new EventFilter(filter.tables(), filter.actions(), ""), mode), key -> byIndex(group, key));
         if (byIndex.mismatch().isPresent() || filter.where().isEmpty()) {
             return Optional.of(byIndex);
+        }
+        if (RemovalField.isOn(group.config())) {
+            return time.isOver() ? Optional.empty() : Optional.of(own(group));
         }
         return time.isOver()
                 ? Optional.ofNullable(known.get(new Key(filter, mode)))

@@ -4,6 +4,7 @@ import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.settings.MigrationField;
+import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.broker.expressions.EventShape;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
@@ -36,8 +37,12 @@ final class AwaitedBackfills {
      * failed, unless that was before the group was created or before an operator accepted the state of its copy.
      */
     static Optional<String> unfinished(MachineView view, GroupState group, GroupFilter filter, long lastId) {
+        if (RemovalField.of(group.config()).refillAfter().isPresent()) {
+            return Optional.of("the backfills for its new filter have not started yet");
+        }
         List<BackfillState> wanted = view.backfills(group.streamId()).stream()
                 .filter(one -> !one.isExclusive() || one.groupId() == group.id())
+                .filter(one -> !AwaitedDocuments.areUnread(view, group, table(one)))
                 .filter(one -> filter.mayMatch(EventShape.of(Optional.of(table(one)), Action.READ)))
                 .toList();
         long sinceMillis = MigrationField.of(group.config())

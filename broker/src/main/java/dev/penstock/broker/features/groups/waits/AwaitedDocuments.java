@@ -3,11 +3,14 @@ package dev.penstock.broker.features.groups.waits;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.TableFilter;
+import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The documents that a wait includes. They enter the log some time after the changes that cause them. Stateless. */
 final class AwaitedDocuments {
@@ -19,6 +22,14 @@ final class AwaitedDocuments {
         return view.documents(group.streamId()).stream()
                 .filter(one -> tables.named().contains(one.definition().table()))
                 .toList();
+    }
+
+    /** Returns whether the table is one of documents that the group does not name. */
+    static boolean areUnread(MachineView view, GroupState group, TableName table) {
+        Predicate<DocumentState> hasTable = one -> one.definition().table().equals(table);
+        return table.schema().equals(DocumentDefinition.SCHEMA)
+                && view.documents(group.streamId()).stream().anyMatch(hasTable)
+                && of(view, group).stream().noneMatch(hasTable);
     }
 
     /** Names a definition that lacks documents for events below the stored offset. Throws {@link Refused} if it is broken. */

@@ -51,7 +51,7 @@ final class ActionWarnings {
     private Optional<String> cause(Action action) {
         boolean needsMembers = selection.tables.stream()
                 .anyMatch(table -> selection.filter.mayMatch(EventShape.of(Optional.of(table), action)));
-        if (!needsMembers) {
+        if (!needsMembers || (action == Action.TRUNCATE && selection.removesRows)) {
             return Optional.empty();
         }
         return Optional.of(

@@ -2,6 +2,7 @@ package dev.penstock.broker.features.sources.warnings;
 
 import dev.penstock.broker.base.ports.SourceView.Published;
 import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.broker.expressions.RowMember;
 import dev.penstock.broker.expressions.ValueExpression;
 import dev.penstock.broker.expressions.transforms.Transform;
@@ -42,7 +43,7 @@ public final class FilterWarnings {
                 && !transform.isShaped()
                 && expressions.isEmpty();
         if (published.known() && !isPlain) {
-            Selection selection = new Selection(config.filter(), filter, published);
+            Selection selection = new Selection(config.filter(), filter, published, RemovalField.isOn(config));
             Stream.of(
                             ofQuotedNames(filter),
                             new TableWarnings(selection).all().map(Warning::new),

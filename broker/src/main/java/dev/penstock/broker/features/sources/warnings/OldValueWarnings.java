@@ -49,7 +49,7 @@ final class OldValueWarnings {
     private Optional<Warning> ofDroppedDeletes() {
         return warning(
                 Action.DELETE,
-                table -> !selection.mayMatch(table, Action.DELETE),
+                table -> !selection.removesRows && !selection.mayMatch(table, Action.DELETE),
                 tables -> "the filter never selects the action delete of " + NameHints.listed(tables)
                         + ", because a delete has only the columns of the replica identity ("
                         + String.join(", ", selection.identity(tables.get(0)).orElseThrow()) + ")");
@@ -62,7 +62,8 @@ final class OldValueWarnings {
                 .where()
                 .flatMap(where -> warning(
                         Action.DELETE,
-                        table -> selection.mayMatch(table, Action.DELETE)
+                        table -> !selection.removesRows
+                                && selection.mayMatch(table, Action.DELETE)
                                 && !where.mayBeTrue(new EventShape(Optional.of(table), Action.DELETE, member -> false))
                                 && where.members(Selection.ideal(table, Action.DELETE)).stream()
                                         .anyMatch(member -> member.part() == RowMember.Part.RECORD

@@ -35,9 +35,17 @@ final class Selection {
     /** The published tables that {@code filter.tables} selects, in order of name. */
     final List<TableName> tables;
 
+    /** Whether deletes and truncates pass without the columns that the expression reads. */
+    final boolean removesRows;
+
     private final List<String> actions;
 
     Selection(EventFilter written, GroupFilter filter, Published published) {
+        this(written, filter, published, false);
+    }
+
+    Selection(EventFilter written, GroupFilter filter, Published published, boolean removesRows) {
+        this.removesRows = removesRows;
         TableFilter selecting = new TableFilter(written.tables());
         this.filter = filter;
         this.tableFilter = selecting;

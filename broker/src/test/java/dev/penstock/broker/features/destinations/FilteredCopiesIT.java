@@ -1,0 +1,268 @@
+package dev.penstock.broker.features.destinations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.broker.protocols.sqs.QueueCluster;
+import dev.penstock.client.Message;
+import dev.penstock.client.PenstockClient;
+import dev.penstock.client.ReceiveOptions;
+import dev.penstock.client.Waited;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Filtered copies and waits on real nodes, through a follower. Nothing here polls, so a wait that ends too early fails a comparison. */
+@Tag("slow")
+class FilteredCopiesIT {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final List<String> TABLES = List.of("by_key", "by_all", "by_index");
+    private static final String LARGE = "repeat('x', 3000)";
+
+    private static QueueCluster cluster;
+    private static int follower;
+    private static PenstockClient client;
+
+    @BeforeAll
+    static void start() throws Exception {
+        cluster = new QueueCluster();
+        follower = (cluster.leader() + 1) % 3;
+        client = new PenstockClient(cluster.uri(follower, ""), "ADMIN." + QueueCluster.SECRET);
+        cluster.sql(
+                "create database reports",
+                "alter database postgres set synchronous_commit = off",
+                "alter default privileges grant select on tables to " + QueueCluster.ROLE,
+                "alter default privileges grant usage on schemas to " + QueueCluster.ROLE);
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        cluster.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void shouldHoldTheRowsThatMatchAfterRandomChanges(int seed) throws Exception {
+        // given
+        String schema = "random" + seed;
+        createTables(schema, TABLES);
+        cluster.sql(
+                "alter table " + schema + ".by_all replica identity full",
+                "alter table " + schema + ".by_index replica identity using index by_index_code_key");
+        createCopy(schema, "record.shown");
+        createCopy(schema + "_large", schema, "record.shown or record.body like `1%`");
+        send(
+                "POST",
+                "/v1/groups",
+                "{'name':'cache" + seed + "','ordering':'key','remove_unmatched':true," + filter(schema, "record.shown")
+                        + "}");
+        Random random = new Random(seed);
+        Map<String, JsonNode> cache = new HashMap<>();
+
+        for (int round = 0; round < 4; round++) {
+            // when
+            cluster.sql(Stream.generate(() -> change(schema, random)).limit(120).toArray(String[]::new));
+
+            // then
+            assertCopy(schema, schema, TABLES, "shown");
+            assertCopy(schema + "_large", schema, TABLES, "shown or body like '1%'");
+            replay("cache" + seed, cache);
+            assertThat(cache.entrySet())
+                    .map(row -> row.getKey() + " " + row.getValue().get("n"))
+                    .containsExactlyInAnyOrderElementsOf(rows("postgres", schema, TABLES, "id || ' ' || n", "shown"));
+        }
+        send("PATCH", "/v1/sinks/" + schema, "{" + filter(schema, "record.n < 50") + "}");
+        cluster.sql(Stream.generate(() -> change(schema, random)).limit(20).toArray(String[]::new));
+        assertCopy(schema, schema, TABLES, "n < 50");
+    }
+
+    /** Postgres does not tell the old primary key if an index is the replica identity, so that table changes the index instead. */
+    private static String change(String schema, Random random) {
+        String name = TABLES.get(random.nextInt(TABLES.size()));
+        String table = schema + "." + name;
+        int id = random.nextInt(12);
+        int other = random.nextInt(12);
+        String shown = List.of("true", "true", "false", "null").get(random.nextInt(4));
+        String body = random.nextInt(3) + " || " + LARGE;
+        String update = "update " + table + " set n = " + random.nextInt(100);
+        String row = " where id = " + id;
+        return switch (random.nextInt(10)) {
+            case 0, 1, 2 ->
+                "insert into " + table + " values (" + id + ", default, " + shown + ", 0, " + body
+                        + ") on conflict do nothing";
+            case 3, 4 -> update + ", shown = " + shown + row;
+            case 5 -> update + row;
+            case 6 -> update + ", body = " + body + row;
+            case 7, 8 ->
+                update + ", shown = " + shown
+                        + (name.equals("by_index")
+                                ? ", code = default" + row
+                                : ", id = " + other + row + " and not exists (select from " + table + " where id = "
+                                        + other + ")");
+            default -> random.nextInt(12) == 0 ? "truncate " + table : "delete from " + table + row;
+        };
+    }
+
+    private static void replay(String group, Map<String, JsonNode> cache) {
+        List<Message> messages;
+        do {
+            messages = client.receive(group, ReceiveOptions.upTo(1_000)).messages();
+            for (Message message : messages) {
+                apply(message.event().json(), cache);
+            }
+            if (!messages.isEmpty()) {
+                client.ack(group, messages.stream().map(Message::receipt).toList());
+            }
+        } while (!messages.isEmpty() || client.group(group).backlog() > 0);
+        client.waitFor(group, TIMEOUT);
+    }
+
+    private static void apply(JsonNode event, Map<String, JsonNode> cache) {
+        String table = event.at("/metadata/table").asText() + " ";
+        JsonNode record = event.get("record");
+        if (record.isNull() || event.get("action").asText().equals("delete")) {
+            boolean wasHeld = cache.entrySet()
+                    .removeIf(row -> row.getKey().startsWith(table)
+                            && record.propertyStream()
+                                    .allMatch(column -> column.getValue()
+                                            .equals(row.getValue().get(column.getKey()))));
+            assertThat(wasHeld || record.isNull() || !table.equals("by_all "))
+                    .as("with all old values, no delete of a row that was not held")
+                    .isTrue();
+        } else {
+            cache.remove(table + event.at("/changes/id"));
+            cache.put(table + record.get("id"), record);
+        }
+    }
+
+    @Test
+    void shouldLetRowsWithoutAKeyEnterAndLeave() throws Exception {
+        cluster.sql(
+                "create schema loose",
+                "create table loose.t (n int, shown bool)",
+                "alter table loose.t replica identity full",
+                "alter publication penstock add table loose.t");
+        createCopy("loose", "record.shown");
+
+        cluster.sql(
+                "insert into loose.t values (1, true), (1, true), (2, false), (3, false), (4, true)",
+                "update loose.t set shown = not shown where n < 3",
+                "update loose.t set n = n + 10",
+                "delete from loose.t where n = 13");
+
+        assertCopy("loose", "loose", List.of("t"), "shown");
+    }
+
+    @Test
+    void shouldWaitThroughOtherWritesAMigrationAPauseAndAChangeOfTheLeader() throws Exception {
+        List<String> tables = List.of("t");
+        createTables("waits", tables);
+        createCopy("waits", "record.n > 0");
+        cluster.sql(
+                "insert into waits.t (id, n) values (1, 1), (2, 2), (3, 3)", "create table unpublished as select 1");
+        assertCopy("waits", "waits", tables, "n > 0");
+
+        cluster.sql("alter table waits.t alter n type bigint using n - 1");
+        assertCopy("waits", "waits", tables, "n > 0");
+
+        send("POST", "/v1/sources/main/pause", "{}");
+        cluster.sql("update waits.t set n = 2 - n");
+        assertThatThrownBy(() -> client.waitFor("waits", Duration.ofSeconds(1)))
+                .hasMessageContainingAll("WAIT_TIMEOUT", "source 'main' is paused");
+        send("POST", "/v1/sinks/waits/pause", "{}");
+        send("POST", "/v1/sources/main/resume", "{}");
+        CompletableFuture<Waited> wait = CompletableFuture.supplyAsync(() -> client.waitFor("waits", TIMEOUT));
+        int leader = cluster.leader();
+        cluster.stop(leader);
+        cluster.start(leader);
+        cluster.leader();
+        assertThat(wait).isNotDone();
+        send("POST", "/v1/sinks/waits/resume", "{}");
+        wait.join();
+        assertThat(rows("reports", "waits", tables, "id", "true")).containsExactly("t 1", "t 2");
+    }
+
+    private static void createTables(String schema, List<String> tables) throws SQLException {
+        cluster.sql("create schema " + schema);
+        for (String name : tables) {
+            String table = schema + "." + name;
+            cluster.sql(
+                    "create table " + table + " (id int primary key, code serial unique, shown bool, n int, body text)",
+                    "alter table " + table + " alter body set storage external",
+                    "alter publication penstock add table " + table);
+        }
+    }
+
+    private static void createCopy(String schema, String where) throws Exception {
+        createCopy(schema, schema, where);
+    }
+
+    private static void createCopy(String name, String schema, String where) throws Exception {
+        String url = cluster.url().replaceFirst("//.*@", "//postgres@").replaceFirst("/postgres$", "/reports");
+        assertThat(send(
+                        "POST",
+                        "/v1/sinks",
+                        "{'name':'" + name + "','type':'postgres','database':'" + url
+                                + "','create_tables':true,'target_schema':'" + name + "'," + filter(schema, where)
+                                + "}"))
+                .doesNotContain("never selects");
+    }
+
+    private static String filter(String schema, String where) {
+        return "'filter':{'tables':['" + schema + ".*'],'where':'" + where + "'}";
+    }
+
+    private static String send(String method, String path, String body) throws Exception {
+        HttpResponse<String> response =
+                cluster.send(follower, method, path, body.replace('\'', '"').replace('`', '\''));
+        assertThat(response.statusCode()).as(response.body()).isBetween(200, 201);
+        return response.body();
+    }
+
+    private static void assertCopy(String sink, String schema, List<String> tables, String condition)
+            throws SQLException {
+        client.waitFor(sink, TIMEOUT);
+        String whole = "replace(cast(r as text), " + LARGE + ", '…')";
+        assertThat(rows("reports", sink, tables, whole, "true"))
+                .as(sink)
+                .isNotEmpty()
+                .isEqualTo(rows("postgres", schema, tables, whole, condition));
+    }
+
+    private static List<String> rows(
+            String database, String schema, List<String> tables, String value, String condition) throws SQLException {
+        String query = tables.stream()
+                .map(table -> "select '" + table + " ' || " + value + " from " + schema + "." + table + " r where "
+                        + condition)
+                .collect(Collectors.joining(" union all ", "", " order by 1"));
+        List<String> rows = new ArrayList<>();
+        try (Connection connection = cluster.connect(database);
+                Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(query)) {
+            while (row.next()) {
+                rows.add(row.getString(1));
+            }
+        }
+        return rows;
+    }
+}
