@@ -8705,6 +8705,14 @@ components:
         truncate:
           type: boolean
           description: "Whether a truncate deletes all documents of its table's index, also those of other tables. Default: false."
+        verify_every:
+          $ref: "#/components/schemas/DurationInput"
+          description: "The time from the end of one comparison with the source to the start of the next, from 1s to 365d."
+        verify_rate:
+          type: integer
+          minimum: 0
+          maximum: 10000000
+          description: "The most rows that a comparison reads from the source in a second, or 0 for no limit. Default: 50000."
         timeout:
           $ref: "#/components/schemas/DurationInput"
           description: "Time that the destination may take for a batch, from 1s to 1h. Default: 30s."
@@ -9044,6 +9052,14 @@ components:
         truncate:
           type: boolean
           description: "Whether a truncate deletes all documents of its table's index, also those of other tables. Default: false."
+        verify_every:
+          $ref: "#/components/schemas/DurationInput"
+          description: "The time from the end of one comparison with the source to the start of the next, from 1s to 365d."
+        verify_rate:
+          type: integer
+          minimum: 0
+          maximum: 10000000
+          description: "The most rows that a comparison reads from the source in a second, or 0 for no limit. Default: 50000."
         timeout:
           $ref: "#/components/schemas/DurationInput"
           description: "Time that the destination may take for a batch, from 1s to 1h. Default: 30s."
@@ -9151,6 +9167,14 @@ components:
         truncate:
           type: boolean
           description: "Whether a truncate deletes all documents of its table's index, also those of other tables. Default: false."
+        verify_every:
+          $ref: "#/components/schemas/DurationInput"
+          description: "The time from the end of one comparison with the source to the start of the next, from 1s to 365d."
+        verify_rate:
+          type: integer
+          minimum: 0
+          maximum: 10000000
+          description: "The most rows that a comparison reads from the source in a second, or 0 for no limit. Default: 50000."
         timeout:
           $ref: "#/components/schemas/DurationInput"
           description: "Time that the destination may take for a batch, from 1s to 1h. Default: 30s."
@@ -9270,6 +9294,14 @@ components:
         apply_drops:
           type: boolean
           description: "Whether a sink with `create_tables` drops the columns and tables that the source has dropped. Otherwise it keeps them. Default: false."
+        verify_every:
+          $ref: "#/components/schemas/DurationInput"
+          description: "The time from the end of one comparison with the source to the start of the next, from 1s to 365d."
+        verify_rate:
+          type: integer
+          minimum: 0
+          maximum: 10000000
+          description: "The most rows that a comparison reads from the source in a second, or 0 for no limit. Default: 50000."
         timeout:
           $ref: "#/components/schemas/DurationInput"
           description: "Time that the destination may take for a batch, from 1s to 1h. Default: 30s."
@@ -9380,6 +9412,14 @@ components:
         truncate:
           type: boolean
           description: "Whether a truncate deletes all documents of its table's index, also those of other tables. Default: false."
+        verify_every:
+          $ref: "#/components/schemas/DurationInput"
+          description: "The time from the end of one comparison with the source to the start of the next, from 1s to 365d."
+        verify_rate:
+          type: integer
+          minimum: 0
+          maximum: 10000000
+          description: "The most rows that a comparison reads from the source in a second, or 0 for no limit. Default: 50000."
         timeout:
           $ref: "#/components/schemas/DurationInput"
           description: "Time that the destination may take for a batch, from 1s to 1h. Default: 30s."

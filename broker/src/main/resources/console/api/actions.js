@@ -164,6 +164,12 @@ export const updateSink = (sink, changes, definitions) => ({
 /** @type {(sink: string) => Api.Action<unknown>} */
 export const acceptSinkGap = (sink) => post(['sinks', sink, 'accept-gap'], words('sinks accept-gap', [sink]));
 
+/** @type {(sink: string, repair: boolean) => Api.Action<unknown>} */
+export const verifySink = (sink, repair) => post(['sinks', sink, 'verify'], words('sinks verify', [sink], {repair}), {repair});
+
+/** @type {(sink: string) => Api.Action<unknown>} */
+export const cancelVerification = (sink) => post(['sinks', sink, 'verification', 'cancel'], words('sinks verify', [sink], {cancel: true}));
+
 /** @type {(sink: string, offset: string, transaction: boolean) => Api.Action<unknown>} */
 export const skipSinkEvent = (sink, offset, transaction) =>
     post(['sinks', sink, 'skip'], words('sinks skip', [sink], {offset, transaction}), {offset, transaction});

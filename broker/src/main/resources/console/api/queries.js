@@ -90,6 +90,9 @@ export const sinkTypes = () => get(['sink-types']);
 /** @type {(name: string) => Api.Query<Api.Sink>} */
 export const sink = (name) => get(['sinks', name]);
 
+/** @type {(name: string) => Api.Query<Api.SinkVerification>} */
+export const sinkVerification = (name) => get(['sinks', name, 'verification']);
+
 /** @type {() => Api.Query<{keys: Api.Key[]}>} */
 export const keys = () => get(['keys']);
 

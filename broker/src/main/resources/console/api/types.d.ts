@@ -86,4 +86,5 @@ declare namespace Api {
     type SinkValue = Json;
     type SinkSettings = Record<string, SinkValue>;
     type Sink = Schema<'Sink'>;
+    type SinkVerification = Schema<'SinkVerification'>;
 }

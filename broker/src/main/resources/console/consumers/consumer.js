@@ -23,6 +23,7 @@ import {Messages} from './messages.js';
 import {sinkCard} from './sink.js';
 import {Charts, groupFigures, settingsCard} from './summary.js';
 import {Trouble, useDestination} from './trouble.js';
+import {Verification} from './verification.js';
 import {endpointCard} from './webhook.js';
 
 /** @typedef {import('./trouble.js').Destination} Destination */
@@ -77,7 +78,8 @@ function body(route, group, destination) {
             ]),
             !view && allows(me().scopes, 'monitor') && rangeSwitch(route)),
         view ? view() : [Charts({route, group}), h('div.columns', settingsCard(group, edit),
-            destination && ('type' in destination ? sinkCard(destination) : endpointCard(destination)))],
+            destination && ('type' in destination ? sinkCard(destination) : endpointCard(destination))),
+        destination && 'type' in destination && Verification({name: destination.name})],
     ];
 }
 

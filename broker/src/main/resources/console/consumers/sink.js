@@ -88,7 +88,7 @@ const Edit = component(({sink: {name, type, settings}}) => {
 /** @param {string} name */
 const acceptGap = (name) => confirmButton({label: 'Accept the gap', about: `of ${name}`, small: true}, {
     question: `Accept that the destination of ${name} lacks changes?`,
-    consequence: 'This ends the alert and repairs nothing. A backfill brings the current rows, but not the deletes within the gap.',
+    consequence: 'This ends the alert and repairs nothing. For a Postgres copy or a search index, use Repair instead.',
     action: actions.acceptSinkGap(name), done: () => `The gap of ${name} is accepted.`,
 });
 

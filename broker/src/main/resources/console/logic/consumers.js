@@ -18,7 +18,7 @@ export const isAbout = ({name}, {subject, subject_kind: kind}) => subject === na
 /** @type {Record<string, string>} by the code of the alert. The figures of a group do not show these. */
 const FAULTS = {
     webhook_disabled: 'Disabled', sink_disabled: 'Disabled', webhook_failing: 'Failing', sink_failing: 'Failing', sink_hanging: 'Hanging',
-    sink_held: 'Held', sink_gap: 'Has a gap', sink_stale: 'Stale', messages_lost: 'Lost messages',
+    sink_held: 'Held', sink_gap: 'Has a gap', sink_stale: 'Stale', sink_differs: 'Differs', messages_lost: 'Lost messages',
 };
 
 /** @param {Api.Group} group @param {number} nowMillis @param {Api.Alert[]} [alerts] @returns {Status} */

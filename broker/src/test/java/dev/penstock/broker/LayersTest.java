@@ -40,6 +40,7 @@ class LayersTest {
             "deadletters",
             "groups",
             "destinations",
+            "verification",
             "backups",
             "members",
             "health",

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -139,6 +140,26 @@ public final class Sinks {
     /** Redrives all dead letters since a time, and returns their number. */
     public long recover(String sink, Instant since) {
         return Webhooks.recover(requests, path(sink, "/recover"), since);
+    }
+
+    /**
+     * Begins to compare a Postgres copy or a search index with its source. {@link #verification} has the progress and the result.
+     *
+     * @param repair whether to correct the differences
+     * @param rate the most rows to read in a second, or 0 for no limit; empty for the sink's {@code verify_rate}
+     */
+    public Verification verify(String sink, boolean repair, OptionalInt rate) {
+        Map<String, Object> body = new LinkedHashMap<>(Map.of("repair", repair));
+        rate.ifPresent(rows -> body.put("rate", rows));
+        return requests.call("POST", path(sink, "/verify"), Json.write(body), true, Verification.class);
+    }
+
+    public Verification verification(String sink) {
+        return requests.get(path(sink, "/verification"), Verification.class);
+    }
+
+    public Verification cancelVerification(String sink) {
+        return requests.call("POST", path(sink, "/verification/cancel"), Json.EMPTY_OBJECT, true, Verification.class);
     }
 
     /** Ends the alerts about a gap and about a stale copy. The client does not repeat this request. */

@@ -97,6 +97,11 @@ public final class ValueExpression {
         return members.keySet().stream().anyMatch(Fragment::isOfContext);
     }
 
+    /** Returns whether it has the same value for a row, whichever event brings it. */
+    public boolean isOfRow() {
+        return RowDependence.isOfRow(whole.expression());
+    }
+
     public String source() {
         return source.text();
     }

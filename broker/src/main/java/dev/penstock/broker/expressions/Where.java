@@ -133,6 +133,11 @@ public final class Where {
         return new RowCondition(expression, members, slots);
     }
 
+    /** Returns whether the values of a row decide alone whether it is selected. */
+    public boolean selectsByRow() {
+        return RowDependence.selectsByRow(expression);
+    }
+
     public AskedNames askedNames() {
         return AskedNames.in(expression);
     }

@@ -27,6 +27,7 @@ import dev.penstock.broker.features.sources.SourceTables;
 import dev.penstock.broker.features.sources.api.SourceRoutes;
 import dev.penstock.broker.features.streams.api.LeaderWarnings;
 import dev.penstock.broker.features.tables.api.TableApi;
+import dev.penstock.broker.features.verification.api.VerificationApi;
 import dev.penstock.broker.http.HttpLimits;
 import dev.penstock.broker.http.auth.Authenticator;
 import dev.penstock.broker.http.auth.KeyCatchUp;
@@ -207,6 +208,7 @@ final class NodeHttp implements AutoCloseable {
                 groups, services.backfills, services.sinks.service(), services.sinks.stored(), readers, stream);
         routes.addAll(new WebhookRoutes(sinks).routes());
         routes.addAll(new SinkRoutes(sinks).routes());
+        routes.addAll(new VerificationApi(services.verifier, readers).routes());
         routes.addAll(resourceSections(config, services, stream).routes(services.audit));
         SqsDefaults sqs = new SqsDefaults(
                 config.sqs().account(), config.sqs().region(), config.limits().purgeIntervalMillis(), stream);

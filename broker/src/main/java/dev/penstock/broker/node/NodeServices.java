@@ -30,6 +30,9 @@ import dev.penstock.broker.features.sources.SourceReaders;
 import dev.penstock.broker.features.sources.SourceService;
 import dev.penstock.broker.features.streams.FilterTrial;
 import dev.penstock.broker.features.streams.StreamRetention;
+import dev.penstock.broker.features.verification.Verifications;
+import dev.penstock.broker.features.verification.Verifier;
+import dev.penstock.broker.features.verification.compare.Comparison;
 import dev.penstock.broker.http.audit.AuditTrail;
 import dev.penstock.broker.http.auth.KeyCatchUp;
 import dev.penstock.broker.http.auth.KeyRing;
@@ -94,6 +97,7 @@ final class NodeServices {
     final GroupWaits waits;
     final Sampler sampler;
     final NodeSinks sinks;
+    final Verifier verifier;
 
     final SendService sending;
     final UnreachableSources unreachableSources = new UnreachableSources(OwnStatus::nowMillis);
@@ -154,6 +158,17 @@ final class NodeServices {
                 aws,
                 metrics,
                 network.counters().responseMemory());
+        verifier = new Verifier(
+                new Verifications(
+                        groups,
+                        new Comparison.Ports(
+                                sinks.service(),
+                                sinks.stored(),
+                                readers,
+                                waits,
+                                network.counters().responseMemory().turn(),
+                                directory.root())),
+                ports);
         status = open.add("status", openStatus(config, disk, network));
         report = open.add("alerts", new NodeReport(config, ports, network.peers(), status));
         upgrade = new UpgradeTask(

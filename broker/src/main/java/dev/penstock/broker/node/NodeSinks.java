@@ -20,6 +20,7 @@ import dev.penstock.broker.features.destinations.SinkService;
 import dev.penstock.broker.features.destinations.SinkTypes;
 import dev.penstock.broker.features.destinations.StoredSinks;
 import dev.penstock.broker.features.destinations.types.SinkPorts;
+import dev.penstock.broker.features.destinations.types.WriteLocks;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.sources.ClusterSources;
 import dev.penstock.broker.node.metrics.NodeMetrics;
@@ -55,7 +56,8 @@ record NodeSinks(SinkService service, StoredSinks stored, SinkTask task) {
                 ports,
                 sources::all,
                 (url, given) -> logins.password(DatabaseUrl.parse(url), given),
-                new SinkCredentials(aws));
+                new SinkCredentials(aws),
+                new WriteLocks());
         SettingCodec codec = new SettingCodec(ports::hasFeatureLevel, NodeSettings.masterKey(config));
         SinkService service = new SinkService(
                 groups,

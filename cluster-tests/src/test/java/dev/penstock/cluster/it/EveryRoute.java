@@ -38,6 +38,7 @@ final class EveryRoute {
             "POST /v1/(groups|(sinks|webhooks)(/test|/\\{\\w+}/test)?)",
             "POST .*/(pause|resume|ack|nack|release|extend|discard|wait|retry-now|skip|accept-loss|accept-gap|rotate-secret|recover|tokens)",
             "GET /v1/streams/\\{stream}/(tables.*|row-types)",
+            ".* /v1/sinks/.*/(verify|verification.*)",
             "GET /v1/sources/\\{source}/backfills/\\{backfill}"));
 
     record Call(String method, String path, String body) {}

@@ -84,6 +84,7 @@ final class PgRowReader implements RowReader {
     private final Consumer<Connection> forget;
     private @Nullable Connection open;
     private boolean closed;
+    private boolean scans;
 
     /** Tables of which the role may read some columns only. */
     private final Set<String> lockedByQuery = new HashSet<>();
@@ -97,6 +98,12 @@ final class PgRowReader implements RowReader {
         this.settings = settings;
         this.opening = opening;
         this.forget = forget;
+    }
+
+    /** See {@link TableLookup#forScan}. */
+    PgRowReader forScan() {
+        scans = true;
+        return this;
     }
 
     private Connection connection() throws SourceFault {
@@ -137,8 +144,9 @@ final class PgRowReader implements RowReader {
                     LockSupport.parkNanos(BETWEEN_SNAPSHOTS_NANOS);
                     seen = begin(statement, name);
                 }
+                TableLookup lookup = new TableLookup(settings, connection);
                 TableLookup.DatabaseState table =
-                        new TableLookup(settings, connection).find(request.schema(), request.table());
+                        (scans ? lookup.forScan() : lookup).find(request.schema(), request.table());
                 String end = end(connection, name, table, request);
                 List<Tuple> tuples = new ArrayList<>();
                 whole = copy(connection, select(name, table, request, end), request.maxRows(), tuples);
@@ -266,7 +274,7 @@ final class PgRowReader implements RowReader {
     }
 
     /** Query for all rows behind the cursor. */
-    private static String rest(String name, TableLookup.DatabaseState table, Request request) throws BackfillRefused {
+    static String rest(String name, TableLookup.DatabaseState table, Request request) throws BackfillRefused {
         String columns = table.relation().columns().stream()
                 .map(column -> SqlFaults.quoted(column.name()))
                 .collect(Collectors.joining(", "));
@@ -323,7 +331,7 @@ final class PgRowReader implements RowReader {
         return true;
     }
 
-    private static byte @Nullable [] nextLine(CopyOut copy, PendingFrame pending) throws SQLException, BackfillRefused {
+    static byte @Nullable [] nextLine(CopyOut copy, PendingFrame pending) throws SQLException, BackfillRefused {
         try {
             int length = pending.oversizedLength();
             if (length > 0) {
@@ -374,7 +382,7 @@ final class PgRowReader implements RowReader {
         }
     }
 
-    private SourceFault refusedOrFault(SQLException e, Request request, String doing) throws BackfillRefused {
+    SourceFault refusedOrFault(SQLException e, Request request, String doing) throws BackfillRefused {
         String state = e.getSQLState() == null ? "" : e.getSQLState();
         String table = request.schema() + "." + request.table();
         String reported = SqlFaults.reported(e);

@@ -114,6 +114,7 @@ final class TableLookup {
     private final PgSettings settings;
     private final Connection connection;
     private final PgCatalog catalog;
+    private boolean scans;
 
     TableLookup(PgSettings settings, Connection connection) {
         this.settings = settings;
@@ -180,6 +181,12 @@ final class TableLookup {
                 .toList());
     }
 
+    /** Makes it accept tables whose rows a backfill could not match with their changes. */
+    TableLookup forScan() {
+        scans = true;
+        return this;
+    }
+
     private BackfillRefused unpublished(String schema, String table, char kind) {
         if (kind != 'r' && kind != 'p') {
             return new BackfillRefused(schema + "." + table + " is no table: only tables have changes that follow");
@@ -213,7 +220,8 @@ final class TableLookup {
                         column.name(), inIdentity(named, key, column), column.type(), column.modifier()))
                 .toList();
         Relation.Identity identity = identity(named.identity());
-        if (identity == Relation.Identity.INDEX
+        if (!scans
+                && identity == Relation.Identity.INDEX
                 && !keyColumns.stream().allMatch(i -> described.get(i).identity())) {
             throw new BackfillRefused("the replica identity of table " + schema + "." + table
                     + " is an index without all of the primary key, so that a change of a row's key cannot be seen:"
@@ -242,14 +250,13 @@ final class TableLookup {
     }
 
     /** Key of a table without a primary key: a unique index without nulls. */
-    private static List<String> identityIndex(String schema, String table, List<Column> columns)
-            throws BackfillRefused {
+    private List<String> identityIndex(String schema, String table, List<Column> columns) throws BackfillRefused {
         List<String> names = columns.stream()
                 .filter(column -> column.identityPlace() > 0)
                 .sorted(Comparator.comparingInt(Column::identityPlace))
                 .map(Column::name)
                 .toList();
-        if (names.isEmpty()) {
+        if (names.isEmpty() && !scans) {
             String quoted = SqlFaults.quoted(schema) + "." + SqlFaults.quoted(table);
             throw new BackfillRefused("table " + schema + "." + table
                     + " has no primary key, by which its rows could be"

@@ -118,10 +118,24 @@ public record StateSurvey(
             long sinceWallMillis,
             boolean hangs,
             OptionalLong gapWallMillis,
-            String stale) {
+            String stale,
+            Verified verified) {
 
         boolean hasSomethingToReport() {
-            return !disabled.isEmpty() || !failure.isEmpty() || hangs || gapWallMillis.isPresent() || !stale.isEmpty();
+            return !disabled.isEmpty()
+                    || !failure.isEmpty()
+                    || hangs
+                    || gapWallMillis.isPresent()
+                    || !stale.isEmpty()
+                    || !verified.equals(Verified.NOTHING);
         }
+    }
+
+    /**
+     * @param differences how many rows of a copy are known to differ from the source
+     * @param failure why the last verification of a sink with a schedule has no result; else empty
+     */
+    public record Verified(long differences, String failure) {
+        public static final Verified NOTHING = new Verified(0, "");
     }
 }

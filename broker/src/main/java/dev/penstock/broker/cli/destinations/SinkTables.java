@@ -94,6 +94,7 @@ final class SinkTables {
         }
         if (!sink.gapOffset().isEmpty()) {
             say(session, name + " may lack changes, because a gap in the source has reached it");
+            say(session, "  for a copy or an index: penstock sinks verify " + name + " --repair");
             say(session, "  after a backfill: penstock sinks accept-gap " + name);
         }
     }

@@ -29,6 +29,7 @@ import picocli.CommandLine.Option;
             SharedCommands.Show.class,
             SinksCommand.Update.class,
             SinksCommand.Test.class,
+            VerifyCommand.class,
             SharedCommands.Attempts.class,
             SharedCommands.Pause.class,
             SharedCommands.Resume.class,

@@ -2,6 +2,7 @@ package dev.penstock.broker.engine.settings;
 
 import dev.penstock.storage.codec.ByteReader;
 import dev.penstock.storage.codec.ByteWriter;
+import dev.penstock.storage.model.ErrorText;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.TaggedFields;
 import java.util.Optional;
@@ -32,5 +33,13 @@ public record MigrationField(String stale, long acceptedWallMillis) {
     public TaggedFields stored() {
         return TaggedFields.NONE.with(
                 TAG, new ByteWriter(32).text(stale).zigzag(acceptedWallMillis).toBytes());
+    }
+
+    /** The newest reason comes first, because the text is cut. */
+    public MigrationField reporting(String reason) {
+        return stale.contains(reason)
+                ? this
+                : new MigrationField(
+                        ErrorText.cut(stale.isEmpty() ? reason : reason + "; also, " + stale), acceptedWallMillis);
     }
 }

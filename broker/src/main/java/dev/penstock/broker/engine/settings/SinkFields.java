@@ -106,7 +106,9 @@ public record SinkFields(
     /** Returns the fields that the cluster has written, and no request. */
     public static TaggedFields recordedIn(GroupConfig group) {
         TaggedFields recorded = TaggedFields.NONE;
-        for (int tag : new int[] {DISABLED, FAILING_SINCE, GAP, STREAM_ORIGIN, CLUSTER, MigrationField.TAG}) {
+        for (int tag : new int[] {
+            DISABLED, FAILING_SINCE, GAP, STREAM_ORIGIN, CLUSTER, MigrationField.TAG, VerificationField.TAG
+        }) {
             recorded = recorded.with(tag, group.settings().get(tag));
         }
         return recorded;

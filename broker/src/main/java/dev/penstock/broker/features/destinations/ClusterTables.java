@@ -3,6 +3,7 @@ package dev.penstock.broker.features.destinations;
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.settings.MigrationField;
+import dev.penstock.broker.engine.settings.VerificationField;
 import dev.penstock.broker.expressions.EventShape;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.sinks.Migration;
@@ -11,8 +12,8 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BatchTimes;
-import dev.penstock.storage.model.ErrorText;
 import dev.penstock.storage.model.GroupChange;
+import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableName;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Does in the cluster what one sink asks for when it follows a migration. The sink's thread calls it. */
 record ClusterTables(GroupService groups, AppliedState state, GroupState sink, Consumer<List<String>> warnings)
@@ -102,24 +104,30 @@ record ClusterTables(GroupService groups, AppliedState state, GroupState sink, C
         warnings.accept(found);
     }
 
-    /** The newest reason comes first, because the text is cut. */
     @Override
     public void reportStale(String reason) {
+        store(config -> MigrationField.of(config)
+                .map(field -> field.reporting(reason).stored())
+                .orElse(TaggedFields.NONE));
+    }
+
+    @Override
+    public void verify(int tableId, boolean repair) {
+        store(config -> VerificationField.of(config)
+                .wanting(new VerificationField.Wanted(tableId, repair))
+                .stored());
+    }
+
+    private void store(Function<GroupConfig, TaggedFields> change) {
         await(groups.update(
                 sink.name(),
                 group -> new GroupChange.Builder()
                         .build()
-                        .withSettings(MigrationField.of(group.config())
-                                .filter(field -> group.id() == sink.id()
-                                        && !field.stale().contains(reason))
-                                .map(field -> new MigrationField(
-                                                ErrorText.cut(
-                                                        field.stale().isEmpty()
-                                                                ? reason
-                                                                : reason + "; also, " + field.stale()),
-                                                field.acceptedWallMillis())
-                                        .stored())
-                                .orElse(TaggedFields.NONE))));
+                        .withSettings(
+                                group.id() == sink.id()
+                                        ? change.apply(group.config())
+                                                .differingFrom(group.config().settings())
+                                        : TaggedFields.NONE)));
     }
 
     /** The runner interrupts the thread when the batch's time is over. */

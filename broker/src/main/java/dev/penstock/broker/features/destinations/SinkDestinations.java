@@ -10,6 +10,7 @@ import dev.penstock.broker.base.text.Excerpt;
 import dev.penstock.broker.engine.settings.Setting;
 import dev.penstock.broker.engine.settings.SettingCodec;
 import dev.penstock.broker.engine.settings.SettingValues;
+import dev.penstock.broker.features.destinations.types.Copy;
 import dev.penstock.broker.features.destinations.types.Destination;
 import dev.penstock.broker.features.destinations.types.SinkConfig;
 import dev.penstock.broker.features.destinations.types.SinkPorts;
@@ -21,6 +22,8 @@ import dev.penstock.storage.model.GroupConfig;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -148,6 +151,17 @@ public record SinkDestinations(List<SinkType> types, SinkPorts ports, SettingCod
         }
         Secrets secrets = new Secrets(values, made.address());
         return new Destination(
-                made.address(), made.place(), made.limits(), () -> new RedactingSink(made.sinks(), secrets));
+                made.address(),
+                made.place(),
+                made.limits(),
+                () -> new RedactingSink(made.sinks(), secrets),
+                made.copies());
+    }
+
+    /** Returns a reader of the sink's copy that has not connected yet, if the sink keeps one. */
+    public Optional<Copy> copy(StoredSink sink) {
+        return of(sink, sink.group().config(), open(sink, SettingValues.NONE))
+                .copies()
+                .map(Supplier::get);
     }
 }

@@ -128,10 +128,9 @@ public final class SinkRules {
                         group.subject(),
                         "A gap in source " + group.stream() + " has reached sink " + name
                                 + ", so its destination may lack changes.",
-                        "Write the rows again with `penstock backfill start SCHEMA.TABLE --group " + name
-                                + "`. A backfill does not"
-                                + " remove rows that were deleted during the gap, so empty a copy first. Then end this"
-                                + " alert with `penstock sinks accept-gap " + name + "`.")
+                        "Correct a Postgres copy or a search index with `penstock sinks verify " + name
+                                + " --repair`, which ends this alert. For another destination, run `penstock backfill start SCHEMA.TABLE --group "
+                                + name + "`, which deletes no rows, and then `penstock sinks accept-gap " + name + "`.")
                 .since(group.sink().orElseThrow().gapWallMillis().orElse(0));
     }
 
@@ -142,7 +141,8 @@ public final class SinkRules {
                 group.subject(),
                 "A copy of sink " + name + " may differ from its source: "
                         + Words.ending(group.sink().orElseThrow().stale()),
-                "Remove the cause, and write the rows again with `penstock backfill start SCHEMA.TABLE --group " + name
-                        + "`. Then end this alert with `penstock sinks accept-gap " + name + "`.");
+                "Remove the cause, and correct the rows with `penstock sinks verify " + name
+                        + " --repair`. If the alert stays, or you want to keep the rows as they are, end it with `penstock sinks accept-gap "
+                        + name + "`.");
     }
 }

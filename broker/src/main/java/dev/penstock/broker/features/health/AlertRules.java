@@ -10,6 +10,7 @@ import dev.penstock.broker.features.destinations.SinkRules;
 import dev.penstock.broker.features.groups.GroupRules;
 import dev.penstock.broker.features.members.MemberRules;
 import dev.penstock.broker.features.sources.SourceRules;
+import dev.penstock.broker.features.verification.VerificationRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -25,7 +26,7 @@ public final class AlertRules {
         findings.addAll(MemberRules.evaluate(view));
         findings.addAll(NodeRules.evaluate(view));
         findings.addAll(SourceRules.evaluate(view, state));
-        Stream.of(GroupRules.all(view), DeadLetterRules.all(), SinkRules.all())
+        Stream.of(GroupRules.all(view), DeadLetterRules.all(), SinkRules.all(), VerificationRules.all())
                 .flatMap(List::stream)
                 .flatMap(rule -> rule.evaluate(view, state.groups()))
                 .forEach(findings::add);

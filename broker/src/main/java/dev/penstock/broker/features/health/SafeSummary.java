@@ -28,7 +28,7 @@ public final class SafeSummary {
     private static String of(AlertCode code, String summary) {
         return switch (code) {
             case SOURCE_STOPPED, SOURCE_RETRYING, SOURCE_STALLED -> Words.ending(ForeignText.beforeQuote(summary));
-            case BACKFILL_FAILED, BACKFILL_FAILING, SINK_DISABLED, SINK_FAILING, SINK_STALE ->
+            case BACKFILL_FAILED, BACKFILL_FAILING, SINK_DISABLED, SINK_FAILING, SINK_STALE, SINK_UNVERIFIED ->
                 withKnownWordsOfCause(summary);
             case SINK_HELD -> withKnownWordsOfCause(summary.split(SinkRules.BEFORE_KEY, 2)[0]);
             case NO_LEADER,
@@ -73,6 +73,7 @@ public final class SafeSummary {
                     WEBHOOK_FAILING,
                     SINK_HANGING,
                     SINK_GAP,
+                    SINK_DIFFERS,
                     BACKUP_FOREIGN,
                     BACKUP_MISSING,
                     BACKUP_FAILED,

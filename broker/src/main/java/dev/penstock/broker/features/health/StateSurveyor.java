@@ -9,6 +9,7 @@ import dev.penstock.broker.features.destinations.StaleCopies;
 import dev.penstock.broker.features.destinations.types.StoredSink;
 import dev.penstock.broker.features.groups.AcceptedLoss;
 import dev.penstock.broker.features.sources.warnings.GroupNeeds;
+import dev.penstock.broker.features.verification.VerificationRules;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.GroupState;
@@ -171,7 +172,8 @@ public final class StateSurveyor {
                     group.changedWallMillis(),
                     status.hangs(),
                     gap,
-                    stale);
+                    stale,
+                    VerificationRules.survey(sink));
         }
         String failure = status.fault().isEmpty() ? status.failure() : status.fault();
         return new StateSurvey.Sink(
@@ -182,6 +184,7 @@ public final class StateSurveyor {
                 status.held().map(HeldEvent::sinceWallMillis).orElse(sink.failingSinceWallMillis()),
                 status.hangs(),
                 gap,
-                stale);
+                stale,
+                VerificationRules.survey(sink));
     }
 }

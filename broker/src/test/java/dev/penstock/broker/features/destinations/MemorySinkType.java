@@ -11,6 +11,7 @@ import dev.penstock.broker.features.destinations.types.Destination;
 import dev.penstock.broker.features.destinations.types.SinkConfig;
 import dev.penstock.broker.features.destinations.types.SinkPorts;
 import dev.penstock.broker.features.destinations.types.SinkType;
+import dev.penstock.broker.features.destinations.types.WriteLocks;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkBatch;
@@ -67,7 +68,8 @@ public final class MemorySinkType implements SinkType {
                 state,
                 List::of,
                 (url, password) -> password,
-                SinkCredentials.NONE);
+                SinkCredentials.NONE,
+                new WriteLocks());
     }
 
     @Override

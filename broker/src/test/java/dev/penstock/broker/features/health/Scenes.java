@@ -104,7 +104,15 @@ public final class Scenes {
                         0,
                         false,
                         Optional.of(new StateSurvey.Sink(
-                                true, "it is gone", "", Optional.empty(), 0, false, OptionalLong.empty(), "")));
+                                true,
+                                "it is gone",
+                                "",
+                                Optional.empty(),
+                                0,
+                                false,
+                                OptionalLong.empty(),
+                                "",
+                                StateSurvey.Verified.NOTHING)));
             case WEBHOOK_FAILING ->
                 group(
                         0,
@@ -112,7 +120,15 @@ public final class Scenes {
                         0,
                         false,
                         Optional.of(new StateSurvey.Sink(
-                                true, "", "it fails", Optional.empty(), 0, false, OptionalLong.empty(), "")));
+                                true,
+                                "",
+                                "it fails",
+                                Optional.empty(),
+                                0,
+                                false,
+                                OptionalLong.empty(),
+                                "",
+                                StateSurvey.Verified.NOTHING)));
             case SINK_DISABLED -> sink("the password is wrong", "", false, OptionalLong.empty());
             case SINK_FAILING -> sink("", "it is down", false, OptionalLong.empty());
             case SINK_HELD ->
@@ -124,11 +140,42 @@ public final class Scenes {
                         0,
                         false,
                         OptionalLong.empty(),
-                        ""));
+                        "",
+                        StateSurvey.Verified.NOTHING));
             case SINK_HANGING -> sink("", "it did not respond in time", true, OptionalLong.empty());
             case SINK_STALE ->
                 sink(new StateSurvey.Sink(
-                        false, "", "", Optional.empty(), 0, false, OptionalLong.empty(), "the table has no key"));
+                        false,
+                        "",
+                        "",
+                        Optional.empty(),
+                        0,
+                        false,
+                        OptionalLong.empty(),
+                        "the table has no key",
+                        StateSurvey.Verified.NOTHING));
+            case SINK_DIFFERS ->
+                sink(new StateSurvey.Sink(
+                        false,
+                        "",
+                        "",
+                        Optional.empty(),
+                        0,
+                        false,
+                        OptionalLong.empty(),
+                        "",
+                        new StateSurvey.Verified(2, "")));
+            case SINK_UNVERIFIED ->
+                sink(new StateSurvey.Sink(
+                        false,
+                        "",
+                        "",
+                        Optional.empty(),
+                        0,
+                        false,
+                        OptionalLong.empty(),
+                        "",
+                        new StateSurvey.Verified(0, "the table has no key")));
             case SINK_GAP -> sink("", "", false, OptionalLong.of(NOW_MILLIS));
         };
     }
@@ -170,7 +217,8 @@ public final class Scenes {
     }
 
     private static Scene sink(String disabled, String failure, boolean hangs, OptionalLong gap) {
-        return sink(new StateSurvey.Sink(false, disabled, failure, Optional.empty(), 0, hangs, gap, ""));
+        return sink(new StateSurvey.Sink(
+                false, disabled, failure, Optional.empty(), 0, hangs, gap, "", StateSurvey.Verified.NOTHING));
     }
 
     private static Scene sink(StateSurvey.Sink state) {

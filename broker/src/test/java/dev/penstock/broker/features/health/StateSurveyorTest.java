@@ -199,6 +199,14 @@ class StateSurveyorTest {
         assertThat(groups.get(0).sink()).map(StateSurvey.Sink::disabled).hasValue("wrong password");
         assertThat(groups.get(1).sink())
                 .hasValue(new StateSurvey.Sink(
-                        false, "", "it is down", Optional.empty(), 0, false, OptionalLong.of(7), ""));
+                        false,
+                        "",
+                        "it is down",
+                        Optional.empty(),
+                        0,
+                        false,
+                        OptionalLong.of(7),
+                        "",
+                        StateSurvey.Verified.NOTHING));
     }
 }

@@ -214,6 +214,17 @@ class OpenApiIT {
         if (path.endsWith("/skip") && example.status() == 200) {
             holdTheSink();
         }
+        send("DELETE", "/v1/sinks/orders-index", ADMIN, "");
+        if (path.contains("/verif")) {
+            expect(
+                    201,
+                    send(
+                            "POST",
+                            "/v1/sinks",
+                            ADMIN,
+                            "{\"name\":\"orders-index\",\"type\":\"meilisearch\",\"endpoint\":\"" + endpoint.url()
+                                    + "\"}"));
+        }
         if (path.contains("/backfills")) {
             backfill(example);
         }

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 /** The routes under {@code /v1/sinks}, which cover every type. Thread-safe. */
 public final class SinkRoutes {
 
-    private static final Api API = new Api("sinks", "Groups whose messages the leader writes to another system.");
+    public static final Api API = new Api("sinks", "Groups whose messages the leader writes to another system.");
 
     /** A program that deletes all sinks which it does not know must not find the webhooks of others. */
     record Selection(

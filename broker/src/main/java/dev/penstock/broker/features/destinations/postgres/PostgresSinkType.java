@@ -9,6 +9,7 @@ import dev.penstock.broker.expressions.ValueExpression;
 import dev.penstock.broker.expressions.transforms.Transform;
 import dev.penstock.broker.features.destinations.postgres.PostgresSettings.Mode;
 import dev.penstock.broker.features.destinations.postgres.PostgresSettings.Option;
+import dev.penstock.broker.features.destinations.types.CopySettings;
 import dev.penstock.broker.features.destinations.types.Destination;
 import dev.penstock.broker.features.destinations.types.EventTexts;
 import dev.penstock.broker.features.destinations.types.SinkConfig;
@@ -119,7 +120,9 @@ public final class PostgresSinkType implements SinkType {
                 CREATE_TABLES,
                 TRUNCATE,
                 SKIP_TRIGGERS,
-                APPLY_DROPS);
+                APPLY_DROPS,
+                CopySettings.VERIFY_EVERY,
+                CopySettings.VERIFY_RATE);
     }
 
     @Override
@@ -182,7 +185,7 @@ public final class PostgresSinkType implements SinkType {
                 config.find(TARGET_TABLE).map(text -> EventTexts.of(TARGET_TABLE, text)),
                 options(config),
                 config.timeoutMillis());
-        return new Destination(
+        Destination destination = new Destination(
                 url.toString(),
                 config.limits(BATCH_BYTES, 1, true),
                 () -> new PostgresSink(
@@ -191,6 +194,10 @@ public final class PostgresSinkType implements SinkType {
                                 new PostgresSinkSource(ports.sources(), ports.state(), config.stream()),
                                 transform.columns()),
                         () -> System.nanoTime() / 1_000_000));
+        return mode == Mode.AUDIT
+                ? destination
+                : destination.withCopy(() -> new PostgresCopy(
+                        settings, new PostgresSinkSource(ports.sources(), ports.state(), config.stream())));
     }
 
     private static void checkGroup(GroupConfig group, Mode mode, Transform transform) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Writes to Elasticsearch or OpenSearch, with the offset as the external version of each document. It never uses their
@@ -55,6 +56,11 @@ final class Elasticsearch implements SearchServer {
         if (!isLimited && !success(response).path("version").has("number")) {
             throw new RequestFailed(STATUSES.otherServer());
         }
+    }
+
+    @Override
+    public IndexReader reader() {
+        return new ElasticsearchReader(api, this);
     }
 
     @Override
@@ -164,7 +170,12 @@ final class Elasticsearch implements SearchServer {
      * documents if the truncate came again, and would then refuse their events as too old.
      */
     private void truncate(Change.Truncate truncate) {
-        String index = "/" + Api.encode(truncate.address().index());
+        scroll(truncate.address().index(), hits -> delete(hits, truncate.offset()));
+    }
+
+    /** Passes on the hits for all documents of an index, a page at a time. */
+    void scroll(String name, Consumer<JsonNode> pages) {
+        String index = "/" + Api.encode(name);
         Response refreshed = api.call("POST", index + "/_refresh");
         if (type(refreshed).equals(ElasticsearchErrors.NO_INDEX)) {
             return;
@@ -173,7 +184,7 @@ final class Elasticsearch implements SearchServer {
         Object query = Map.of("size", PAGE_DOCUMENTS, "_source", false, "sort", List.of("_doc"));
         JsonNode page = fromAllShards(api.call("POST", index + "/_search?scroll=1m", query));
         while (!page.path("hits").path("hits").isEmpty()) {
-            delete(page.path("hits").path("hits"), truncate.offset());
+            pages.accept(page.path("hits").path("hits"));
             page = fromAllShards(
                     api.call("POST", "/_search/scroll", Map.of("scroll", "1m", "scroll_id", page.path("_scroll_id"))));
         }

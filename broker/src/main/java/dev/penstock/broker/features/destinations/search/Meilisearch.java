@@ -56,6 +56,11 @@ final class Meilisearch implements SearchServer {
     }
 
     @Override
+    public IndexReader reader() {
+        return new MeilisearchReader(api, this);
+    }
+
+    @Override
     public boolean hasVersions() {
         return false;
     }
@@ -137,7 +142,7 @@ final class Meilisearch implements SearchServer {
         return isId ? write.document() : Documents.withId(write.document(), field, id);
     }
 
-    private String primaryKey(Address address) {
+    String primaryKey(Address address) {
         Response response = api.call("GET", index(address));
         return isNotFound(response)
                 ? ID_FIELD
@@ -199,7 +204,7 @@ final class Meilisearch implements SearchServer {
         return "/indexes/" + address.index();
     }
 
-    private static boolean isNotFound(Response response) {
+    static boolean isNotFound(Response response) {
         return response.status() == 404
                 && Documents.parse(response.body()).path("code").asText().matches("(index|document|task)_not_found");
     }
@@ -208,7 +213,7 @@ final class Meilisearch implements SearchServer {
         return Documents.parse(successful(response).body());
     }
 
-    private static Response successful(Response response) {
+    static Response successful(Response response) {
         if (response.isSuccess()) {
             return response;
         }

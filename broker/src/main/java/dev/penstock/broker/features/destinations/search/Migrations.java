@@ -18,6 +18,10 @@ import java.util.function.Function;
 /** Brings documents up to date after a change of their table, and reports what no backfill can repair. */
 record Migrations(SearchServer server, EventChanges mapper, SourceTables tables) {
 
+    static final String MISFITS = "the index cannot give the fields ";
+    static final String RENAMED = " is renamed to ";
+
+    private static final String REPAIR = "; delete them with penstock sinks verify --repair";
     private static final String REBUILD = "; delete the index, and start a backfill for the sink";
 
     /** Takes an event with the action schema. */
@@ -29,7 +33,7 @@ record Migrations(SearchServer server, EventChanges mapper, SourceTables tables)
         Optional<Migration> migration = tables.migration(event);
         if (migration.map(Migration::replacesTable).orElse(!shown.replaces().isEmpty())) {
             tables.reportStale(
-                    shown.name().text() + " has replaced another table, whose documents stay in the index" + REBUILD);
+                    shown.name().text() + " has replaced another table, whose documents stay in the index" + REPAIR);
             tables.backfill(shown.tableId());
         } else if (migration.isPresent()) {
             tables.followPartitions(migration.get());
@@ -42,18 +46,17 @@ record Migrations(SearchServer server, EventChanges mapper, SourceTables tables)
         List<String> misfits =
                 misfits(event, shown, migration).stream().map(Field::name).toList();
         if (!misfits.isEmpty()) {
-            tables.reportStale("the index cannot give the fields " + misfits + " the new types of their columns in "
-                    + table + REBUILD);
+            tables.reportStale(MISFITS + misfits + " the new types of their columns in " + table + REBUILD);
         }
         if (mapper.mapping().id().isEmpty() && changesIds(migration)) {
             tables.reportStale("the key of " + table
-                    + " has changed, and the documents with the former ids stay in the index" + REBUILD);
+                    + " has changed, and the documents with the former ids stay in the index" + REPAIR);
         }
         boolean moves = migration.renamesTable()
                 && !sampleAddress(event, shown, migration.before().name())
                         .equals(sampleAddress(event, shown, shown.name()));
         if (moves) {
-            tables.reportStale(migration.before().name().text() + " is renamed to " + table
+            tables.reportStale(migration.before().name().text() + RENAMED + table
                     + ", so its rows get another index or other ids; search those, and delete the former documents");
         }
         if (moves || migration.outdatesRows() || dropsColumn(migration) || tables.interruptsBackfill(migration)) {

@@ -1,7 +1,9 @@
 package dev.penstock.broker.features.destinations.search;
 
+import dev.penstock.broker.features.destinations.types.Copy;
 import dev.penstock.sinks.Sink;
 import java.util.Optional;
+import java.util.concurrent.locks.Lock;
 import java.util.function.LongSupplier;
 
 /** The kinds of search server. This is the way into the package. */
@@ -17,20 +19,37 @@ public enum SearchEngine {
     }
 
     Sink sink(SearchSettings settings, SearchHttp http, LongSupplier nanoClock) {
+        Api api = api(settings, http, nanoClock);
+        return new SearchSink(api, server(api), mapper(settings));
+    }
+
+    /** @param writes the lock that the sink holds during each of its requests */
+    Copy copy(SearchSettings settings, SearchHttp http, Lock writes) {
+        Api api = api(settings, http, System::nanoTime);
+        return new SearchCopy(settings.endpoint(), api, server(api), mapper(settings), writes);
+    }
+
+    private EventChanges mapper(SearchSettings settings) {
+        return new EventChanges(settings.mapping(), names());
+    }
+
+    private Api api(SearchSettings settings, SearchHttp http, LongSupplier nanoClock) {
         SearchSettings.Credentials credentials = settings.credentials();
-        Api api = switch (this) {
+        return switch (this) {
             case ELASTICSEARCH ->
                 new Api(settings, Elasticsearch.headers(credentials), Elasticsearch.STATUSES, http, nanoClock);
             case MEILISEARCH ->
                 new Api(settings, Meilisearch.headers(credentials), Meilisearch.STATUSES, http, nanoClock);
             case TYPESENSE -> new Api(settings, Typesense.headers(credentials), Typesense.STATUSES, http, nanoClock);
         };
-        SearchServer server = switch (this) {
+    }
+
+    private SearchServer server(Api api) {
+        return switch (this) {
             case ELASTICSEARCH -> new Elasticsearch(api);
             case MEILISEARCH -> new Meilisearch(api);
             case TYPESENSE -> new Typesense(api);
         };
-        return new SearchSink(api, server, new EventChanges(settings.mapping(), names()));
     }
 
     /** Returns the rule for the names of indexes, in words, if this name breaks it. */

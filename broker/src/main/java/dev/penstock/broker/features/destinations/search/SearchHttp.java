@@ -2,6 +2,7 @@ package dev.penstock.broker.features.destinations.search;
 
 import java.net.URI;
 import java.util.Map;
+import java.util.concurrent.locks.Lock;
 
 /**
  * Sends requests to a search server, and follows no redirect. It does not use a connection again after the status 413, because
@@ -42,4 +43,16 @@ public interface SearchHttp {
 
     /** Waits for the response. A failure is a response too. */
     Response send(Request request) throws InterruptedException;
+
+    /** Returns one that holds the lock during each request. */
+    default SearchHttp holding(Lock lock) {
+        return request -> {
+            lock.lockInterruptibly();
+            try {
+                return send(request);
+            } finally {
+                lock.unlock();
+            }
+        };
+    }
 }

@@ -46,4 +46,7 @@ interface SearchServer {
     default Map<Address, Long> awaitUnfinished() {
         return Map.of();
     }
+
+    /** Returns what reads whole indexes for a comparison. */
+    IndexReader reader();
 }

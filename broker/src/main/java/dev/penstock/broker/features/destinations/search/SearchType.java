@@ -15,6 +15,7 @@ import dev.penstock.broker.expressions.transforms.Transform;
 import dev.penstock.broker.expressions.transforms.TransformFailed;
 import dev.penstock.broker.features.destinations.search.SearchSettings.Credentials;
 import dev.penstock.broker.features.destinations.search.SearchSettings.Mapping;
+import dev.penstock.broker.features.destinations.types.CopySettings;
 import dev.penstock.broker.features.destinations.types.Destination;
 import dev.penstock.broker.features.destinations.types.EventTexts;
 import dev.penstock.broker.features.destinations.types.SinkConfig;
@@ -27,6 +28,7 @@ import dev.penstock.storage.model.TaggedFields;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -82,8 +84,17 @@ public record SearchType(String name, String product, SearchEngine engine) imple
     @Override
     public List<Setting<?>> settings() {
         return engine == SearchEngine.ELASTICSEARCH
-                ? List.of(ENDPOINT, USER, PASSWORD, apiKey(), INDEX, ID, TRUNCATE)
-                : List.of(ENDPOINT, apiKey(), INDEX, ID, TRUNCATE);
+                ? List.of(
+                        ENDPOINT,
+                        USER,
+                        PASSWORD,
+                        apiKey(),
+                        INDEX,
+                        ID,
+                        TRUNCATE,
+                        CopySettings.VERIFY_EVERY,
+                        CopySettings.VERIFY_RATE)
+                : List.of(ENDPOINT, apiKey(), INDEX, ID, TRUNCATE, CopySettings.VERIFY_EVERY, CopySettings.VERIFY_RATE);
     }
 
     @Override
@@ -137,10 +148,13 @@ public record SearchType(String name, String product, SearchEngine engine) imple
                         ? body.expression()::copiedColumns
                         : Mapping.DEFAULT.layout());
         SearchSettings settings = new SearchSettings(endpoint, credentials(config), mapping, config.timeoutMillis());
+        SearchHttp requests = new SearchRequests(ports.http());
+        Lock writes = ports.writes().of(config.name());
         return new Destination(
-                origin + endpoint.getRawPath(),
-                config.limits(BATCH_BYTES, 1, true),
-                () -> engine.sink(settings, new SearchRequests(ports.http())));
+                        origin + endpoint.getRawPath(),
+                        config.limits(BATCH_BYTES, 1, true),
+                        () -> engine.sink(settings, requests.holding(writes)))
+                .withCopy(() -> engine.copy(settings, requests, writes));
     }
 
     /** An illegal name that does not depend on the event would make every event a dead letter. */

@@ -47,6 +47,11 @@ final class Typesense implements SearchServer {
     }
 
     @Override
+    public IndexReader reader() {
+        return new TypesenseReader(api, this);
+    }
+
+    @Override
     public boolean hasVersions() {
         return false;
     }

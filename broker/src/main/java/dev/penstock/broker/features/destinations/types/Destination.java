@@ -2,6 +2,7 @@ package dev.penstock.broker.features.destinations.types;
 
 import dev.penstock.broker.engine.sinks.SinkSpec;
 import dev.penstock.sinks.Sink;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -10,10 +11,20 @@ import java.util.function.Supplier;
  * @param address is shown to users, so it has no secrets
  * @param place is equal for two revisions that write to the same place
  * @param sinks makes a sink that is not open yet
+ * @param copies makes a reader of what the sink has written, if that can be compared with the source
  */
-public record Destination(String address, Object place, SinkSpec.Limits limits, Supplier<Sink> sinks) {
+public record Destination(
+        String address, Object place, SinkSpec.Limits limits, Supplier<Sink> sinks, Optional<Supplier<Copy>> copies) {
+
+    public Destination(String address, Object place, SinkSpec.Limits limits, Supplier<Sink> sinks) {
+        this(address, place, limits, sinks, Optional.empty());
+    }
 
     public Destination(String address, SinkSpec.Limits limits, Supplier<Sink> sinks) {
         this(address, address, limits, sinks);
+    }
+
+    public Destination withCopy(Supplier<Copy> copy) {
+        return new Destination(address, place, limits, sinks, Optional.of(copy));
     }
 }

@@ -31,4 +31,5 @@ public record SinkPorts(
         AppliedState state,
         Supplier<List<ClusterSources.ConfiguredSource>> sources,
         BinaryOperator<String> databasePassword,
-        SinkCredentials aws) {}
+        SinkCredentials aws,
+        WriteLocks writes) {}

@@ -36,7 +36,8 @@ final class AwaitedBackfills {
      * Names a backfill up to {@code lastId} that still has rows for the group. Throws {@link Refused} if the newest backfill of a table has
      * failed, unless that was before the group was created or before an operator accepted the state of its copy.
      */
-    static Optional<String> unfinished(MachineView view, GroupState group, GroupFilter filter, long lastId) {
+    static Optional<String> unfinished(
+            MachineView view, GroupState group, GroupFilter filter, long lastId, boolean ignoresFailures) {
         if (RemovalField.of(group.config()).refillAfter().isPresent()) {
             return Optional.of("the backfills for its new filter have not started yet");
         }
@@ -51,7 +52,9 @@ final class AwaitedBackfills {
         Map<TableName, BackfillState> newest = new LinkedHashMap<>();
         wanted.forEach(one -> newest.put(table(one), one));
         for (BackfillState one : newest.values()) {
-            if (one.phase() == BackfillState.Phase.FAILED && one.changedWallMillis() >= sinceMillis) {
+            if (!ignoresFailures
+                    && one.phase() == BackfillState.Phase.FAILED
+                    && one.changedWallMillis() >= sinceMillis) {
                 throw new Refused(
                         ErrorCode.WAIT_FAILED,
                         "group '" + group.name() + "' lacks rows, because " + named(one)

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class GroupWait {
 
     private final String name;
+    private final boolean ignoresFailures;
     private final Optional<Lsn> named;
     private final SourceCommits sources;
     private final StartLookup lookup;
@@ -41,7 +42,13 @@ final class GroupWait {
     private String whyUnanswered = "the database has not told the end of its WAL yet";
 
     GroupWait(
-            String name, Optional<Lsn> named, Optional<WaitCursor> cursor, SourceCommits sources, BatchCache batches) {
+            String name,
+            Optional<Lsn> named,
+            Optional<WaitCursor> cursor,
+            SourceCommits sources,
+            BatchCache batches,
+            boolean ignoresFailures) {
+        this.ignoresFailures = ignoresFailures;
         this.name = name;
         this.named = named;
         this.cursor = cursor.orElse(null);
@@ -115,7 +122,7 @@ final class GroupWait {
         return switch (at.stage()) {
             case BACKFILLS ->
                 unless(
-                        AwaitedBackfills.unfinished(view, group, filter, at.lastBackfill()),
+                        AwaitedBackfills.unfinished(view, group, filter, at.lastBackfill(), ignoresFailures),
                         () -> at.at(Stage.DATABASE, 0));
             case DATABASE, SOURCE -> Optional.empty();
             case OFFSET ->
@@ -129,7 +136,9 @@ final class GroupWait {
                         () -> at.at(Stage.GROUP, documents.isEmpty() ? at.end() : stream.end()));
             }
             case GROUP, NEWER_VERSIONS -> {
-                FailedEvents.requireNone(view, group, at);
+                if (!ignoresFailures) {
+                    FailedEvents.requireNone(view, group, at);
+                }
                 yield unless(unfinished.first(view, group, filter, at.end()), () -> afterGroup(view, group, stream));
             }
         };

@@ -73,11 +73,20 @@ public final class GroupWaits implements AutoCloseable {
      */
     public CompletableFuture<Result> await(
             String group, long timeoutMillis, Optional<Lsn> lsn, Optional<WaitCursor> cursor) {
+        return start(new GroupWait(group, lsn, cursor, sources, batches, false), timeoutMillis);
+    }
+
+    /** Waits only until nothing is in flight, so that dead letters, lost messages and failed backfills are no failure. */
+    public CompletableFuture<Result> awaitPassed(String group, long timeoutMillis, Optional<WaitCursor> cursor) {
+        return start(new GroupWait(group, Optional.empty(), cursor, sources, batches, true), timeoutMillis);
+    }
+
+    private CompletableFuture<Result> start(GroupWait wanted, long timeoutMillis) {
         if (running.size() >= MAX_WAITS) {
             return CompletableFuture.failedFuture(new Refused(
                     ErrorCode.OVERLOADED, MAX_WAITS + " requests wait for groups already; try again later"));
         }
-        Running wait = new Running(new GroupWait(group, lsn, cursor, sources, batches), timeoutMillis);
+        Running wait = new Running(wanted, timeoutMillis);
         running.add(wait);
         Ignored.outcome(wait.result.whenComplete((result, failure) -> running.remove(wait)));
         wait.checkAfter(0);

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.features.destinations.search.SearchHttp.Response;
 import dev.penstock.broker.features.destinations.search.SearchSettings.Credentials;
 import dev.penstock.broker.features.destinations.search.SearchSettings.Mapping;
+import dev.penstock.broker.features.destinations.types.Copy;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Outcome.Fault;
 import dev.penstock.sinks.Sink;
@@ -22,7 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -334,6 +337,33 @@ abstract class SearchSinkContract extends SinkContract {
         Map<String, JsonNode> stored = documents("docs");
         for (int i = 0; i < shapes.size(); i++) {
             assertThat(stored.get(Integer.toString(i + 1)).get("doc")).isEqualTo(Rows.json(shapes.get(i)));
+        }
+    }
+
+    @Test
+    void shouldReadListAndRepairItsCopy() throws Exception {
+        SinkEvent same = rows.insert("{'id':'a','note':'ä','tags':{'y':1.50,'x':null}}");
+        write(same, rows.insert("{'id':'b','note':'wrong'}"), rows.insert("{'id':'surplus'}"));
+        try (Copy copy = engine().copy(
+                        new SearchSettings(endpoint(), credentials(), Mapping.DEFAULT, TIMEOUT_MILLIS),
+                        http(),
+                        new ReentrantLock())) {
+            List<Copy.Row> expected =
+                    copy.rows(List.of(same, rows.insert("{'id':'b','note':'right'}"), rows.insert("{'id':'missing'}")));
+            Predicate<Copy.Row> isStored =
+                    row -> row.digests().equals(copy.stored(expected).get(row.place()));
+            List<String> ids = new ArrayList<>();
+            copy.list("docs", ids::add);
+            copy.list("absent", ids::add);
+            assertThat(ids).containsExactlyInAnyOrder("a", "b", "surplus");
+            assertThat(expected).filteredOn(isStored).containsExactly(expected.get(0));
+
+            String stream = new SinkBatch(List.of(same), 1, 1).origin().stream();
+            copy.repair(() ->
+                    new Copy.Repair(expected.subList(1, 3), List.of(new Copy.Place("docs", "surplus")), stream, 0));
+
+            assertThat(expected).allMatch(isStored);
+            assertThat(documents("docs")).containsOnlyKeys("a", "b", "missing");
         }
     }
 }

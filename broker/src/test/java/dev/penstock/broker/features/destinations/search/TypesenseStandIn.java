@@ -90,10 +90,8 @@ public final class TypesenseStandIn implements SearchHttp {
                         .map(line -> store(collection, (ObjectNode) line, query.get("action")))
                         .toList());
             case "GET documents/export" ->
-                lines(ids(query).stream()
-                        .map(documents::get)
-                        .filter(Objects::nonNull)
-                        .toList());
+                lines((query.containsKey("filter_by") ? ids(query) : documents.keySet())
+                        .stream().map(documents::get).filter(Objects::nonNull).toList());
             case "DELETE documents" -> {
                 int before = documents.size();
                 ("true".equals(query.get("truncate")) ? new ArrayList<>(documents.keySet()) : ids(query))

@@ -1,0 +1,344 @@
+package dev.penstock.broker.features.destinations.postgres;
+
+import dev.penstock.broker.features.destinations.types.Copy;
+import dev.penstock.sinks.EventParts;
+import dev.penstock.sinks.InvalidEventException;
+import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.SinkEvent;
+import dev.penstock.storage.codec.Digests;
+import dev.penstock.storage.model.TableColumn;
+import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the copies of a Postgres sink for a comparison. Only ids and digests come back from the destination. For one thread. */
+final class PostgresCopy implements Copy {
+
+    /** Keeps each response below the limit of {@link LimitedSocket}. */
+    private static final int RESPONSE_BYTES = 512 << 10;
+
+    private static final int SHORT_IDS = 2_000;
+    private static final int LONG_IDS = 250;
+    private static final Set<String> SHORT_TYPES = Set.of("smallint", "integer", "bigint", "uuid");
+
+    /** A clone of a server has its system identifier, but not its time of start. */
+    private static final String IDENTITY =
+            "select pg_catalog.concat(pg_catalog.pg_postmaster_start_time(), pg_catalog.current_database())";
+
+    /** Counts the tables to which a table refers, also through others. */
+    private static final String ANCESTORS = """
+            with recursive above(oid) as (
+                select cast(pg_catalog.to_regclass(?) as oid)
+                union select k.confrelid from pg_catalog.pg_constraint k join above on k.conrelid = above.oid and k.contype = 'f')
+            select pg_catalog.count(*) from above""";
+
+    private interface Work<T> {
+        T in(Session session) throws SQLException, NotWritten;
+    }
+
+    private record Shape(TableName target, int version) {}
+
+    private final PostgresSettings settings;
+    private final Source source;
+    private final Map<String, TableVersion> versions = new HashMap<>();
+    private final Map<TableName, Optional<TargetTable>> tables = new HashMap<>();
+    private @Nullable Session reading;
+    private @Nullable Session writing;
+    private boolean creates;
+
+    PostgresCopy(PostgresSettings settings, Source source) {
+        this.settings = settings;
+        this.source = source;
+    }
+
+    @Override
+    public String identity() {
+        return read(session -> session.query(IDENTITY, row -> row.getString(1)).get(0));
+    }
+
+    @Override
+    public Optional<String> home(SinkEvent sample) {
+        TableVersion version = sample.version().orElseThrow();
+        return settings.home(version.name(), sample).map(target -> remember(target, version));
+    }
+
+    private String remember(TableName name, TableVersion version) {
+        String target = name.exactText();
+        if (!idColumns(versions.computeIfAbsent(target, first -> version)).equals(idColumns(version))) {
+            throw new Failed(Outcome.misconfigured(
+                    "tables with different keys are copied to " + target + ", so its rows cannot be told apart"));
+        }
+        return target;
+    }
+
+    @Override
+    public Set<String> idColumns(String target) {
+        return idColumns(version(target));
+    }
+
+    private static Set<String> idColumns(TableVersion version) {
+        return Set.copyOf(
+                version.key().isEmpty()
+                        ? version.columns().stream().map(TableColumn::name).toList()
+                        : version.key());
+    }
+
+    private TableVersion version(String target) {
+        return Objects.requireNonNull(versions.get(target));
+    }
+
+    @Override
+    public boolean isKeyless(String target) {
+        return version(target).key().isEmpty();
+    }
+
+    @Override
+    public int depth(String target) {
+        return read(session -> session.query(
+                        ANCESTORS, row -> row.getInt(1), TableName.parse(target).sql())
+                .get(0));
+    }
+
+    @Override
+    public void createTargets() {
+        creates = settings.has(PostgresSettings.Option.CREATE_TABLES);
+    }
+
+    @Override
+    public List<Row> rows(List<SinkEvent> events) {
+        Row[] rows = new Row[events.size()];
+        for (List<Integer> page : pages(IntStream.range(0, rows.length).boxed().toList(), events::get)) {
+            List<Row> found =
+                    read(session -> rows(page.stream().map(events::get).toList(), session));
+            for (int i = 0; i < page.size(); i++) {
+                rows[page.get(i)] = found.get(i);
+            }
+        }
+        return List.of(rows);
+    }
+
+    private List<Row> rows(List<SinkEvent> page, Session session) throws SQLException, NotWritten {
+        TableVersion version = page.get(0).version().orElseThrow();
+        TableName name = settings.target(page.get(0));
+        String target = remember(name, version);
+        if (creates && !tables.containsKey(name)) {
+            create(name, version, session);
+        }
+        ComparedTable table = find(name, version, session).orElse(null);
+        if (table == null) {
+            return page.stream()
+                    .map(event -> new Row(event, new Place(target, idWithoutTable(event)), Map.of()))
+                    .toList();
+        }
+        if (table.key().isEmpty() && !table.lacking().isEmpty()) {
+            throw new InvalidEventException(
+                    "the table " + target + " of the destination lacks the columns " + table.lacking());
+        }
+        return session.query(
+                "select v.n, " + table.expectedId() + ", " + table.expectedDigests() + " from "
+                        + table.values(table.columns()) + " order by v.n",
+                row -> {
+                    Map<String, Long> digests = table.digests(row.getString(3));
+                    table.lacking().forEach(column -> digests.put(column, 0L));
+                    return new Row(page.get(row.getInt(1) - 1), new Place(target, row.getString(2)), digests);
+                },
+                table.parameters(table.columns(), page).toArray());
+    }
+
+    private static String idWithoutTable(SinkEvent event) {
+        return Digests.md5Hex(
+                event.key().length > 0
+                        ? event.key()
+                        : new EventParts(event).get("record").copy());
+    }
+
+    private void create(TableName name, TableVersion version, Session session) throws SQLException, NotWritten {
+        Set<String> columns = version.columns().stream().map(TableColumn::name).collect(Collectors.toSet());
+        // The sink adopts only a table that is younger than those of its position.
+        new Position(session, settings, 0).prepare();
+        new Tables(session, settings, new Feedback(session, source))
+                .with(name, columns, () -> Source.Table.of(version));
+        session.commit();
+        session.begin();
+    }
+
+    @Override
+    public Map<Place, Map<String, Long>> stored(List<Row> rows) {
+        Map<Place, Map<String, Long>> stored = new HashMap<>();
+        for (List<Row> page : pages(rows, Row::event)) {
+            // Two rows with one key equal no row of the source.
+            read(session -> stored(page, session))
+                    .forEach(found -> stored.merge(found.getKey(), found.getValue(), (one, other) -> Map.of()));
+        }
+        return stored;
+    }
+
+    private List<Map.Entry<Place, Map<String, Long>>> stored(List<Row> page, Session session)
+            throws SQLException, NotWritten {
+        SinkEvent first = page.get(0).event();
+        ComparedTable table = find(settings.target(first), first.version().orElseThrow(), session)
+                .orElse(null);
+        return table == null
+                ? List.of()
+                : session.query(
+                        "select v.n, " + table.storedDigests() + " from " + table.values(table.key()) + " join "
+                                + table.table().onlySql() + " t on " + table.hasKey(),
+                        row -> Map.entry(page.get(row.getInt(1) - 1).place(), table.digests(row.getString(2))),
+                        table.parameters(
+                                        table.key(),
+                                        page.stream().map(Row::event).toList())
+                                .toArray());
+    }
+
+    /** Divides items into lists that have one target and one version, and whose digests fit into a response. */
+    private <T> List<List<T>> pages(List<T> items, Function<T, SinkEvent> eventOf) {
+        Map<Shape, List<T>> open = new LinkedHashMap<>();
+        List<List<T>> pages = new ArrayList<>();
+        long bytes = 0;
+        for (T item : items) {
+            SinkEvent event = eventOf.apply(item);
+            TableVersion version = event.version().orElseThrow();
+            open.computeIfAbsent(new Shape(settings.target(event), version.number()), first -> new ArrayList<>())
+                    .add(item);
+            bytes += 40 + 16L * version.columns().size() + (event.key().length == 0 ? 300 : event.key().length);
+            if (bytes > RESPONSE_BYTES) {
+                pages.addAll(open.values());
+                open.clear();
+                bytes = 0;
+            }
+        }
+        pages.addAll(open.values());
+        return pages;
+    }
+
+    @Override
+    public void list(String target, Consumer<String> ids) {
+        boolean unused = read(session -> {
+            Optional<ComparedTable> table = find(TableName.parse(target), version(target), session);
+            if (table.isPresent()) {
+                list(table.get(), ids, session);
+            }
+            return true;
+        });
+    }
+
+    private static void list(ComparedTable table, Consumer<String> ids, Session session) throws SQLException {
+        boolean areShort = table.key().size() <= 4
+                && table.key().stream().allMatch(column -> SHORT_TYPES.contains(column.baseType()));
+        session.execute("declare ids no scroll cursor for select " + table.storedId() + " from "
+                + table.table().onlySql() + " t");
+        List<String> page;
+        do {
+            page = session.query("fetch " + (areShort ? SHORT_IDS : LONG_IDS) + " from ids", row -> row.getString(1));
+            page.forEach(ids);
+        } while (!page.isEmpty());
+    }
+
+    /** Ids and digests depend on the types of the columns, so a table must stay as it was first seen. */
+    private Optional<ComparedTable> find(TableName name, TableVersion version, Session session)
+            throws SQLException, NotWritten {
+        TableCatalog catalog = new TableCatalog(session);
+        Optional<TargetTable> known = tables.get(name);
+        if (known == null) {
+            known = catalog.find(name);
+            tables.put(name, known);
+        } else if (known.isPresent()
+                ? !catalog.areCurrent(List.of(known.get()))
+                : catalog.find(name).isPresent()) {
+            throw new Failed(Outcome.unavailable(
+                    "the table " + name.text() + " of the destination was created or altered meanwhile"));
+        }
+        return known.map(table -> ComparedTable.of(table, version));
+    }
+
+    @Override
+    public void repair(Supplier<Repair> wanted) {
+        writing = connected(writing);
+        boolean unused = transaction(writing, session -> {
+            CopyRepair statement = new CopyRepair(session, settings, new Feedback(session, source));
+            statement.excludeSink();
+            Repair repair = wanted.get();
+            for (var deletes : repair.deletes().stream()
+                    .collect(Collectors.groupingBy(Place::target))
+                    .entrySet()) {
+                String target = deletes.getKey();
+                statement.delete(
+                        require(target, version(target), session),
+                        deletes.getValue().stream().map(Place::id).toList());
+            }
+            for (List<Row> page : pages(repair.writes(), Row::event)) {
+                Row first = page.get(0);
+                statement.write(
+                        require(first.place().target(), first.event().version().orElseThrow(), session),
+                        page.stream().map(Row::event).toList());
+            }
+            statement.run();
+            return true;
+        });
+    }
+
+    private ComparedTable require(String target, TableVersion version, Session session)
+            throws SQLException, NotWritten {
+        ComparedTable table = find(TableName.parse(target), version, session)
+                .orElseThrow(() -> NotWritten.misconfigured(
+                        "the destination has no table " + target + "; create it, or set create_tables"));
+        if (!table.lacking().isEmpty()) {
+            throw NotWritten.misconfigured("the table " + target + " of the destination lacks the columns "
+                    + table.lacking() + "; add them, or set create_tables");
+        }
+        return table;
+    }
+
+    private <T> T read(Work<T> work) {
+        reading = connected(reading);
+        return transaction(reading, work);
+    }
+
+    private Session connected(@Nullable Session session) {
+        try {
+            return session == null ? new Session(settings) : session;
+        } catch (NotWritten e) {
+            throw new Failed(e.outcome());
+        } catch (SQLException e) {
+            throw new Failed(SqlFailures.of(e));
+        }
+    }
+
+    private static <T> T transaction(Session session, Work<T> work) {
+        try {
+            try {
+                session.begin();
+                T result = work.in(session);
+                session.commit();
+                return result;
+            } finally {
+                session.rollback();
+            }
+        } catch (NotWritten e) {
+            throw new Failed(e.outcome());
+        } catch (SQLException e) {
+            Outcome outcome = SqlFailures.of(e);
+            throw SqlFailures.isOfEvent(outcome) ? new InvalidEventException(outcome.reason()) : new Failed(outcome);
+        }
+    }
+
+    @Override
+    public void close() {
+        Stream.of(reading, writing).filter(Objects::nonNull).forEach(Session::close);
+    }
+}

@@ -1,0 +1,97 @@
+package dev.penstock.broker.features.destinations.types;
+
+import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.SinkEvent;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Reads and corrects what a sink has written, so that it can be compared with its source. A target is a table or an index. Each event that
+ * it gets is a whole row after the sink's transform. One thread calls it, and each call may block or throw {@link Failed}.
+ */
+public interface Copy extends AutoCloseable {
+
+    /** @param id is shown to users as the name of a surplus row */
+    record Place(String target, String id) {}
+
+    /**
+     * What the copy should have for a row of the source.
+     *
+     * @param digests of the value of each column or field
+     */
+    record Row(SinkEvent event, Place place, Map<String, Long> digests) {}
+
+    /**
+     * @param stream names the stream among those of all clusters
+     * @param offset no earlier event has a newer state of these rows, and no later one has been sent
+     */
+    record Repair(List<Row> writes, List<Place> deletes, String stream, long offset) {}
+
+    /** The destination cannot be used. The message has neither secrets nor values of rows. */
+    final class Failed extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private final boolean mayPass;
+
+        public Failed(Outcome outcome) {
+            super(outcome.reason(), null, false, false);
+            this.mayPass = outcome.fault() == Outcome.Fault.DESTINATION;
+        }
+
+        public boolean mayPass() {
+            return mayPass;
+        }
+    }
+
+    /** Returns the same text for two sinks that write to the same database or server. */
+    String identity();
+
+    /** Returns the target of a table, unless it depends on the row. It does not connect. The sample has a version, but no values. */
+    Optional<String> home(SinkEvent sample);
+
+    /** Returns a row for each event. Throws {@link InvalidEventException} if the destination cannot hold one of them. */
+    List<Row> rows(List<SinkEvent> events);
+
+    /** Returns the digests of what the copy has at the places of these rows. */
+    Map<Place, Map<String, Long>> stored(List<Row> rows);
+
+    /** Passes on the id of each row that the target has throughout the call. An id may come twice, unless the target {@link #isKeyless}. */
+    void list(String target, Consumer<String> ids);
+
+    /** Returns true if an id stands for all values of a row, so that equal rows must be counted. */
+    default boolean isKeyless(String target) {
+        return false;
+    }
+
+    /** Returns the columns of which the ids are made, if sinks can differ in that. */
+    default Set<String> idColumns(String target) {
+        return Set.of();
+    }
+
+    /** Returns a higher number for a target than for those to which its rows refer. */
+    default int depth(String target) {
+        return 0;
+    }
+
+    /** Returns whether equal rows disprove this reason for the alert {@code sink_stale}. */
+    default boolean disproves(String staleReason) {
+        return true;
+    }
+
+    /** From now on, {@link #rows} creates a missing target if the sink would. */
+    default void createTargets() {}
+
+    /**
+     * Keeps the sink from writing, and only then asks for the repair and writes it. The supplier may call the other methods.
+     *
+     * @throws InvalidEventException if the destination refuses a row. No row of a keyless target is written then.
+     */
+    void repair(Supplier<Repair> repair);
+
+    @Override
+    void close();
+}

@@ -1,0 +1,29 @@
+package dev.penstock.broker.features.destinations.types;
+
+import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.ValueType;
+import dev.penstock.broker.engine.settings.VerificationField;
+import java.util.concurrent.TimeUnit;
+
+/** The settings of each type of sink that has a {@link Copy}. Their tags are among those of the type. */
+public final class CopySettings {
+
+    public static final int MAX_RATE = 10_000_000;
+
+    public static final Setting<Long> VERIFY_EVERY = Setting.tagged(
+            30,
+            VerificationField.FEATURE_LEVEL,
+            "verify_every",
+            ValueType.duration(1_000, TimeUnit.DAYS.toMillis(365)),
+            "The time from the end of one comparison with the source to the start of the next, from 1s to 365d.");
+
+    public static final Setting<Integer> VERIFY_RATE = Setting.tagged(
+                    31,
+                    VerificationField.FEATURE_LEVEL,
+                    "verify_rate",
+                    ValueType.integer(0, MAX_RATE),
+                    "The most rows that a comparison reads from the source in a second, or 0 for no limit.")
+            .byDefault(50_000);
+
+    private CopySettings() {}
+}

@@ -1,0 +1,142 @@
+package dev.penstock.broker.features.verification.compare;
+
+import dev.penstock.broker.engine.planning.LargeEventTurn;
+import dev.penstock.broker.engine.planning.LogBatch;
+import dev.penstock.replicator.feed.Snapshot;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.ChangeEvent;
+import dev.penstock.storage.model.EventSubject;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.SourceState;
+import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.TableFilter;
+import dev.penstock.storage.model.TableName;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Reads the events of some tables that are appended to the log during a pass. For one thread. */
+final class LogTail {
+
+    /** A commit that waits for a standby is in the log before queries see it. Such commits are among the newest batches. */
+    private static final int RECENT_BATCHES = 500;
+
+    private static final int MAX_UNSEEN = 1 << 15;
+
+    private final Comparison.Ports ports;
+    private final GroupState sink;
+    private final Predicate<TableName> isCompared;
+    private final ArrayDeque<Integer> unseenXids = new ArrayDeque<>();
+    private final Set<TableName> named;
+    private long next;
+
+    LogTail(Comparison.Ports ports, GroupState sink, Predicate<TableName> isCompared) {
+        this.ports = ports;
+        this.sink = sink;
+        this.isCompared = isCompared;
+        this.named = Set.copyOf(new TableFilter(sink.config().filter().tables()).named());
+        this.next = stream().end();
+        ports.turn().run(() -> {}, this::noteRecentTransactions);
+    }
+
+    private void noteRecentTransactions() {
+        try (MachineView view = ports.state().openView()) {
+            int epoch = view.source(sink.streamId()).map(SourceState::epoch).orElse(0);
+            long sinceMillis = view.clockMillis() - TimeUnit.HOURS.toMillis(1);
+            long offset = next - 1;
+            for (int i = 0; i < RECENT_BATCHES && offset >= 0 && unseenXids.size() < MAX_UNSEEN / 4; i++) {
+                LogBatch batch = LogBatch.read(view, sink.streamId(), offset).orElse(null);
+                if (batch == null
+                        || batch.stampMillis() < sinceMillis
+                        || batch.columns().position(0).epoch() != epoch) {
+                    return;
+                }
+                noteTransactions(batch);
+                offset = batch.baseOffset() - 1;
+            }
+        }
+    }
+
+    private void noteTransactions(LogBatch batch) {
+        for (int i = 0; i < batch.size(); i++) {
+            int xid = batch.columns().xid(i);
+            if (xid != 0
+                    && batch.columns().action(i) != Action.MESSAGE
+                    && !Objects.equals(unseenXids.peekLast(), xid)) {
+                unseenXids.add(xid);
+            }
+            if (unseenXids.size() > MAX_UNSEEN) {
+                unseenXids.remove();
+            }
+        }
+    }
+
+    /** Returns whether the snapshot sees all events that have been read, and those before them. */
+    boolean isSeenBy(Snapshot snapshot) {
+        unseenXids.removeIf(snapshot::sees);
+        return unseenXids.isEmpty();
+    }
+
+    /** Returns the offset of the next event, as clients know it. */
+    long offset() {
+        return stream().shown(next);
+    }
+
+    /** Passes on the changes of rows up to the present end of the log, some at a time. */
+    void readToEnd(Consumer<List<ChangeEvent>> changes) {
+        for (long end = stream().end(); next < end; ) {
+            List<ChangeEvent> events = new ArrayList<>();
+            ports.turn().run(() -> {}, () -> read(end, events));
+            changes.accept(events);
+        }
+    }
+
+    private void read(long end, List<ChangeEvent> events) {
+        try (MachineView view = ports.state().openView()) {
+            for (long bytes = 0; next < end && bytes < LargeEventTurn.LARGE_BYTES / 4; ) {
+                LogBatch batch = LogBatch.read(view, sink.streamId(), next)
+                        .orElseThrow(
+                                () -> NotCompared.forNow("the retention has deleted events that the comparison needs"));
+                noteTransactions(batch);
+                if (batch.header().groupId() == 0 || batch.header().groupId() == sink.id()) {
+                    collect(batch, events);
+                }
+                bytes += batch.columns().unpackedBytes();
+                next = batch.endOffset();
+            }
+        }
+    }
+
+    private void collect(LogBatch batch, List<ChangeEvent> events) {
+        for (int i = 0; i < batch.size(); i++) {
+            Action action = batch.columns().action(i);
+            EventSubject subject = batch.header().subjects().get(batch.columns().subject(i));
+            if (action == Action.GAP) {
+                throw NotCompared.forNow("the source had a gap meanwhile");
+            }
+            TableName table = new TableName(subject.schema(), subject.name());
+            if (subject.kind() != EventSubject.Type.TABLE || (subject.derived() && !named.contains(table))) {
+                continue;
+            }
+            if (isCompared.test(table)
+                    || subject.formerName().filter(isCompared).isPresent()) {
+                if (action == Action.SCHEMA || action == Action.TRUNCATE) {
+                    throw NotCompared.forNow("the table " + table.text() + " was altered or truncated meanwhile");
+                }
+                events.add(batch.decoded().event(i));
+            }
+        }
+    }
+
+    private StreamState stream() {
+        try (MachineView view = ports.state().openView()) {
+            return view.stream(sink.streamId()).orElseThrow(() -> NotCompared.because("the stream was deleted"));
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package dev.penstock.broker.features.verification.compare;
+
+import dev.penstock.storage.json.JsonDocument;
+import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.model.ChangeEvent;
+import dev.penstock.storage.model.TableVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Tells from stored events what a row was before and after them. Pure. */
+final class RowStates {
+
+    private RowStates() {}
+
+    /** Returns the row after an update, with the unchanged large values of its earlier state. */
+    static ChangeEvent after(ChangeEvent earlier, ChangeEvent update) {
+        return isWhole(update) ? update : withRecord(update, overlaid(earlier.record(), update.record()));
+    }
+
+    /** Returns the row with the old values that the event has. */
+    static ChangeEvent before(ChangeEvent event) {
+        return event.changes().length == 0 ? event : withRecord(event, overlaid(event.record(), event.changes()));
+    }
+
+    static boolean isWhole(ChangeEvent event) {
+        return event.unchanged().length == 0;
+    }
+
+    /** Returns a value that is equal for the events of one row of a table with a key. A delete has only the replica identity. */
+    static List<Object> identity(ChangeEvent event, TableVersion table) {
+        Map<String, JsonSlice> values = JsonSlice.of(event.record()).members();
+        List<Object> identity = new ArrayList<>(List.of(table.tableId()));
+        for (String column :
+                table.replicaIdentity() == TableVersion.ReplicaIdentity.INDEX ? table.identityColumns() : table.key()) {
+            identity.add(values.getOrDefault(column, JsonSlice.NULL).written());
+        }
+        return identity;
+    }
+
+    private static byte[] overlaid(byte[] row, byte[] values) {
+        Map<String, JsonSlice> all = JsonSlice.of(row).members();
+        all.putAll(JsonSlice.of(values).members());
+        return JsonDocument.object(all).bytes();
+    }
+
+    private static ChangeEvent withRecord(ChangeEvent event, byte[] record) {
+        return new ChangeEvent.Builder(event.position(), event.action(), event.subject())
+                .record(record)
+                .key(event.key())
+                .unparsed(event.unparsed())
+                .build();
+    }
+}

@@ -1,0 +1,201 @@
+package dev.penstock.broker.features.verification.compare;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.penstock.broker.features.destinations.types.StoredSink;
+import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.feed.BackfillRefused;
+import dev.penstock.replicator.feed.Snapshot;
+import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.flow.DocumentPages;
+import dev.penstock.replicator.flow.Replicator;
+import dev.penstock.replicator.postgres.TableScan;
+import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.ChangeEvent;
+import dev.penstock.storage.model.DocumentDefinition;
+import dev.penstock.storage.model.DocumentState;
+import dev.penstock.storage.model.EventSubject;
+import dev.penstock.storage.model.TableColumn;
+import dev.penstock.storage.model.TableFilter;
+import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the tables and the documents of a sink's source, with the source's own role. It connects at its first use. For one thread. */
+final class SourceRows implements AutoCloseable {
+
+    private static final long PUBLICATION_MILLIS = 30_000;
+    private static final long LOCK_PAUSE_MILLIS = 800;
+    private static final int MAX_LOCK_PAUSES = 60;
+
+    private final Comparison.Ports ports;
+    private final StoredSink sink;
+    private final Pace pace;
+    private @Nullable TableScan scan;
+
+    SourceRows(Comparison.Ports ports, StoredSink sink, Pace pace) {
+        this.ports = ports;
+        this.sink = sink;
+        this.pace = pace;
+    }
+
+    /** Returns the tables that the sink's filter names, and all published ones. While the source does not stream, their versions tell these. */
+    Set<TableName> tables() {
+        Set<TableName> tables = new TreeSet<>(Comparator.comparing(TableName::text));
+        tables.addAll(new TableFilter(sink.group().config().filter().tables()).named());
+        boolean isFresh = ports.sources().published(sink.stream()).known()
+                && pace.await(ports.sources().refreshPublished(sink.stream()), PUBLICATION_MILLIS);
+        Set<String> published =
+                ports.sources().published(sink.stream()).columns().keySet();
+        published.forEach(name -> tables.add(TableName.parse(name)));
+
+        try (MachineView view = ports.state().openView()) {
+            view.tables(sink.group().streamId()).latest().stream()
+                    .filter(table -> !table.isDropped() && !table.isDerived() && !isFresh)
+                    .forEach(table -> tables.add(table.name()));
+        }
+        return tables;
+    }
+
+    Snapshot snapshot() {
+        try {
+            return connected().snapshot();
+        } catch (SourceFault fault) {
+            throw unavailable(fault);
+        }
+    }
+
+    long estimate(List<TableVersion> tables) {
+        try {
+            return connected()
+                    .estimate(tables.stream()
+                            .map(TableVersion::origin)
+                            .flatMap(origin ->
+                                    Stream.concat(Stream.of(origin.oid()), origin.partitions().oids().stream()))
+                            .mapToInt(Integer::intValue));
+        } catch (SourceFault fault) {
+            throw unavailable(fault);
+        }
+    }
+
+    void scan(
+            TableVersion table, Runnable beforeRead, ExpectedRows.Refusals refusals, Consumer<List<ChangeEvent>> rows) {
+        Versioned chunks = new Versioned(table, beforeRead, rows);
+        try {
+            if (table.isDerived()) {
+                scanDocuments(table.name(), chunks, refusals);
+            } else {
+                connected().read(table, pace.chunkRows(), chunks);
+            }
+        } catch (BackfillRefused refused) {
+            refusals.add(String.valueOf(refused.getMessage()), "");
+        } catch (SourceFault fault) {
+            throw unavailable(fault);
+        }
+    }
+
+    private void scanDocuments(TableName name, TableScan.Chunks chunks, ExpectedRows.Refusals refusals)
+            throws SourceFault, BackfillRefused {
+        DocumentDefinition definition;
+        try (MachineView view = ports.state().openView()) {
+            definition = view.documents(sink.group().streamId()).stream()
+                    .map(DocumentState::definition)
+                    .filter(one -> one.name().equals(name.table()))
+                    .findFirst()
+                    .orElseThrow(() -> new BackfillRefused("its definition was removed"));
+        }
+        try (DocumentPages pages = DocumentPages.open(config(), definition)) {
+            List<String> cursor = List.of();
+            for (boolean complete = false; !complete; ) {
+                chunks.beforeRead();
+                DocumentPages.Page page = pages.after(cursor, pace.chunkRows());
+                page.oversized()
+                        .forEach(document -> refusals.add(
+                                "a document is larger than the limit of an event", new String(document.key(), UTF_8)));
+                chunks.accept(page.documents());
+                cursor = page.cursor();
+                complete = page.complete();
+            }
+        }
+    }
+
+    /** Gives rows the version of their table, by which the transform knows their columns. */
+    private final class Versioned implements TableScan.Chunks {
+        private final TableVersion table;
+        private final Runnable beforeRead;
+        private final Consumer<List<ChangeEvent>> next;
+        private int lockPauses;
+
+        Versioned(TableVersion table, Runnable beforeRead, Consumer<List<ChangeEvent>> next) {
+            this.table = table;
+            this.beforeRead = beforeRead;
+            this.next = next;
+        }
+
+        @Override
+        public void beforeRead() {
+            beforeRead.run();
+        }
+
+        @Override
+        public void accept(List<ChangeEvent> rows) {
+            lockPauses = 0;
+            if (rows.isEmpty()) {
+                pace.pause(0);
+                return;
+            }
+            List<String> columns =
+                    List.copyOf(JsonSlice.of(rows.get(0).record()).members().keySet());
+            if (!columns.equals(table.columns().stream().map(TableColumn::name).toList())) {
+                throw NotCompared.forNow("the table " + table.name().text() + " was altered meanwhile");
+            }
+            EventSubject subject = rows.get(0).subject().withVersion(table.number());
+            next.accept(rows.stream()
+                    .map(row -> row.at(row.position(), subject, 0, 0))
+                    .toList());
+        }
+
+        @Override
+        public boolean awaitLock() {
+            pace.pause(LOCK_PAUSE_MILLIS);
+            return ++lockPauses < MAX_LOCK_PAUSES;
+        }
+    }
+
+    private TableScan connected() throws SourceFault {
+        if (scan == null) {
+            SourceConfig config = config();
+            scan = new TableScan(
+                    Replicator.settings(config, 0),
+                    config.numbers(),
+                    config.limits().maxEventBytes());
+        }
+        return scan;
+    }
+
+    private SourceConfig config() {
+        return ports.node().sources().get().stream()
+                .filter(source -> source.name().equals(sink.stream()))
+                .findFirst()
+                .orElseThrow(() -> NotCompared.because("the source " + sink.stream() + " has been removed"))
+                .config();
+    }
+
+    private NotCompared unavailable(SourceFault fault) {
+        return NotCompared.forNow("the source " + sink.stream() + " cannot be read: " + fault.getMessage());
+    }
+
+    @Override
+    public void close() {
+        if (scan != null) {
+            scan.close();
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package dev.penstock.broker.features.verification.compare;
+
+import dev.penstock.storage.model.TableVersion;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The tables or indexes of a pass, and whether all rows that belong into them are known. For one thread. */
+final class Targets {
+
+    /** For each target, the rows that belong into it and have not been seen there. */
+    private final Map<String, Long> unseenRows = new LinkedHashMap<>();
+
+    private final Set<String> incomplete = new HashSet<>();
+    private boolean allIncomplete;
+
+    void add(String target, long rows) {
+        unseenRows.merge(target, rows, Long::sum);
+    }
+
+    boolean has(String target) {
+        return unseenRows.containsKey(target);
+    }
+
+    int size() {
+        return unseenRows.size();
+    }
+
+    boolean lacksRows(String target) {
+        return unseenRows.getOrDefault(target, 0L) > 0;
+    }
+
+    /** Returns those in which an unknown row is surplus, in the order in which they were added. */
+    List<String> complete() {
+        return unseenRows.keySet().stream()
+                .filter(target -> !allIncomplete && !incomplete.contains(target))
+                .toList();
+    }
+
+    /** A row that cannot be read or placed may have a copy, which must not be deleted as surplus. */
+    ExpectedRows.Refusals refusals(Feed feed, TableVersion table, Findings findings) {
+        Optional<String> home = feed.expected.home(table);
+        return (reason, row) -> {
+            findings.problem("the table " + table.name().text() + " is not compared in full: " + reason, row);
+            home.ifPresentOrElse(incomplete::add, () -> allIncomplete = true);
+        };
+    }
+}
