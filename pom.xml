@@ -76,6 +76,8 @@
     <openapi-generator.version>7.17.0</openapi-generator.version>
     <jakarta.annotation.version>1.3.5</jakarta.annotation.version>
     <jsr305.version>3.0.2</jsr305.version>
+    <!-- The profile sinks alone: the last Elasticsearch for JDK 17. -->
+    <elasticsearch.version>8.19.21</elasticsearch.version>
     <!-- The profile sinks alone: the last OpenSearch for JDK 17, and the Netty and Log4j that it is built with. -->
     <opensearch.version>2.19.6</opensearch.version>
     <opensearch.log4j.version>2.25.4</opensearch.log4j.version>

@@ -58,6 +58,23 @@ public final class SearchProcess implements AutoCloseable {
         return new SearchProcess(command, directory, port, "/_cluster/health?wait_for_status=yellow");
     }
 
+    /** Installs Elasticsearch in an empty directory and starts it, with settings such as {@code key=value}. It does not answer {@code GET /}. */
+    public static SearchProcess elasticsearch(Path directory, String... settings) throws IOException {
+        List<String> command = ElasticsearchHome.install(directory.toAbsolutePath());
+        int port = freePort();
+        Stream<String> own = Stream.of(
+                "network.host=127.0.0.1",
+                "http.port=" + port,
+                "transport.port=0",
+                "discovery.type=single-node",
+                "xpack.security.enabled=false",
+                "action.destructive_requires_name=false",
+                "indices.breaker.total.use_real_memory=false",
+                "cluster.routing.allocation.disk.threshold_enabled=false");
+        Stream.concat(own, Stream.of(settings)).forEach(setting -> command.add("-E" + setting));
+        return new SearchProcess(command, directory, port, "/_cluster/health?wait_for_status=yellow");
+    }
+
     /** Starts the program meilisearch of the PATH with further options. The test is skipped if there is none. */
     public static SearchProcess meilisearch(Path directory, String... options) throws IOException {
         Optional<Path> program = findMeilisearch();
@@ -125,6 +142,11 @@ public final class SearchProcess implements AutoCloseable {
     /** Kills the server. */
     @Override
     public void close() {
+        // Elasticsearch runs as a child of its launcher.
+        for (ProcessHandle child : process.children().toList()) {
+            child.destroyForcibly();
+            await().atMost(Duration.ofMinutes(1)).until(() -> !child.isAlive());
+        }
         process.destroyForcibly().onExit().join();
     }
 }

@@ -85,20 +85,20 @@ final class BatchWriter {
     }
 
     private void complete(List<Chain> chains) {
-        List<Address> addresses =
-                chains.stream().flatMap(chain -> chain.net.touched().stream()).toList();
-        Map<Address, Stored> stored = read(addresses, chains.size() == 1);
+        Map<Address, Stored> stored =
+                read(chains.stream().map(chain -> (Change.Write) chain.net).toList());
         send(chains.stream()
                 .map(chain -> new Chain(chain.changes, completed((Change.Write) chain.net, stored)))
                 .toList());
     }
 
     /** The size of stored documents is unknown, so it reads again with more memory until they fit. */
-    private Map<Address, Stored> read(List<Address> addresses, boolean isAlone) {
+    private Map<Address, Stored> read(List<Change.Write> writes) {
+        boolean isAlone = writes.size() == 1;
         int maxBytes = isAlone ? READ_ONE_BYTES : READ_BYTES;
         while (true) {
             try {
-                return server.read(addresses, Math.min(readBytes, maxBytes));
+                return server.readUnchanged(writes, Math.min(readBytes, maxBytes));
             } catch (RequestFailed failed) {
                 if (failed.outcome.fault() != Outcome.Fault.BATCH_SIZE || readBytes >= maxBytes) {
                     throw failed;

@@ -65,6 +65,10 @@ sealed interface Change {
     /** Empties the index of its address, whose id is empty. */
     record Truncate(long offset, Address address) implements Change {}
 
+    static List<Address> touchedBy(List<Write> writes) {
+        return writes.stream().flatMap(write -> write.touched().stream()).toList();
+    }
+
     /** Returns the one change that has the effect of all these, which have one address and are in order. */
     static Change fold(List<Change> chain) {
         Change net = chain.get(0);

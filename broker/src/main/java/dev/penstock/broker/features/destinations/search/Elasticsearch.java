@@ -33,6 +33,9 @@ final class Elasticsearch implements SearchServer {
     private final Api api;
     private final ElasticsearchIndexes indexes;
 
+    /** From version 9.2 on, Elasticsearch returns a document without its vectors unless the request asks for them. */
+    private final NewerParameter withVectors = new NewerParameter("_source_exclude_vectors", false);
+
     Elasticsearch(Api api) {
         this.api = api;
         this.indexes = new ElasticsearchIndexes(api);
@@ -70,6 +73,7 @@ final class Elasticsearch implements SearchServer {
 
     @Override
     public void begin(String stream, Set<String> names) {
+        withVectors.forgetRefusal();
         indexes.begin(stream, names);
     }
 
@@ -97,7 +101,8 @@ final class Elasticsearch implements SearchServer {
     public Map<Address, Stored> read(List<Address> addresses, int maxBytes) {
         byte[] request = Documents.bytes(
                 Map.of("docs", addresses.stream().map(Elasticsearch::target).toList()));
-        Response response = successful(api.call("POST", "/_mget", "application/json", request, maxBytes));
+        Response response = successful(
+                withVectors.send(query -> api.call("POST", "/_mget" + query, "application/json", request, maxBytes)));
         JsonSlice body = JsonSlice.of(response.body()).trimmed();
         List<JsonDocument> docs = new ArrayList<>();
         if (Documents.isObject(body)) {
@@ -127,8 +132,14 @@ final class Elasticsearch implements SearchServer {
     }
 
     @Override
+    public Map<Address, Stored> readUnchanged(List<Change.Write> writes, int maxBytes) {
+        writes.forEach(indexes::requireUnchangedValues);
+        return read(Change.touchedBy(writes), maxBytes);
+    }
+
+    @Override
     public List<Outcome> write(List<Change> changes) {
-        changes.forEach(change -> indexes.declare(change.address().index(), List.of()));
+        changes.forEach(indexes::prepare);
         if (changes.get(0) instanceof Change.Truncate truncate) {
             truncate(truncate);
             return List.of(Outcome.ACCEPTED);

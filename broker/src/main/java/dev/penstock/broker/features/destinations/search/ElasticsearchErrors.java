@@ -16,11 +16,12 @@ final class ElasticsearchErrors {
 
     static final String NO_INDEX = "index_not_found_exception";
 
-    /** These pass, although they have a status from 400 to 404: a full disk, a closed index, too many shards, an old scroll. */
+    /** These pass, although they have a status from 400 to 404: a full disk, a closed index, too many shards, an old scroll, an index that another writer has just created. */
     private static final Set<String> STATES = Set.of(
             "cluster_block_exception",
             "index_closed_exception",
             "index_create_block_exception",
+            "resource_already_exists_exception",
             "validation_exception",
             "search_context_missing_exception",
             "search_phase_execution_exception");
@@ -45,8 +46,15 @@ final class ElasticsearchErrors {
             return STATUSES.unreadable();
         }
         if (type.equals(NO_INDEX)) {
-            return Outcome.misconfigured(
-                    "the index does not exist, and the search server does not create it; create it");
+            return Outcome.needsRepair("the index does not exist, and the search server does not create it; create it");
+        }
+        // The status of these is that of the model's provider, and says nothing about the sink's own credentials.
+        if (type.equals("inference_exception") || message.startsWith("Inference id [")) {
+            return STATUSES.embedderFails(type, status == 400);
+        }
+        if (type.equals("routing_missing_exception") || message.startsWith("pipeline with id [")) {
+            return Outcome.needsRepair(
+                    "the index demands a routing, or an ingest pipeline that does not exist; correct the index");
         }
         if (status != 400 || STATES.contains(type)) {
             return status == 404 ? cannotNow(type) : ofRequest(status, type, 0);

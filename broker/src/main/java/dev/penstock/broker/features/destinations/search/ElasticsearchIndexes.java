@@ -5,6 +5,7 @@ import static dev.penstock.broker.features.destinations.search.ElasticsearchErro
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.features.destinations.search.SearchHttp.Response;
 import dev.penstock.sinks.Outcome;
+import dev.penstock.storage.json.JsonDocument;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -44,15 +45,21 @@ final class ElasticsearchIndexes {
     /** The server limits the first line of a request to 4 KiB. */
     private static final int MAX_LIST_CHARACTERS = 2_000;
 
-    /** The server gives a text that it maps by itself this further field, so queries work on both kinds of index. */
-    private static final Map<String, Object> KEYWORD =
-            Map.of("keyword", Map.of("type", "keyword", "ignore_above", 256));
+    /**
+     * What is known of an index. The sink adds fields only to one that it {@code manages}.
+     *
+     * @param undecided arrays of floats, whose first value will show whether they are embeddings
+     */
+    private record Index(boolean manages, Set<String> declared, List<Field> undecided) {
 
-    /** What is known of an index. The sink adds fields only to one that it {@code manages}. */
-    private record Index(boolean manages, Set<String> declared) {}
+        Index(boolean manages) {
+            this(manages, new HashSet<>(), new ArrayList<>());
+        }
+    }
 
     private final Api api;
     private final Map<String, Index> known = new HashMap<>();
+    private final Map<String, List<SourceFilter>> filtersOfBatch = new HashMap<>();
     private String stream = "";
 
     ElasticsearchIndexes(Api api) {
@@ -62,6 +69,7 @@ final class ElasticsearchIndexes {
     /** Forgets the indexes that were deleted, because a write would create them again with guessed types. */
     void begin(String ofStream, Set<String> names) {
         stream = ofStream;
+        filtersOfBatch.clear();
         if (known.size() > MAX_KNOWN_INDEXES) {
             known.clear();
         }
@@ -99,39 +107,132 @@ final class ElasticsearchIndexes {
         }
         List<JsonNode> mappings = mappings(name);
         Map<String, Object> added = new LinkedHashMap<>();
+        List<Field> undecided = new ArrayList<>();
         for (Field field : fields) {
-            if (mappings.stream().allMatch(mapping -> leavesToGuessing(mapping, field))) {
-                added.put(field.name(), definition(field.kind()));
+            if (index.declared.contains(field.name())
+                    || !mappings.stream().allMatch(mapping -> ElasticsearchFields.leavesToGuessing(mapping, field))) {
+                continue;
+            }
+            if (field.mayBeEmbedding()) {
+                undecided.add(field);
+            } else {
+                added.put(field.name(), ElasticsearchFields.definition(field.kind()));
             }
         }
-        if (!added.isEmpty() && isRefused(api.call("PUT", path(name) + "/_mapping", Map.of("properties", added)))) {
-            LOG.warn(
-                    "A search server has refused the types of {} fields and will guess them; allow the sink's user to update mappings, or raise index.mapping.total_fields.limit",
-                    added.size());
+        if (!added.isEmpty()) {
+            addFields(name, added);
         }
+        index.undecided.addAll(undecided);
         fields.forEach(field -> index.declared.add(field.name()));
     }
 
-    /** If the server does not let the sink create the index, the first write does that, or says why it cannot. */
+    /** Creates the index of a change if it is missing, and gives a type to each array of floats whose first value the change has. */
+    void prepare(Change change) {
+        Index index = known.computeIfAbsent(change.address().index(), this::open);
+        if (change instanceof Change.Write write) {
+            index.undecided.removeIf(field -> declareByValue(write, field));
+        }
+    }
+
+    /** Returns false if the document has no value to decide by. */
+    private boolean declareByValue(Change.Write write, Field field) {
+        JsonDocument value = write.document();
+        for (String member : field.path()) {
+            value = value.member(member);
+        }
+        long length = value.slice().elements().count();
+        if (length == 0) {
+            return false;
+        }
+        String name = write.address().index();
+        if (mappings(name).stream().allMatch(mapping -> ElasticsearchFields.leavesToGuessing(mapping, field))) {
+            Optional<Response> asVector =
+                    ElasticsearchFields.embedding(length).map(vector -> putMapping(name, Map.of(field.name(), vector)));
+            // OpenSearch does not have this type.
+            if (asVector.isEmpty() || isRefused(asVector.get())) {
+                addFields(name, Map.of(field.name(), ElasticsearchFields.definition(field.kind())));
+            }
+        }
+        return true;
+    }
+
+    private Response putMapping(String name, Map<String, Object> fields) {
+        return api.call("PUT", path(name) + "/_mapping", Map.of("properties", fields));
+    }
+
+    private void addFields(String name, Map<String, Object> fields) {
+        isApplied(
+                putMapping(name, fields),
+                "add fields to the index",
+                "raise index.mapping.total_fields.limit, or give the fields their types yourself");
+    }
+
     private Index open(String name) {
         Response response = api.call("GET", path(name) + "/_mapping?filter_path=**._meta." + STREAM);
         if (response.status() == 404) {
-            Object index = Map.of("settings", NEW_INDEX, "mappings", Map.of("_meta", Map.of(STREAM, stream)));
-            return new Index(!isRefused(api.call("PUT", path(name), index)), new HashSet<>());
+            return new Index(create(name));
         }
         List<String> streams =
                 response.status() == 403 ? List.of() : success(response).findValuesAsText(STREAM);
         if (!streams.stream().allMatch(stream::equals)) {
             throw new RequestFailed(OTHER_STREAM);
         }
-        return new Index(!streams.isEmpty(), new HashSet<>());
+        return new Index(!streams.isEmpty());
+    }
+
+    /**
+     * Leaves out the settings that a refusal names, because Elastic Cloud Serverless has no {@code gc_deletes}. Returns false if the
+     * user may not create the index. The first write then does that, or says why it cannot.
+     */
+    private boolean create(String name) {
+        Map<String, Object> settings = new HashMap<>(NEW_INDEX);
+        while (true) {
+            Object index = Map.of("settings", settings, "mappings", Map.of("_meta", Map.of(STREAM, stream)));
+            Response response = api.call("PUT", path(name), index);
+            String error = Documents.parse(response.body()).path("error").toString();
+            if (response.status() != 400 || !settings.keySet().removeIf(error::contains)) {
+                return isApplied(
+                        response,
+                        "create the index",
+                        "correct the index templates that match it, or create it yourself");
+            }
+        }
+    }
+
+    /** Returns false if the sink's user lacks the privilege, which is optional. Any other refusal holds the sink. */
+    private static boolean isApplied(Response response, String action, String fix) {
+        if (!isRefused(response)) {
+            return true;
+        }
+        if (response.status() == 403) {
+            LOG.warn("A search server does not allow a sink's user to {}, and will guess the types of fields", action);
+            return false;
+        }
+        throw new RequestFailed(Outcome.needsRepair("the search server refused to " + action
+                + Statuses.inBrackets(ElasticsearchErrors.type(response)) + "; " + fix));
+    }
+
+    /** Refuses a write whose unchanged value the index does not store, because writing the document again would erase it. */
+    void requireUnchangedValues(Change.Write write) {
+        List<SourceFilter> filters = filtersOfBatch.computeIfAbsent(
+                write.source().index(),
+                name -> mappings(name).stream().map(SourceFilter::of).toList());
+        for (List<String> path : write.missing()) {
+            String field = String.join(".", path);
+            if (!filters.stream().allMatch(filter -> filter.keeps(field))) {
+                throw new RequestFailed(
+                        Outcome.invalid(
+                                "the index leaves the field " + field + " out of _source, so an update that"
+                                        + " does not change it would erase it; set REPLICA IDENTITY FULL on the table, skip this event and backfill its row"));
+            }
+        }
     }
 
     List<Field> misfits(String name, List<Field> fields) {
         List<JsonNode> mappings = mappings(name);
         return fields.stream()
                 .filter(field -> mappings.stream()
-                        .flatMap(mapping -> kindIn(mapping, field).stream())
+                        .flatMap(mapping -> ElasticsearchFields.kindIn(mapping, field).stream())
                         .anyMatch(kind -> !kind.holds(field.kind())))
                 .toList();
     }
@@ -145,49 +246,6 @@ final class ElasticsearchIndexes {
                         .valueStream()
                         .map(index -> index.path("mappings"))
                         .toList();
-    }
-
-    /** Returns false if the field has a type, or if the user has said what is to happen to new fields. */
-    private static boolean leavesToGuessing(JsonNode mapping, Field field) {
-        JsonNode object = mapping;
-        for (String name : field.path()) {
-            if (!object.path("dynamic").asText("true").equals("true")
-                    || !object.path("enabled").asBoolean(true)
-                    || !object.path("type").asText("object").equals("object")) {
-                return false;
-            }
-            object = object.path("properties").path(name);
-        }
-        return object.isMissingNode() && mapping.path("dynamic_templates").isEmpty();
-    }
-
-    private static Optional<Field.Kind> kindIn(JsonNode mapping, Field field) {
-        JsonNode definition = mapping;
-        for (String name : field.path()) {
-            definition = definition.path("properties").path(name);
-        }
-        return Optional.ofNullable(
-                switch (definition.path("type").asText(definition.isObject() ? "object" : "")) {
-                    case "boolean" -> Field.Kind.BOOLEAN;
-                    case "byte", "short", "integer", "long" -> Field.Kind.INTEGER;
-                    case "half_float", "float", "scaled_float", "double" -> Field.Kind.DECIMAL;
-                    case "date", "date_nanos" -> Field.Kind.DATE;
-                    case "keyword", "text" -> Field.Kind.TEXT;
-                    case "object", "nested" -> Field.Kind.STORED;
-                    default -> null;
-                });
-    }
-
-    private static Map<String, Object> definition(Field.Kind kind) {
-        return switch (kind) {
-            case BOOLEAN -> Map.of("type", "boolean");
-            case INTEGER -> Map.of("type", "long");
-            case DECIMAL, VECTOR -> Map.of("type", "double");
-            case DATE -> Map.of("type", "date");
-            case KEYWORD -> Map.of("type", "keyword", "ignore_above", 8_191, "fields", KEYWORD);
-            case TEXT -> Map.of("type", "text", "fields", KEYWORD);
-            case STORED -> Map.of("type", "object", "enabled", false);
-        };
     }
 
     /** Throws {@link RequestFailed} for a failure that will pass, such as a blocked index. */

@@ -81,4 +81,8 @@ record Field(List<String> path, TableColumn column) {
     Kind kind() {
         return Kind.of(column.type());
     }
+
+    boolean mayBeEmbedding() {
+        return column.type().array() && column.type().name().matches("float[48]");
+    }
 }

@@ -10,7 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -29,12 +30,16 @@ final class Meilisearch implements SearchServer {
     private static final long MAX_POLL_MILLIS = 250;
 
     /** Failures with these codes have the type of a bad request, but no document is at fault. */
-    private static final Set<String> STATES =
-            Set.of("index_primary_key_already_exists", "index_already_exists", "invalid_state");
+    private static final Pattern STATES =
+            Pattern.compile("invalid_state|feature_not_enabled|(index|invalid_settings|remote)_.*");
 
     private record Task(long uid, Map<Address, Long> offsets) {}
 
     private final Api api;
+
+    /** From version 1.9 on, Meilisearch returns a document without {@code _vectors} unless the request asks for them. */
+    private final NewerParameter withVectors = new NewerParameter("retrieveVectors", true);
+
     private @Nullable Task unfinished;
 
     Meilisearch(Api api) {
@@ -81,10 +86,14 @@ final class Meilisearch implements SearchServer {
 
     @Override
     public Map<Address, Stored> read(List<Address> addresses, int maxBytes) {
+        return read(addresses, maxBytes, path -> api.get(path, maxBytes));
+    }
+
+    private static Map<Address, Stored> read(List<Address> addresses, int maxBytes, Function<String, Response> get) {
         Map<Address, Stored> stored = new HashMap<>();
         long bytes = 0;
         for (Address address : addresses) {
-            Response response = api.get(index(address) + "/documents/" + address.id(), maxBytes);
+            Response response = get.apply(index(address) + "/documents/" + address.id());
             bytes += response.body().length;
             if (bytes > maxBytes) {
                 throw new RequestFailed(STATUSES.readsTooMuch(maxBytes));
@@ -98,6 +107,18 @@ final class Meilisearch implements SearchServer {
             }
         }
         return stored;
+    }
+
+    @Override
+    public Map<Address, Stored> readUnchanged(List<Change.Write> writes, int maxBytes) {
+        List<Address> addresses = Change.touchedBy(writes);
+        if (writes.stream()
+                .flatMap(write -> write.missing().stream())
+                .noneMatch(path -> path.get(0).equals("_vectors"))) {
+            return read(addresses, maxBytes);
+        }
+        withVectors.forgetRefusal();
+        return read(addresses, maxBytes, path -> withVectors.send(query -> api.get(path + query, maxBytes)));
     }
 
     @Override
@@ -191,11 +212,17 @@ final class Meilisearch implements SearchServer {
         }
         if (code.equals("index_not_found")) {
             return first instanceof Change.Write
-                    ? Outcome.misconfigured("the index does not exist; create it, or allow api_key indexes.create")
+                    ? Outcome.needsRepair("the index does not exist; create it, or allow api_key indexes.create")
                     : Outcome.ACCEPTED;
         }
-        if (error.path("type").asText().equals("invalid_request") && !STATES.contains(code)) {
-            return STATUSES.refused(code, error.path("message").asText(), first);
+        String message = error.path("message").asText();
+        // Only a document that lacks the vector which it must bring along is certainly at fault.
+        if (code.equals("vector_embedding_error") && !message.contains("no vectors provided for document")) {
+            return STATUSES.embedderFails(code, message.contains("sent a bad request"));
+        }
+        if (error.path("type").asText().equals("invalid_request")
+                && !STATES.matcher(code).matches()) {
+            return STATUSES.refused(code, message, first);
         }
         return Outcome.unavailable("a task of Meilisearch has failed, or was cancelled" + Statuses.inBrackets(code));
     }

@@ -39,6 +39,11 @@ interface SearchServer {
     /** Returns the documents that exist. It fails as too large if they have more bytes together. */
     Map<Address, Stored> read(List<Address> addresses, int maxBytes);
 
+    /** Returns the documents from which these writes take their unchanged values. It fails if the server cannot give such a value back. */
+    default Map<Address, Stored> readUnchanged(List<Change.Write> writes, int maxBytes) {
+        return read(Change.touchedBy(writes), maxBytes);
+    }
+
     /** Applies changes of different addresses in one request, and returns an outcome for each. */
     List<Outcome> write(List<Change> changes);
 

@@ -67,6 +67,19 @@ record Statuses(String server, String credentials, String sizeLimit) {
         return quoted.isEmpty() ? "" : quoted.firstEntry().getValue();
     }
 
+    /**
+     * The model that the server calls for embeddings has failed, which makes no dead letter.
+     *
+     * @param refusedRequest whether the model has refused what it was sent; a document may be the cause, so an operator must be able to skip it
+     */
+    Outcome embedderFails(String code, boolean refusedRequest) {
+        String reason =
+                server + " cannot compute embeddings" + inBrackets(code) + "; check the embedder of the index, and ";
+        return refusedRequest
+                ? Outcome.needsRepair(reason + "the length of the text that it gets")
+                : Outcome.unavailable(reason + "its service, key and quota");
+    }
+
     Outcome otherServer() {
         return Outcome.misconfigured("the response is not one of " + server + "; check the setting endpoint");
     }

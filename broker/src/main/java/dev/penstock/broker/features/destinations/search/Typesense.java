@@ -177,6 +177,9 @@ final class Typesense implements SearchServer {
             return Outcome.ACCEPTED;
         }
         int code = line.path("code").asInt(400);
+        if (line.has("embedding_error")) {
+            return STATUSES.embedderFails("", code == 400);
+        }
         return code == 400 || code == 404
                 ? STATUSES.refused("", line.path("error").asText(), change)
                 : failure(code, 0);

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -190,7 +191,7 @@ class MeilisearchSinkTest extends SearchSinkContract {
 
         assertThat(send(withActions(actions), events))
                 .extracting(Outcome::fault)
-                .containsOnly(Fault.CONFIGURATION);
+                .containsOnly(Fault.NEEDS_REPAIR);
         assertThat(send(withActions(actions + ",'indexes.create'"), events)).containsOnly(Outcome.ACCEPTED);
     }
 
@@ -199,5 +200,20 @@ class MeilisearchSinkTest extends SearchSinkContract {
                 .path("key")
                 .asText();
         return engine().sink(new SearchSettings(endpoint(), Credentials.ofKey(key), TRUNCATING, TIMEOUT_MILLIS), HTTP);
+    }
+
+    @Test
+    void shouldAskForTheVectorsOfADocumentThatMoves() throws Exception {
+        write(rows.insert("{'id':'a','_vectors':[0.5,0.25]}"));
+        List<String> queries = new ArrayList<>();
+        Sink sink = sink(Mapping.DEFAULT, request -> {
+            queries.add(request.url().getQuery());
+            return HTTP.send(request);
+        });
+
+        send(sink, List.of(rows.move("'a'", "{'id':'b'}", "_vectors")));
+
+        assertThat(queries).contains("retrieveVectors=true");
+        assertDocs("{'id':'b','_vectors':[0.5,0.25]}");
     }
 }

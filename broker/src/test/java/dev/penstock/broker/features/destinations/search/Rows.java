@@ -88,7 +88,10 @@ final class Rows {
         List<TableColumn> all = new ArrayList<>();
         for (String column : columns.split(", ", -1)) {
             String[] parts = column.split(" ", -1);
-            all.add(new TableColumn(all.size() + 1L, parts[0], ColumnType.builtIn(0, parts[1], parts[1], -1)));
+            String name = parts[1].replace("[]", "");
+            ColumnType type = new ColumnType(
+                    0, -1, parts[1], parts[1], name, -1, parts[1].endsWith("[]"), ColumnType.Kind.BUILT_IN, List.of());
+            all.add(new TableColumn(all.size() + 1L, parts[0], type));
         }
         return new TableVersion(
                 all.size(),

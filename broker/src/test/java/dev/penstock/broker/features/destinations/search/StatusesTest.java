@@ -31,7 +31,10 @@ class StatusesTest {
         "404, shard_not_found_exception, DESTINATION",
         "0, '', DESTINATION",
         "403, security_exception, CONFIGURATION",
-        "404, index_not_found_exception, CONFIGURATION"
+        "401, inference_exception, DESTINATION",
+        "400, inference_exception, NEEDS_REPAIR",
+        "400, routing_missing_exception, NEEDS_REPAIR",
+        "404, index_not_found_exception, NEEDS_REPAIR"
     })
     void shouldJudgeAnItemOfElasticsearch(int status, String type, Fault fault) {
         String item = "{'status':" + status + ",'error':{'type':'" + type + "','reason':'secret'}}";
@@ -46,6 +49,7 @@ class StatusesTest {
     @CsvSource({
         "failed, invalid_request, document_fields_limit_reached, INVALID_EVENT",
         "failed, invalid_request, index_primary_key_already_exists, DESTINATION",
+        "failed, invalid_request, feature_not_enabled, DESTINATION",
         "failed, system, no_space_left_on_device, DESTINATION",
         "canceled, '', '', DESTINATION"
     })
@@ -80,5 +84,27 @@ class StatusesTest {
                 .containsValue("Basic QWxhZGRpbjpvcGVuIHNlc2FtZQ==");
         assertThat(Elasticsearch.headers(Credentials.ofKey("abc=="))).containsValue("ApiKey abc==");
         assertThat(Elasticsearch.headers(Credentials.ofKey(""))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "could not reach embedding server, DESTINATION",
+        "could not authenticate against OpenAI server, DESTINATION",
+        "sent a bad request to embedding server, NEEDS_REPAIR",
+        "no vectors provided for document `1`, INVALID_EVENT"
+    })
+    void shouldBlameNoDocumentForTheEmbedderOfMeilisearch(String message, Fault fault) {
+        String task = "{'status':'failed','error':{'type':'invalid_request','code':'vector_embedding_error','message':'"
+                + message + "'}}";
+
+        assertThat(Meilisearch.outcome(json(task), WRITE).fault()).isEqualTo(fault);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"401, DESTINATION", "404, DESTINATION", "400, NEEDS_REPAIR"})
+    void shouldBlameNoDocumentForTheEmbedderOfTypesense(int code, Fault fault) {
+        String line = "{'success':false,'code':" + code + ",'embedding_error':{}}";
+
+        assertThat(Typesense.outcome(json(line), WRITE).fault()).isEqualTo(fault);
     }
 }
