@@ -5,21 +5,41 @@ import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.json.JsonDocument;
 import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Turns an event into changes of documents. It is a pure function. */
-record EventChanges(SearchSettings.Mapping mapping, Names names) {
+/** Turns an event into changes of documents. It is for one thread, because it remembers the fields of the last table. */
+final class EventChanges {
 
     /** Stands for an unchanged value while the body is built. No text of Postgres has the character zero. */
     private static final String MARK = "\0unchanged\0";
 
     /** An expression cannot name more places. Only a json column that imitates the mark has them. */
     private static final int MAX_MARKS = 16_384;
+
+    private final SearchSettings.Mapping mapping;
+    private final Names names;
+    private Optional<TableVersion> lastVersion = Optional.empty();
+    private NumericFields numerics = NumericFields.NONE;
+
+    EventChanges(SearchSettings.Mapping mapping, Names names) {
+        this.mapping = mapping;
+        this.names = names;
+    }
+
+    Names names() {
+        return names;
+    }
+
+    SearchSettings.Mapping mapping() {
+        return mapping;
+    }
 
     /** Throws {@link InvalidEventException} if the event cannot become a document. */
     List<Change> of(SinkEvent event) {
@@ -42,9 +62,24 @@ record EventChanges(SearchSettings.Mapping mapping, Names names) {
         if (!document.isObject()) {
             throw new InvalidEventException("expected the body to be a JSON object, because it becomes a document");
         }
-        Change write =
-                new Change.Write(event.offset(), address, JsonDocument.of(document), missing(event, parts), former);
+        Change write = new Change.Write(
+                event.offset(),
+                address,
+                numericsOf(event).convert(JsonDocument.of(document)),
+                missing(event, parts),
+                former);
         return former.equals(address) ? List.of(write) : List.of(write, new Change.Delete(event.offset(), former));
+    }
+
+    private NumericFields numericsOf(SinkEvent event) {
+        if (mapping.numbers() != SearchSettings.Numbers.NONE && !event.version().equals(lastVersion)) {
+            lastVersion = event.version();
+            numerics = NumericFields.among(lastVersion.stream()
+                    .flatMap(version -> Field.all(version, mapping).stream())
+                    .filter(field -> mapping.numbers() == SearchSettings.Numbers.ALL || field.isJoined())
+                    .toList());
+        }
+        return numerics;
     }
 
     Address address(SinkEvent event) {

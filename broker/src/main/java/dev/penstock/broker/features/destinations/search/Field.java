@@ -7,13 +7,17 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * A place of a document that has the value of a column.
  *
- * @param path the names that lead to it, of which there are several only if a body builds the document
+ * @param path the names that lead to it, of which there are several in a joined document, or if a body builds the document
+ * @param column the column of the event's row that has the value, or the joined member that it is a part of
+ * @param type that of the value
+ * @param repeats whether the path leads through an array of joined rows
  */
-record Field(List<String> path, TableColumn column) {
+record Field(List<String> path, TableColumn column, ColumnType type, boolean repeats) {
 
     /** How values are searched. The kinds are wide, because a server cannot change the type of a field when its column is widened. */
     enum Kind {
@@ -59,19 +63,41 @@ record Field(List<String> path, TableColumn column) {
 
     /** Returns the fields that can be declared. A server reads a dot in a name as a path, and reserves names with an underscore. */
     static List<Field> of(TableVersion version, SearchSettings.Mapping mapping) {
+        return all(version, mapping).stream()
+                .filter(field -> field.kind() != Kind.VECTOR
+                        && field.path.stream()
+                                .noneMatch(part -> part.isBlank() || part.contains(".") || part.startsWith("_")))
+                .toList();
+    }
+
+    /** Returns a field for each column in the document, including those of joined tables. */
+    static List<Field> all(TableVersion version, SearchSettings.Mapping mapping) {
         Map<String, TableColumn> columns = new LinkedHashMap<>();
         version.columns().forEach(column -> columns.put(column.name(), column));
         List<Field> fields = new ArrayList<>();
         mapping.layout().apply(List.copyOf(columns.keySet())).forEach((path, name) -> {
             TableColumn column = columns.get(name);
-            if (column != null
-                    && Kind.of(column.type()) != Kind.VECTOR
-                    && !path.isEmpty()
-                    && path.stream().noneMatch(part -> part.isBlank() || part.contains(".") || part.startsWith("_"))) {
-                fields.add(new Field(path, column));
+            if (column != null) {
+                new Field(path, column, column.type(), false).addTo(fields, column);
             }
         });
         return fields;
+    }
+
+    /** A joined member is no field itself. It is an array if it cannot be null, and else one row. */
+    private void addTo(List<Field> fields, TableColumn own) {
+        if (type.members().isEmpty() && !path.isEmpty()) {
+            fields.add(this);
+        }
+        for (TableColumn member : type.members()) {
+            List<String> below =
+                    Stream.concat(path.stream(), Stream.of(member.name())).toList();
+            new Field(below, column, member.type(), repeats || own.notNull()).addTo(fields, member);
+        }
+    }
+
+    boolean isJoined() {
+        return !column.type().members().isEmpty();
     }
 
     String name() {
@@ -79,10 +105,10 @@ record Field(List<String> path, TableColumn column) {
     }
 
     Kind kind() {
-        return Kind.of(column.type());
+        return Kind.of(type);
     }
 
     boolean mayBeEmbedding() {
-        return column.type().array() && column.type().name().matches("float[48]");
+        return !repeats && type.array() && type.name().matches("float[48]");
     }
 }

@@ -90,7 +90,10 @@ record Migrations(SearchServer server, EventChanges mapper, SourceTables tables)
     }
 
     private static Object shape(TableColumn column) {
-        return List.of(Field.Kind.of(column.type()), column.type().array());
+        List<List<Object>> members = column.type().members().stream()
+                .map(member -> List.of(member.name(), shape(member)))
+                .toList();
+        return List.of(Field.Kind.of(column.type()), column.type().array(), members);
     }
 
     private static boolean changesIds(Migration migration) {

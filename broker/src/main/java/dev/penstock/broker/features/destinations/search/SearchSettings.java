@@ -29,6 +29,13 @@ public record SearchSettings(URI endpoint, Credentials credentials, Mapping mapp
         }
     }
 
+    /** Says which values of the type {@code numeric} the sink turns from text into numbers, because the server does not. */
+    public enum Numbers {
+        NONE,
+        OF_JOINED_TABLES,
+        ALL
+    }
+
     /**
      * Says how events become documents. Each function may throw {@link dev.penstock.sinks.InvalidEventException}.
      *
@@ -43,7 +50,8 @@ public record SearchSettings(URI endpoint, Credentials credentials, Mapping mapp
             Optional<Function<SinkEvent, String>> id,
             Optional<Function<SinkEvent, byte[]>> body,
             boolean truncate,
-            Function<List<String>, Map<List<String>, String>> layout) {
+            Function<List<String>, Map<List<String>, String>> layout,
+            Numbers numbers) {
 
         public static final Mapping DEFAULT = new Mapping(Optional.empty(), Optional.empty(), Optional.empty(), false);
 
@@ -58,7 +66,8 @@ public record SearchSettings(URI endpoint, Credentials credentials, Mapping mapp
                     id,
                     body,
                     truncate,
-                    columns -> columns.stream().collect(Collectors.toMap(List::of, name -> name)));
+                    columns -> columns.stream().collect(Collectors.toMap(List::of, name -> name)),
+                    Numbers.NONE);
         }
     }
 }

@@ -61,8 +61,9 @@ final class SearchSink implements Sink {
         api.startTimeout();
 
         Map<Long, Outcome> refused = new HashMap<>();
+        List<SinkEvent> events = AssumedVersions.eventsOf(batch);
         List<List<Change>> byEvent =
-                batch.events().stream().map(event -> changes(event, refused)).toList();
+                events.stream().map(event -> changes(event, refused)).toList();
         List<Change> all = byEvent.stream().flatMap(List::stream).toList();
         BatchWriter writer = new BatchWriter(server, batch.memory(), confirmed, refused);
         Outcome unconfirmed = DEFERRED;
@@ -71,7 +72,7 @@ final class SearchSink implements Sink {
             server.begin(
                     batch.origin().stream(),
                     all.stream().map(change -> change.address().index()).collect(Collectors.toSet()));
-            declareFields(AssumedVersions.eventsOf(batch), byEvent);
+            declareFields(events, byEvent);
             writer.write(server.hasVersions() ? all : all.subList(0, Rounds.repeatable(all)));
             batch.events().stream()
                     .filter(event -> event.action() == Action.SCHEMA)

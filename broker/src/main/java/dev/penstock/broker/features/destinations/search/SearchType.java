@@ -16,6 +16,7 @@ import dev.penstock.broker.expressions.transforms.TransformFailed;
 import dev.penstock.broker.features.destinations.search.SearchSettings.Credentials;
 import dev.penstock.broker.features.destinations.search.SearchSettings.Mapping;
 import dev.penstock.broker.features.destinations.types.CopySettings;
+import dev.penstock.broker.features.destinations.search.SearchSettings.Numbers;
 import dev.penstock.broker.features.destinations.types.Destination;
 import dev.penstock.broker.features.destinations.types.EventTexts;
 import dev.penstock.broker.features.destinations.types.SinkConfig;
@@ -26,6 +27,7 @@ import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.TaggedFields;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
@@ -33,7 +35,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The types of sinks that keep a search index. They differ only in their credentials. */
+/** The types of sinks that keep a search index. */
 public record SearchType(String name, String product, SearchEngine engine) implements SinkType {
 
     public static final SearchType ELASTICSEARCH =
@@ -75,6 +77,13 @@ public record SearchType(String name, String product, SearchEngine engine) imple
     private static final Setting<String> PASSWORD = Setting.tagged(
                     7, 5, "password", ValueType.text("PASSWORD"), "The password of the user.")
             .secret();
+    private static final Setting<String> NUMERIC = Setting.tagged(
+                    8,
+                    6,
+                    "numeric",
+                    ValueType.words("number", "text"),
+                    "Whether a numeric of up to 15 digits becomes a number, by which Meilisearch can sort and filter, or stays text.")
+            .byDefault("number");
 
     @Override
     public String description() {
@@ -83,18 +92,15 @@ public record SearchType(String name, String product, SearchEngine engine) imple
 
     @Override
     public List<Setting<?>> settings() {
-        return engine == SearchEngine.ELASTICSEARCH
-                ? List.of(
-                        ENDPOINT,
-                        USER,
-                        PASSWORD,
-                        apiKey(),
-                        INDEX,
-                        ID,
-                        TRUNCATE,
-                        CopySettings.VERIFY_EVERY,
-                        CopySettings.VERIFY_RATE)
-                : List.of(ENDPOINT, apiKey(), INDEX, ID, TRUNCATE, CopySettings.VERIFY_EVERY, CopySettings.VERIFY_RATE);
+        List<Setting<?>> all = new ArrayList<>(List.of(ENDPOINT));
+        if (engine == SearchEngine.ELASTICSEARCH) {
+            all.addAll(List.of(USER, PASSWORD));
+        }
+        all.addAll(List.of(apiKey(), INDEX, ID, TRUNCATE, CopySettings.VERIFY_EVERY, CopySettings.VERIFY_RATE));
+        if (engine == SearchEngine.MEILISEARCH) {
+            all.add(NUMERIC);
+        }
+        return List.copyOf(all);
     }
 
     @Override
@@ -146,7 +152,8 @@ public record SearchType(String name, String product, SearchEngine engine) imple
                 config.get(TRUNCATE),
                 GroupSettings.transformOf(group).shape() instanceof MessageShape.Body body
                         ? body.expression()::copiedColumns
-                        : Mapping.DEFAULT.layout());
+                        : Mapping.DEFAULT.layout(),
+                numbers(config));
         SearchSettings settings = new SearchSettings(endpoint, credentials(config), mapping, config.timeoutMillis());
         SearchHttp requests = new SearchRequests(ports.http());
         Lock writes = ports.writes().of(config.name());
@@ -155,6 +162,14 @@ public record SearchType(String name, String product, SearchEngine engine) imple
                         config.limits(BATCH_BYTES, 1, true),
                         () -> engine.sink(settings, requests.holding(writes)))
                 .withCopy(() -> engine.copy(settings, requests, writes));
+    }
+
+    private Numbers numbers(SinkConfig config) {
+        return switch (engine) {
+            case ELASTICSEARCH -> Numbers.NONE;
+            case MEILISEARCH -> config.get(NUMERIC).equals("number") ? Numbers.ALL : Numbers.NONE;
+            case TYPESENSE -> Numbers.OF_JOINED_TABLES;
+        };
     }
 
     /** An illegal name that does not depend on the event would make every event a dead letter. */

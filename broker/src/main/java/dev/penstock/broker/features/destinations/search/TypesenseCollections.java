@@ -122,7 +122,7 @@ final class TypesenseCollections {
     }
 
     private static String typeOf(Field field) {
-        String list = field.column().type().array() ? "[]" : "";
+        String list = field.repeats() || field.type().array() ? "[]" : "";
         return switch (field.kind()) {
             case BOOLEAN -> "bool" + list;
             case INTEGER -> "int64" + list;

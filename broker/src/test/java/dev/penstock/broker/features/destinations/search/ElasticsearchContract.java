@@ -254,7 +254,8 @@ abstract class ElasticsearchContract extends SearchSinkContract {
                         Optional.empty(),
                         Optional.of(event -> body.json(event.json())),
                         false,
-                        body::copiedColumns),
+                        body::copiedColumns,
+                        SearchSettings.Numbers.NONE),
                 Rows.withBody(row, body.json(row.json())).withVersion(row.version()));
 
         assertThat(typeOf("docs", "offer.cost")).isEqualTo("double");
@@ -295,5 +296,14 @@ abstract class ElasticsearchContract extends SearchSinkContract {
         write(
                 rows.typed(columns, "{'id':1,'sizes':[],'embedding':null}"),
                 rows.typed(columns, "{'id':2,'sizes':[1,2.5],'embedding':" + EMBEDDING + "}"));
+    }
+
+    @Test
+    void shouldFindAJoinedDocumentByTheColumnsOfAllItsTables() throws Exception {
+        write(rows.joined(1, "2024-05-01", "9.5", "{'a':1}"), rows.joined(2, "red shoes", "100", "'text'"));
+
+        for (String query : List.of("shoes", "customer.name:customer2", "items.product.price:%3E20")) {
+            assertThat(found("docs", query)).as(query).containsOnlyKeys("2");
+        }
     }
 }

@@ -216,4 +216,23 @@ class MeilisearchSinkTest extends SearchSinkContract {
         assertThat(queries).contains("retrieveVectors=true");
         assertDocs("{'id':'b','_vectors':[0.5,0.25]}");
     }
+
+    @Test
+    void shouldSortAndFilterByNumericsAlsoInJoinedTables() throws Exception {
+        complete(
+                "PATCH", "/indexes/docs/settings", "{'filterableAttributes':['items'],'sortableAttributes':['total']}");
+
+        write(
+                Rows.with(SearchSettings.Numbers.ALL),
+                rows.joined(1, "shoes", "100.00", "1"),
+                rows.joined(2, "shoes", "9.50", "1"),
+                rows.joined(3, "shoes", "25.3333333333334", "1"));
+
+        JsonNode found = call(
+                "POST",
+                "/indexes/docs/search",
+                "{'q':'shoes','filter':'items.product.price > 20','sort':['total:asc']}");
+        assertThat(found.path("hits").findValues("total"))
+                .containsExactly(Rows.json("25.3333333333334"), Rows.json("100"));
+    }
 }

@@ -100,4 +100,36 @@ final class Rows {
                 all,
                 List.of(all.get(0).name()));
     }
+
+    /** Returns an order with its customer and two items, the first of which has a product with these values. */
+    SinkEvent joined(int id, String title, String price, String extra) {
+        TableColumn product = member(
+                9,
+                "product",
+                false,
+                version("products", "title text, price numeric, extra jsonb").columns());
+        TableVersion root = version("docs", "id int4, total numeric");
+        List<TableColumn> columns = new ArrayList<>(root.columns());
+        columns.add(
+                member(3, "customer", false, version("customers", "name text").columns()));
+        columns.add(member(4, "items", true, List.of(product)));
+        String record =
+                "{'id':%d,'total':'%s','customer':{'name':'customer%d'},'items':[{'product':{'title':'%s','price':'%s','extra':%s}},{'product':null}]}"
+                        .formatted(id, price, id, title, price, extra);
+        return insert(record).withVersion(Optional.of(root.withColumns(columns, root.key(), root.key())));
+    }
+
+    private static TableColumn member(long id, String name, boolean isArray, List<TableColumn> columns) {
+        return new TableColumn(id, name, ColumnType.joined(columns), isArray, List.of(), TableColumn.OldRows.NULL);
+    }
+
+    static SearchSettings.Mapping with(SearchSettings.Numbers numbers) {
+        return new SearchSettings.Mapping(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                SearchSettings.Mapping.DEFAULT.layout(),
+                numbers);
+    }
 }
