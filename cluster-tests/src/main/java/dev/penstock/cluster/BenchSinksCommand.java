@@ -16,6 +16,8 @@ import picocli.CommandLine.Option;
         description = "Measures sinks beside other ways to the same destination, and what a transform costs.",
         footer = {"", "Exit codes: 0 ok, 1 could not run, 2 usage, 8 a destination does not hold what was written."})
 final class BenchSinksCommand implements Callable<Integer> {
+    private static final long QUICK_ROWS = 200_000;
+
     @Option(names = "--parts", split = ",", description = "What to measure: ${COMPLETION-CANDIDATES}. Default: all.")
     private Set<SinksBench.Part> parts = EnumSet.allOf(SinksBench.Part.class);
 
@@ -24,6 +26,11 @@ final class BenchSinksCommand implements Callable<Integer> {
 
     @Option(names = "--rows-per-transaction", description = "Rows in each transaction. Default: ${DEFAULT-VALUE}.")
     private int rowsPerTransaction = 100;
+
+    @Option(
+            names = "--quick",
+            description = "Take about three minutes: one round after the warm-up, of at most 200,000 rows.")
+    private boolean quick;
 
     @Mixin
     private ReportOptions common = new ReportOptions();
@@ -34,7 +41,12 @@ final class BenchSinksCommand implements Callable<Integer> {
         bench.atLeastOne("--rows and --rows-per-transaction", rows, rowsPerTransaction);
         return common.run(new SinksBench(
                 new SinksBench.Options(
-                        parts, rows, rowsPerTransaction, common.rounds(), bench.httpPort, bench.postgresPort),
+                        parts,
+                        quick ? Math.min(rows, QUICK_ROWS) : rows,
+                        rowsPerTransaction,
+                        quick ? 1 : common.rounds(),
+                        bench.httpPort,
+                        bench.postgresPort),
                 bench.talk()));
     }
 }

@@ -33,27 +33,28 @@ final class ExcludeBench {
     }
 
     void measure(Report report) throws Exception {
-        if (rig.logEnd() == 0) {
-            SinksBench.writeRound(run, rig, options);
-            rig.awaitLogEnd(options.rows(), PATIENCE);
-        }
+        long start = rig.logEnd();
+        SinksBench.writeRound(run, rig, options);
+        rig.awaitLogEnd(start + options.rows(), PATIENCE);
         client.createGroup(GroupSpec.named(PLAIN).on(ClusterRig.STREAM));
         client.createGroup(GroupSpec.named(EXCLUDING)
                 .on(ClusterRig.STREAM)
                 .with(GroupUpdate.none().withSettings(Map.of("transform", TRANSFORM))));
         Rounds<String> rates = run.measure(
-                1, options.rounds(), number -> Map.of(PLAIN, rate(PLAIN, report), EXCLUDING, rate(EXCLUDING, report)));
+                1,
+                options.rounds(),
+                number -> Map.of(PLAIN, rate(PLAIN, start, report), EXCLUDING, rate(EXCLUDING, start, report)));
         client.deleteGroup(PLAIN);
         client.deleteGroup(EXCLUDING);
         report.compare(
                 "exclude", Figure.beside("group with exclude", rates.of(EXCLUDING), "group without", rates.of(PLAIN)));
     }
 
-    private double rate(String group, Report report) throws InterruptedException {
-        client.seek(group, StartAt.earliest(), false);
+    private double rate(String group, long start, Report report) throws InterruptedException {
+        client.seek(group, StartAt.offset(Long.toString(start)), false);
         Clients.Done done = BacklogGroup.consume(client, group, () -> true);
-        if (done.messages() != rig.logEnd()) {
-            run.step("the group " + group + " delivered " + done.messages() + " of " + rig.logEnd() + " events");
+        if (done.messages() != options.rows()) {
+            run.step("the group " + group + " delivered " + done.messages() + " of " + options.rows() + " events");
             report.failCheck();
         }
         return done.perSecond();

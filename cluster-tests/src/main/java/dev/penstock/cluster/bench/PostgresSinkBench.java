@@ -2,6 +2,7 @@ package dev.penstock.cluster.bench;
 
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
+import dev.penstock.client.StartAt;
 import dev.penstock.cluster.measure.Await;
 import dev.penstock.cluster.measure.Rounds;
 import dev.penstock.cluster.rig.ClusterRig;
@@ -11,32 +12,37 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * How fast a backlog gets from a slot through three nodes into a second Postgres, beside a logical subscription of that
- * Postgres. Both read the same WAL, one after the other, and each is timed from the start of its streaming.
+ * Measures how fast rows get through three nodes into a second Postgres, beside a logical subscription of that Postgres. In each round the
+ * same rows go there five times: from the WAL by both, from the stored log by the sink, and from the table by both. For one thread and one use.
  */
 final class PostgresSinkBench {
     private static final String SINK = "bench_copy";
     private static final String SUBSCRIPTION = "bench_subscription";
     private static final String PEER = "logical subscription";
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final String PEER_COPY = "first copy of a subscription";
+    private static final String FROM_WAL = "Postgres sink, from the WAL";
+    private static final String FROM_LOG = "Postgres sink, from a stored backlog";
+    private static final String BACKFILL = "Postgres sink, backfill";
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final Duration POLL = Duration.ofMillis(20);
 
     private final BenchRun run;
     private final ClusterRig rig;
+    private final PenstockClient client;
     private final SinksBench.Options options;
 
     PostgresSinkBench(BenchRun run, ClusterRig rig, SinksBench.Options options) {
         this.run = run;
         this.rig = rig;
+        this.client = GroupsBench.client(rig);
         this.options = options;
     }
 
     void measure(Report report) throws Exception {
-        PenstockClient client = GroupsBench.client(rig);
-
         try (BenchRun destination = run.another(options.httpPort(), options.postgresPort() + 1)) {
             destination.execute(Backlog.CREATE.get(0));
             client.sinks()
@@ -45,33 +51,71 @@ final class PostgresSinkBench {
                             "postgres",
                             Map.of("database", destination.postgres().url()));
             Rounds<String> rates = run.measure(1, options.rounds(), number -> measureRound(destination, report));
-            report.compare("postgres", Figure.beside(rates, "Postgres sink", PEER));
+            report.compare("postgres_backlog", Figure.beside(rates, FROM_LOG, PEER));
+            report.compare("postgres", Figure.beside(rates, FROM_WAL, PEER));
+            report.compare("postgres_backfill", Figure.beside(rates, BACKFILL, PEER_COPY));
             client.sinks().delete(SINK);
         }
     }
 
     private Map<String, Double> measureRound(BenchRun destination, Report report) throws Exception {
+        emptySource();
         SourceSlot slot = new SourceSlot(run, rig);
         slot.pause();
-        long last = rig.logEnd() + options.rows();
+        long start = rig.logEnd();
+        long last = start + options.rows();
+        Map<String, Double> rates = new LinkedHashMap<>();
+        subscribe(destination, false);
+        SinksBench.writeRound(run, rig, options);
+        rates.put(PEER, rateOfSubscription(last, destination, report));
+
+        slot.resume();
+        rates.put(FROM_WAL, rateUntil(last, System.nanoTime(), destination, report));
+
+        long beginNanos = System.nanoTime();
+        client.seek(SINK, StartAt.offset(Long.toString(start)), false);
+        rates.put(FROM_LOG, rateUntil(last, beginNanos, destination, report));
+
+        subscribe(destination, true);
+        rates.put(PEER_COPY, rateOfSubscription(last, destination, report));
+
+        beginNanos = System.nanoTime();
+        client.sources().backfill(ClusterRig.STREAM, "public." + Backlog.TABLE, null, null);
+        rates.put(BACKFILL, rateUntil(last, beginNanos, destination, report));
+        return rates;
+    }
+
+    /** A first copy takes the whole table, which must therefore have only the rows of this round. */
+    private void emptySource() throws Exception {
+        long end = rig.logEnd() + 1;
+        run.execute("truncate " + Backlog.TABLE);
+        rig.awaitLogEnd(end, TIMEOUT);
+        Await.polling(
+                "the sink has passed the truncate",
+                TIMEOUT,
+                POLL,
+                () -> Long.parseLong(client.group(SINK).floor()) >= end);
+    }
+
+    private void subscribe(BenchRun destination, boolean copiesRows) throws SQLException {
         destination.execute("create subscription " + SUBSCRIPTION + " connection '"
                 + run.postgres().url() + "' publication " + rig.names().publication()
-                + " with (copy_data = false, enabled = false)");
-        SinksBench.writeRound(run, rig, options);
+                + " with (copy_data = " + copiesRows + ", enabled = false)");
+    }
 
+    /** The time begins when the subscription streams, because Postgres can take seconds to start its worker. */
+    private double rateOfSubscription(long last, BenchRun destination, Report report) throws Exception {
         destination.execute("alter subscription " + SUBSCRIPTION + " enable");
         await(run, "select active from pg_replication_slots where slot_name = '" + SUBSCRIPTION + "'");
-        double ofPeer = rateUntil(last, destination, report);
+        double rate = rateUntil(last, System.nanoTime(), destination, report);
         destination.execute("drop subscription " + SUBSCRIPTION);
-        slot.resume();
-        return Map.of("Postgres sink", rateUntil(last, destination, report), PEER, ofPeer);
+        return rate;
     }
 
     /** Waits for the row with the last key, checks the others, and empties the table. */
-    private double rateUntil(long last, BenchRun destination, Report report) throws Exception {
-        long begin = System.nanoTime();
+    private double rateUntil(long last, long beginNanos, BenchRun destination, Report report) throws Exception {
         await(destination, "select true from " + Backlog.TABLE + " where id = " + last);
-        double rate = options.rows() * 1e9 / (System.nanoTime() - begin);
+        double rate = options.rows() * 1e9 / (System.nanoTime() - beginNanos);
         if (!destination.isTrue("select count(*) = " + options.rows() + " from " + Backlog.TABLE)) {
             run.step("the destination does not have " + options.rows() + " rows");
             report.failCheck();
@@ -86,7 +130,7 @@ final class PostgresSinkBench {
         try (Connection connection =
                         DriverManager.getConnection(server.postgres().jdbcUrl());
                 PreparedStatement statement = connection.prepareStatement(query)) {
-            Await.polling("this is true: " + query, PATIENCE, POLL, () -> isTrue(statement));
+            Await.polling("this is true: " + query, TIMEOUT, POLL, () -> isTrue(statement));
         }
     }
 

@@ -50,7 +50,7 @@ public final class SinksBench implements Benchmark {
         return report;
     }
 
-    /** Writes the rows of one round. All parts insert and nothing else, so the length of the log gives the next key. */
+    /** Writes the rows of one round. All parts only insert, so no row has a key above the length of the log. */
     static void writeRound(BenchRun run, ClusterRig rig, Options options) throws Exception {
         run.step("writing " + options.rows() + " rows, " + options.rowsPerTransaction() + " in a transaction");
         Backlog.write(run.postgres().jdbcUrl(), rig.logEnd() + 1, options.rows(), options.rowsPerTransaction());
