@@ -18,6 +18,9 @@ final class ClientProperties {
     private static final int BATCH_BYTES = 64 << 10;
     private static final int LINGER_MILLIS = 5;
 
+    /** Kafka refuses a transaction until it has completed the one before. With the default of 100 ms the sink would mostly wait. */
+    private static final int TRANSACTION_BACKOFF_MILLIS = 10;
+
     /** Brokers refuse more, by the default of {@code transaction.max.timeout.ms}. */
     private static final long MAX_TRANSACTION_MILLIS = 900_000;
 
@@ -29,14 +32,24 @@ final class ClientProperties {
         return properties;
     }
 
-    static Map<String, Object> ofProducer(KafkaSettings settings) {
+    static Map<String, Object> ofTransactionalProducer(KafkaSettings settings) {
+        Map<String, Object> properties = ofProducer(settings, /* idempotent= */ true);
+        properties.put("transactional.id", settings.transactionalId());
+        properties.put("transaction.timeout.ms", (int) Math.min(settings.timeoutMillis(), MAX_TRANSACTION_MILLIS));
+        properties.put("retry.backoff.ms", TRANSACTION_BACKOFF_MILLIS);
+        return properties;
+    }
+
+    static Map<String, Object> ofProducer(KafkaSettings settings, boolean idempotent) {
         Map<String, Object> properties = common(settings);
         properties.put("key.serializer", ByteArraySerializer.class);
         properties.put("value.serializer", ByteArraySerializer.class);
         properties.put("acks", "all");
-        properties.put("enable.idempotence", true);
-        properties.put("transactional.id", settings.transactionalId());
-        properties.put("transaction.timeout.ms", (int) Math.min(settings.timeoutMillis(), MAX_TRANSACTION_MILLIS));
+        properties.put("enable.idempotence", idempotent);
+        if (!idempotent) {
+            // A request that is repeated could otherwise arrive after a later one.
+            properties.put("max.in.flight.requests.per.connection", 1);
+        }
         properties.put("max.block.ms", settings.clientTimeoutMillis());
         properties.put("delivery.timeout.ms", settings.clientTimeoutMillis());
         properties.put("buffer.memory", BUFFER_BYTES);

@@ -2,9 +2,11 @@ package dev.penstock.broker.features.destinations.kafka;
 
 import dev.penstock.sinks.Outcome;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidPartitionsException;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
@@ -18,6 +20,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.apache.kafka.common.protocol.Errors;
 
 /** Decides whose fault a failure of the client is, and says what to do about it. */
 final class Failures {
@@ -33,6 +36,13 @@ final class Failures {
             if (cause instanceof KnownFailure known) {
                 return known.outcome();
             }
+            if (cause instanceof Guarantee.Refused) {
+                return Outcome.misconfigured(cause.getMessage() + "; correct this, or set 'exactly_once' to preferred");
+            }
+            if (cause instanceof TopicAuthorizationException refused) {
+                return Outcome.needsRepair("Kafka does not let this user write to the topics "
+                        + refused.unauthorizedTopics() + "; grant Write on them");
+            }
             Throwable found = cause;
             Optional<Outcome> outcome = ofRecord(found)
                     .map(Outcome::tooLarge)
@@ -45,6 +55,26 @@ final class Failures {
             }
         }
         return Outcome.unavailable("cannot write to Kafka: " + detail(failure));
+    }
+
+    /** The client passes on only the message of an error that it does not expect. Azure Event Hubs explains its refusal in that way. */
+    static boolean isUnsupported(Throwable failure) {
+        return causesOf(failure).anyMatch(UnsupportedVersionException.class::isInstance)
+                || detail(failure).contains("not supported");
+    }
+
+    /** Returns whether a read or a commit of a group's offsets has failed for good. */
+    static boolean refusesOffsets(Throwable failure) {
+        return isUnsupported(failure)
+                || causesOf(failure)
+                        .anyMatch(cause -> cause instanceof GroupAuthorizationException
+                                || cause instanceof TopicAuthorizationException)
+                || detail(failure).contains(Errors.TOPIC_AUTHORIZATION_FAILED.message());
+    }
+
+    private static Stream<Throwable> causesOf(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return Stream.concat(Stream.of(failure), cause == null ? Stream.empty() : causesOf(cause));
     }
 
     private static Optional<String> ofRecord(Throwable cause) {
@@ -69,10 +99,6 @@ final class Failures {
             return Optional.of("Kafka does not let this user use the transactional id " + settings.transactionalId()
                     + "; grant Write on it, or set 'transactional_id'");
         }
-        if (cause instanceof TopicAuthorizationException refused) {
-            return Optional.of("Kafka does not let this user write to the topics " + refused.unauthorizedTopics()
-                    + "; grant Write on them");
-        }
         if (cause instanceof AuthorizationException) {
             return Optional.of("Kafka refused a request (" + detail(cause) + "); grant this user the right to it");
         }
@@ -81,8 +107,7 @@ final class Failures {
 
     private static Optional<String> ofSettings(Throwable cause) {
         if (cause instanceof UnsupportedVersionException) {
-            return Optional.of(
-                    "the brokers are too old, or have no transactions (" + detail(cause) + "); use Kafka 2.1 or newer");
+            return Optional.of("the brokers are too old (" + detail(cause) + "); use Kafka 2.1 or newer");
         }
         if (cause instanceof InvalidConfigurationException
                 || cause instanceof InvalidPartitionsException

@@ -18,6 +18,7 @@ import org.apache.kafka.clients.Metadata;
 import org.apache.kafka.clients.MetadataRecoveryStrategy;
 import org.apache.kafka.clients.MetadataUpdater;
 import org.apache.kafka.clients.NetworkClient;
+import org.apache.kafka.clients.NodeApiVersions;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.KafkaAdminClient;
@@ -35,6 +36,7 @@ import org.apache.kafka.common.internals.ClusterResourceListeners;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.network.ChannelBuilder;
 import org.apache.kafka.common.network.Selector;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.common.utils.LogContext;
 import org.apache.kafka.common.utils.Time;
@@ -55,14 +57,15 @@ final class GuardedClients {
     private final KafkaSettings settings;
     private final LogContext log = new LogContext();
     private final CompletableFuture<KnownFailure> refusal = new CompletableFuture<>();
+    private final LastVersions adminVersions = new LastVersions();
 
     GuardedClients(KafkaSettings settings) {
         this.settings = settings;
     }
 
     @SuppressWarnings("unchecked") // Reflection loses the type arguments, which the serializers of the properties have.
-    Producer<byte[], byte[]> newProducer() {
-        ProducerConfig config = new ProducerConfig(ClientProperties.ofProducer(settings));
+    Producer<byte[], byte[]> newProducer(Map<String, Object> properties) {
+        ProducerConfig config = new ProducerConfig(properties);
         ProducerMetadata metadata = new ProducerMetadata(
                 config.getLong("retry.backoff.ms"),
                 config.getLong("retry.backoff.max.ms"),
@@ -99,7 +102,7 @@ final class GuardedClients {
                 log, config.getLong("retry.backoff.ms"), config.getLong("metadata.max.age.ms"), false);
         List<InetSocketAddress> bootstrap = ClientUtils.parseAndValidateAddresses(config);
         metadata.update(Cluster.bootstrap(bootstrap), Time.SYSTEM.milliseconds());
-        NetworkClient network = newNetwork(config, null, metadata.updater(), new ApiVersions(), 1);
+        NetworkClient network = newNetwork(config, null, metadata.updater(), adminVersions, 1);
         try {
             Method create = KafkaAdminClient.class.getDeclaredMethod(
                     "createInternal",
@@ -150,6 +153,12 @@ final class GuardedClients {
                 MetadataRecoveryStrategy.REBOOTSTRAP);
     }
 
+    /** Returns whether the broker that the admin client has reached last knows this kind of request. */
+    boolean brokersKnow(ApiKeys request) {
+        NodeApiVersions last = adminVersions.last;
+        return last == null || last.apiVersion(request) != null;
+    }
+
     /** Waits for a result of an admin client. The refusal of an address ends the wait. */
     <T> T await(KafkaFuture<T> result) throws ExecutionException, InterruptedException {
         CompletableFuture<T> future = result.toCompletionStage().toCompletableFuture();
@@ -163,6 +172,17 @@ final class GuardedClients {
     /** Returns the refusal of an address if there was one, because the client reports it only as a timeout. */
     Throwable causeOf(Throwable failure) {
         return refusal.isDone() ? refusal.join() : failure;
+    }
+
+    private static final class LastVersions extends ApiVersions {
+
+        private volatile @Nullable NodeApiVersions last;
+
+        @Override
+        public synchronized void update(String nodeId, NodeApiVersions versions) {
+            last = versions;
+            super.update(nodeId, versions);
+        }
     }
 
     private final class GuardedSelector extends Selector {

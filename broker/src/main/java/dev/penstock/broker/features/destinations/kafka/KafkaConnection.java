@@ -1,7 +1,9 @@
 package dev.penstock.broker.features.destinations.kafka;
 
+import dev.penstock.broker.features.destinations.types.AssumedVersions;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.model.Action;
 import java.time.Duration;
@@ -18,7 +20,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TransactionalIdNotFoundException;
-import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /** One producer with its admin client. It is for one thread, and must be closed after any failure. */
 final class KafkaConnection implements AutoCloseable {
@@ -26,39 +28,61 @@ final class KafkaConnection implements AutoCloseable {
     private static final Outcome DEFERRED = Outcome.deferred("the event waits for its topic");
 
     private final KafkaSettings settings;
+    private final Guarantee guarantee;
     private final GuardedClients clients;
     private final Admin admin;
     private final Producer<byte[], byte[]> producer;
     private final EventRecords records;
     private final Topics topics;
 
-    KafkaConnection(KafkaSettings settings) {
+    private KafkaConnection(KafkaSettings settings, Guarantee guarantee, GuardedClients clients, Admin admin) {
         this.settings = settings;
-        this.clients = new GuardedClients(settings);
-        this.admin = clients.newAdmin();
-        try {
-            this.producer = clients.newProducer();
-        } catch (RuntimeException e) {
-            admin.close(Duration.ZERO);
-            throw e;
-        }
+        this.guarantee = guarantee;
+        this.clients = clients;
+        this.admin = admin;
+        this.producer = clients.newProducer(
+                guarantee == Guarantee.AT_LEAST_ONCE
+                        ? ClientProperties.ofProducer(settings, clients.brokersKnow(ApiKeys.INIT_PRODUCER_ID))
+                        : ClientProperties.ofTransactionalProducer(settings));
         this.records = new EventRecords(settings.records());
-        this.topics = new Topics(clients, admin, producer, settings.newTopics());
+        this.topics = new Topics(clients, admin, producer, settings);
     }
 
-    /** Tests the addresses, the login and the right to use the transactional id. It fences nobody. */
-    void check() throws ExecutionException, InterruptedException {
-        reachCluster();
+    /** Reaches a broker, which tests the addresses and the login. It fences nobody. */
+    static KafkaConnection open(KafkaSettings settings, Guarantee guarantee)
+            throws ExecutionException, InterruptedException {
+        GuardedClients clients = new GuardedClients(settings);
+        Admin admin = clients.newAdmin();
+        try {
+            clients.await(admin.describeCluster().nodes());
+            if (guarantee != Guarantee.AT_LEAST_ONCE && !clients.brokersKnow(ApiKeys.END_TXN)) {
+                throw Guarantee.Refused.noTransactions();
+            }
+            return new KafkaConnection(settings, guarantee, clients, admin);
+        } catch (ExecutionException | InterruptedException | RuntimeException e) {
+            admin.close(Duration.ZERO);
+            if (e.getCause() instanceof TimeoutException) {
+                throw KnownFailure.unavailable("no broker responded within " + settings.clientTimeoutMillis()
+                        + " ms; check that Kafka runs, that 'brokers', 'tls' and 'sasl' match its listener, and that"
+                        + " its advertised.listeners can be reached from this node");
+            }
+            throw e;
+        }
+    }
+
+    /** Tests the right to use the transactional id, where Kafka can tell it, which is from version 3.0 on. */
+    void checkTransactions() throws ExecutionException, InterruptedException {
+        if (guarantee == Guarantee.AT_LEAST_ONCE || !clients.brokersKnow(ApiKeys.DESCRIBE_TRANSACTIONS)) {
+            return;
+        }
         try {
             clients.await(admin.describeTransactions(List.of(settings.transactionalId()))
                     .all());
         } catch (ExecutionException e) {
             if (e.getCause() instanceof TimeoutException) {
-                throw noCoordinator();
+                throw KnownFailure.noCoordinator();
             }
-            // Kafka describes transactions from version 3.0 on.
-            if (!(e.getCause() instanceof TransactionalIdNotFoundException
-                    || e.getCause() instanceof UnsupportedVersionException)) {
+            if (!(e.getCause() instanceof TransactionalIdNotFoundException || Failures.isUnsupported(e))) {
                 throw e;
             }
         }
@@ -80,77 +104,81 @@ final class KafkaConnection implements AutoCloseable {
         }
     }
 
-    /** From here on Kafka refuses every earlier producer of this sink, and its open transaction is aborted. */
-    void fence() throws ExecutionException, InterruptedException {
-        reachCluster();
-        try {
-            producer.initTransactions();
-        } catch (TimeoutException e) {
-            throw noCoordinator();
+    /**
+     * Makes this connection the one that writes. Kafka accepts only the producer that began last with a transactional id. That may be
+     * a former leader which was frozen, so the leadership is confirmed after the others are fenced. A successor can then only begin later,
+     * and fence this one. A former leader that begins late writes nothing, and its successor begins again.
+     */
+    RecordWriter takeOver(Leadership leadership) throws ExecutionException, InterruptedException {
+        if (guarantee == Guarantee.AT_LEAST_ONCE) {
+            return new PlainWriter(producer, leadership);
         }
-    }
-
-    private void reachCluster() throws ExecutionException, InterruptedException {
-        try {
-            clients.await(admin.describeCluster().nodes());
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof TimeoutException) {
-                throw KnownFailure.unavailable("no broker responded within " + settings.clientTimeoutMillis()
-                        + " ms; check that Kafka runs, that 'brokers', 'tls' and 'sasl' match its listener, and that"
-                        + " its advertised.listeners can be reached from this node");
-            }
-            throw e;
+        TransactionalWriter writer = new TransactionalWriter(producer, settings.transactionalId());
+        writer.fence();
+        leadership.confirm();
+        if (guarantee == Guarantee.EXACTLY_ONCE) {
+            writer.keepPosition(clients, admin);
         }
+        return writer;
     }
 
-    private static KnownFailure noCoordinator() {
-        return KnownFailure.unavailable(
-                "Kafka has no coordinator for transactions; check that at least as many brokers run as its"
-                        + " transaction.state.log.replication.factor demands");
-    }
-
-    /** Writes the batches in one transaction, and returns the outcomes of each when it is committed. */
-    List<List<Outcome>> write(List<List<SinkEvent>> batches) throws ExecutionException, InterruptedException {
+    /** Writes the batches together, up to the first event that cannot be written. Returns the outcomes of the batches up to that event. */
+    List<List<Outcome>> write(List<SinkBatch> batches, RecordWriter writer)
+            throws ExecutionException, InterruptedException {
         List<ProducerRecord<byte[], byte[]>> all = new ArrayList<>();
         List<List<Outcome>> outcomes = new ArrayList<>();
+        Optional<Position> position = Optional.empty();
         topics.beginTransaction();
-        for (List<SinkEvent> batch : batches) {
-            outcomes.add(addRecords(batch, all));
+        for (SinkBatch batch : batches) {
+            boolean redriven = batch.sequence().redriven();
+            List<Outcome> own = addRecords(batch, redriven ? 0 : writer.writtenBelow(batch), all);
+            outcomes.add(own);
+            int accepted = own.lastIndexOf(Outcome.ACCEPTED) + 1;
+            if (!redriven && accepted > 0 && batch.events().get(accepted - 1).offset() >= writer.writtenBelow(batch)) {
+                position = Optional.of(Position.after(batch.events().get(accepted - 1), batch));
+            }
+            if (accepted < own.size()) {
+                break;
+            }
         }
         if (!all.isEmpty()) {
-            producer.beginTransaction();
-            for (ProducerRecord<byte[], byte[]> record : all) {
-                // The commit fails unless Kafka has confirmed every record.
-                var unused = producer.send(record);
-            }
-            producer.commitTransaction();
+            writer.write(all, position);
         }
         return outcomes;
     }
 
-    /** Takes no valid event after an invalid one, because the runner sends it again and Kafka would have it twice. */
-    private List<Outcome> addRecords(List<SinkEvent> batch, List<ProducerRecord<byte[], byte[]>> all)
+    private List<Outcome> addRecords(SinkBatch batch, long writtenBelow, List<ProducerRecord<byte[], byte[]>> all)
             throws ExecutionException, InterruptedException {
-        List<Outcome> outcomes = new ArrayList<>();
-        boolean refused = false;
-        for (SinkEvent event : batch) {
-            if (topics.hasUsedUpLookups()) {
-                outcomes.add(DEFERRED);
+        // The schema is a part of the key, and so chooses the partition, which must be the same for all events of a
+        // row.
+        boolean hasSchema = settings.records().envelope() == RecordRules.Envelope.DEBEZIUM_SCHEMA;
+        List<Outcome> outcomes = new ArrayList<>(batch.events().size());
+        for (SinkEvent event : hasSchema ? AssumedVersions.eventsOf(batch) : batch.events()) {
+            Outcome outcome = event.offset() < writtenBelow ? Outcome.ACCEPTED : add(event, all);
+            outcomes.add(outcome);
+            if (!outcome.isAccepted()) {
                 break;
-            }
-            try {
-                List<ProducerRecord<byte[], byte[]>> own = recordsOf(event);
-                if (refused) {
-                    break;
-                }
-                all.addAll(own);
-                outcomes.add(Outcome.ACCEPTED);
-            } catch (InvalidEventException e) {
-                outcomes.add(Outcome.invalid(String.valueOf(e.getMessage())));
-                refused = true;
             }
         }
         return outcomes;
+    }
+
+    private Outcome add(SinkEvent event, List<ProducerRecord<byte[], byte[]>> all)
+            throws ExecutionException, InterruptedException {
+        if (topics.hasUsedUpLookups()) {
+            return DEFERRED;
+        }
+        try {
+            all.addAll(recordsOf(event));
+            return Outcome.ACCEPTED;
+        } catch (InvalidEventException e) {
+            return Outcome.invalid(String.valueOf(e.getMessage()));
+        } catch (KnownFailure e) {
+            if (e.outcome().fault() != Outcome.Fault.NEEDS_REPAIR) {
+                throw e;
+            }
+            return e.outcome();
+        }
     }
 
     private List<ProducerRecord<byte[], byte[]>> recordsOf(SinkEvent event)
@@ -179,7 +207,7 @@ final class KafkaConnection implements AutoCloseable {
         return clients.causeOf(failure);
     }
 
-    /** Sends nothing more. The next {@link #fence} aborts an open transaction, or else its timeout does. */
+    /** Sends nothing more. The next {@link #takeOver} aborts an open transaction, or else its timeout does. */
     @Override
     public void close() {
         try {

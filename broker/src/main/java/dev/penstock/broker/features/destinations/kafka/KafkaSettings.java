@@ -13,10 +13,18 @@ import java.util.Optional;
 public record KafkaSettings(
         KafkaAccess access,
         String transactionalId,
+        ExactlyOnce exactlyOnce,
         RecordRules records,
         Optional<NewTopics> newTopics,
         String compression,
         long timeoutMillis) {
+
+    /** Says whether the sink uses transactions that hold its position, and whether it writes if Kafka refuses them. */
+    public enum ExactlyOnce {
+        PREFERRED,
+        REQUIRED,
+        OFF
+    }
 
     /** Says how the sink creates a topic. The number 0 stands for the broker's default. */
     public record NewTopics(int partitions, int replicationFactor, boolean compact) {}

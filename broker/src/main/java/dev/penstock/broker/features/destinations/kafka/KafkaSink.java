@@ -1,6 +1,8 @@
 package dev.penstock.broker.features.destinations.kafka;
 
-import dev.penstock.broker.features.destinations.types.AssumedVersions;
+import static java.util.Objects.requireNonNull;
+
+import dev.penstock.broker.features.destinations.kafka.KafkaSettings.ExactlyOnce;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkBatch;
@@ -11,22 +13,26 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Writes events to Kafka in transactions. A producer has one transaction at a time, so a thread of this sink puts all batches
- * that wait into the next one.
- *
- * <p>Kafka accepts only the producer that began last with a transactional id. That may be a former leader which was frozen, so
- * each producer has its node's leadership confirmed after it has fenced the others, and before it writes. A successor can then
- * only begin later, and fence it. A former leader that begins late writes nothing, and its successor begins again.
+ * Writes events to Kafka in the order of the log. A producer has one transaction at a time, and a commit takes several round trips, so a
+ * thread of this sink puts all batches that wait into the next one.
  */
 public final class KafkaSink implements Sink {
 
-    private record Job(List<SinkEvent> events, CompletableFuture<List<Outcome>> outcomes) {}
+    private static final Logger LOG = LoggerFactory.getLogger(KafkaSink.class);
+
+    private static final List<Outcome> DEFERRED = List.of(Outcome.deferred("the event waits for an earlier one"));
+
+    private record Job(SinkBatch batch, CompletableFuture<List<Outcome>> outcomes) {}
+
+    private interface Call<T> {
+        T run() throws ExecutionException, InterruptedException;
+    }
 
     private final KafkaSettings settings;
     private final LongFunction<CompletableFuture<?>> confirmLeader;
@@ -34,14 +40,20 @@ public final class KafkaSink implements Sink {
     private final Thread writer;
     private volatile boolean closed;
 
-    // These two belong to the caller until the writer is started, and to the writer afterwards.
+    // These belong to the caller until the writer is started, and to the writer afterwards.
     private long term;
     private @Nullable KafkaConnection connection;
+    private @Nullable RecordWriter records;
+    private Guarantee guarantee;
+
+    /** An event of this run was not accepted, so its later batches would overtake that event. */
+    private long failedRun = -1;
 
     /** @param confirmLeader completes once a majority has confirmed that this node leads in the given term, or else fails */
     public KafkaSink(KafkaSettings settings, LongFunction<CompletableFuture<?>> confirmLeader) {
         this.settings = settings;
         this.confirmLeader = confirmLeader;
+        this.guarantee = settings.exactlyOnce() == ExactlyOnce.OFF ? Guarantee.AT_LEAST_ONCE : Guarantee.EXACTLY_ONCE;
         this.writer = new Thread(this::writeUntilClosed, "penstock-kafka-" + settings.transactionalId());
         writer.setDaemon(true);
     }
@@ -50,7 +62,7 @@ public final class KafkaSink implements Sink {
     public Outcome open(long leaderTerm) {
         term = leaderTerm;
         try {
-            connect();
+            withStrongestGuarantee(this::connect);
         } catch (ExecutionException | InterruptedException | RuntimeException e) {
             return disconnect(e);
         }
@@ -66,8 +78,8 @@ public final class KafkaSink implements Sink {
     @Override
     public CompletableFuture<Outcome> check(List<SinkEvent> samples) {
         Outcome outcome = Outcome.ACCEPTED;
-        try (KafkaConnection checked = new KafkaConnection(settings)) {
-            checked.check();
+        try (KafkaConnection checked = connectForCheck()) {
+            checked.checkTransactions();
             checked.checkTopics(samples);
         } catch (ExecutionException | InterruptedException | RuntimeException e) {
             outcome = Failures.outcomeOf(e, settings);
@@ -75,12 +87,17 @@ public final class KafkaSink implements Sink {
         return CompletableFuture.completedFuture(outcome);
     }
 
+    private KafkaConnection connectForCheck() throws ExecutionException, InterruptedException {
+        try {
+            return KafkaConnection.open(settings, guarantee);
+        } catch (Guarantee.Refused refused) {
+            return KafkaConnection.open(settings, weakerAfter(refused));
+        }
+    }
+
     @Override
     public CompletableFuture<List<Outcome>> send(SinkBatch batch) {
-        // The schema is a part of the key, and so chooses the partition, which must be the same for all events of a
-        // row.
-        boolean hasSchema = settings.records().envelope() == RecordRules.Envelope.DEBEZIUM_SCHEMA;
-        Job job = new Job(hasSchema ? AssumedVersions.eventsOf(batch) : batch.events(), new CompletableFuture<>());
+        Job job = new Job(batch, new CompletableFuture<>());
         waiting.add(job);
         if (closed) {
             failWaiting();
@@ -97,15 +114,36 @@ public final class KafkaSink implements Sink {
     }
 
     private KafkaConnection connect() throws ExecutionException, InterruptedException {
-        KafkaConnection opened = new KafkaConnection(settings);
+        KafkaConnection opened = KafkaConnection.open(settings, guarantee);
         connection = opened;
-        opened.fence();
-        try {
-            confirmLeader.apply(term).get(settings.clientTimeoutMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            throw KnownFailure.unavailable("this node cannot confirm that it is still the leader");
-        }
+        records = opened.takeOver(new Leadership(() -> confirmLeader.apply(term), settings.clientTimeoutMillis()));
         return opened;
+    }
+
+    /** Repeats a call on a new connection as long as Kafka refuses the guarantee, which it can do twice. */
+    private <T> T withStrongestGuarantee(Call<T> call) throws ExecutionException, InterruptedException {
+        while (true) {
+            try {
+                return call.run();
+            } catch (Guarantee.Refused refused) {
+                guarantee = weakerAfter(refused);
+                LOG.warn(
+                        "The Kafka sink with the id {} can write events twice after a failure, because {}",
+                        settings.transactionalId(),
+                        refused.getMessage());
+                disconnect();
+                if (closed) {
+                    throw new InterruptedException();
+                }
+            }
+        }
+    }
+
+    private Guarantee weakerAfter(Guarantee.Refused refused) {
+        if (settings.exactlyOnce() == ExactlyOnce.REQUIRED) {
+            throw refused;
+        }
+        return refused.weaker;
     }
 
     /** Closes the connection, because most failures leave a producer unusable, and returns the outcome of this one. */
@@ -155,22 +193,46 @@ public final class KafkaSink implements Sink {
     }
 
     private void write(List<Job> jobs) {
-        try {
-            KafkaConnection open = connection == null ? connect() : connection;
-            List<List<Outcome>> outcomes =
-                    open.write(jobs.stream().map(Job::events).toList());
-            for (int i = 0; i < jobs.size(); i++) {
-                jobs.get(i).outcomes.complete(outcomes.get(i));
+        List<Job> due = jobs.stream()
+                .filter(job -> job.batch.sequence().run() != failedRun)
+                .toList();
+        List<List<Outcome>> outcomes = due.isEmpty()
+                ? List.of()
+                : outcomesOf(due.stream().map(Job::batch).toList());
+        for (int i = 0; i < outcomes.size(); i++) {
+            List<Outcome> own = outcomes.get(i);
+            if (!own.get(own.size() - 1).isAccepted()) {
+                failedRun = due.get(i).batch.sequence().run();
             }
+            due.get(i).outcomes.complete(own);
+        }
+        jobs.stream().filter(job -> !job.outcomes.isDone()).forEach(job -> job.outcomes.complete(DEFERRED));
+    }
+
+    /** Returns the outcomes of the batches up to the first that is not accepted as a whole. */
+    private List<List<Outcome>> outcomesOf(List<SinkBatch> batches) {
+        try {
+            return withStrongestGuarantee(() -> {
+                KafkaConnection open = connection == null ? connect() : connection;
+                return open.write(batches, requireNonNull(records));
+            });
         } catch (ExecutionException | InterruptedException | RuntimeException e) {
             Outcome outcome = disconnect(e);
             boolean ofRecord = outcome.fault() == Outcome.Fault.BATCH_SIZE;
-            if (ofRecord && jobs.size() > 1) {
-                // Only the batch with the refused record may be blamed.
-                jobs.stream().takeWhile(job -> !closed).forEach(job -> write(List.of(job)));
-            } else {
-                jobs.forEach(job -> job.outcomes.complete(List.of(outcome)));
+            return ofRecord && batches.size() > 1 ? outcomesOfEach(batches) : List.of(List.of(outcome));
+        }
+    }
+
+    /** Writes the batches one by one, because only that with the refused record may be blamed. */
+    private List<List<Outcome>> outcomesOfEach(List<SinkBatch> batches) {
+        List<List<Outcome>> outcomes = new ArrayList<>();
+        for (SinkBatch batch : batches) {
+            List<Outcome> own = closed ? DEFERRED : outcomesOf(List.of(batch)).get(0);
+            outcomes.add(own);
+            if (!own.get(own.size() - 1).isAccepted()) {
+                break;
             }
         }
+        return outcomes;
     }
 }

@@ -141,6 +141,13 @@ public final class KafkaSinkType implements SinkType {
     private static final Setting<String> PASSWORD = Setting.tagged(
                     19, 5, "password", ValueType.text("PASSWORD"), "The password of the login.")
             .secret();
+    private static final Setting<String> EXACTLY_ONCE = Setting.tagged(
+                    20,
+                    6,
+                    "exactly_once",
+                    ValueType.words("preferred", "required", "off"),
+                    "Whether the sink writes in transactions that hold its position. With preferred it does so as far as Kafka allows.")
+            .byDefault("preferred");
 
     @Override
     public String name() {
@@ -166,6 +173,7 @@ public final class KafkaSinkType implements SinkType {
                 REPLICATION_FACTOR,
                 COMPACT,
                 COMPRESSION,
+                EXACTLY_ONCE,
                 TRANSACTIONAL_ID,
                 TLS,
                 TLS_CA,
@@ -194,6 +202,7 @@ public final class KafkaSinkType implements SinkType {
         return new KafkaSettings(
                 new KafkaAccess(config.get(BROKERS), tls(config), sasl(config), ports.addresses()),
                 config.find(TRANSACTIONAL_ID).orElse("penstock-" + config.cluster() + "-" + config.name()),
+                KafkaSettings.ExactlyOnce.valueOf(config.get(EXACTLY_ONCE).toUpperCase(Locale.ROOT)),
                 records(config),
                 newTopics(config),
                 config.get(COMPRESSION),

@@ -7,23 +7,31 @@ final class KnownFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    private final boolean needsOperator;
+    private final transient Outcome outcome;
 
-    private KnownFailure(String reason, boolean needsOperator) {
-        super(reason, null, false, false);
-        this.needsOperator = needsOperator;
+    private KnownFailure(Outcome outcome) {
+        super(outcome.reason(), null, false, false);
+        this.outcome = outcome;
     }
 
     static KnownFailure misconfigured(String reason) {
-        return new KnownFailure(reason, true);
+        return new KnownFailure(Outcome.misconfigured(reason));
+    }
+
+    static KnownFailure needsRepair(String reason) {
+        return new KnownFailure(Outcome.needsRepair(reason));
     }
 
     static KnownFailure unavailable(String reason) {
-        return new KnownFailure(reason, false);
+        return new KnownFailure(Outcome.unavailable(reason));
+    }
+
+    static KnownFailure noCoordinator() {
+        return unavailable("Kafka has no coordinator for transactions; check that at least as many brokers run as its"
+                + " transaction.state.log.replication.factor demands, or set 'exactly_once' to off");
     }
 
     Outcome outcome() {
-        String reason = String.valueOf(getMessage());
-        return needsOperator ? Outcome.misconfigured(reason) : Outcome.unavailable(reason);
+        return outcome;
     }
 }

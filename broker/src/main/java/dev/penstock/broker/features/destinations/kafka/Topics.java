@@ -14,8 +14,10 @@ import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
@@ -34,14 +36,16 @@ final class Topics {
     private final Admin admin;
     private final Producer<byte[], byte[]> producer;
     private final Optional<NewTopics> newTopics;
+    private final Compression compression;
     private final Map<String, TopicLimits> known = new HashMap<>();
     private final List<String> lookedUp = new ArrayList<>();
 
-    Topics(GuardedClients clients, Admin admin, Producer<byte[], byte[]> producer, Optional<NewTopics> newTopics) {
+    Topics(GuardedClients clients, Admin admin, Producer<byte[], byte[]> producer, KafkaSettings settings) {
         this.clients = clients;
         this.admin = admin;
         this.producer = producer;
-        this.newTopics = newTopics;
+        this.newTopics = settings.newTopics();
+        this.compression = Compression.of(settings.compression()).build();
     }
 
     void beginTransaction() {
@@ -58,7 +62,7 @@ final class Topics {
         String topic = record.topic();
         TopicLimits limits = known.get(topic);
         if (limits != null) {
-            Optional<String> refusal = limits.refusalOf(record);
+            Optional<String> refusal = limits.refusalOf(record, compression);
             // Before it refuses a record, it reads the limits again, because an operator may have raised them.
             if (refusal.isEmpty() || lookedUp.contains(topic)) {
                 return refusal;
@@ -78,7 +82,7 @@ final class Topics {
         }
         limits = limitsOf(topic);
         known.put(topic, limits);
-        return limits.refusalOf(record);
+        return limits.refusalOf(record, compression);
     }
 
     private void ensureExists(String topic, boolean hasKeys) throws ExecutionException, InterruptedException {
@@ -126,7 +130,7 @@ final class Topics {
     }
 
     private static KnownFailure missing(String topic) {
-        return KnownFailure.misconfigured("the topic " + topic
+        return KnownFailure.needsRepair("the topic " + topic
                 + " does not exist, and Kafka does not create it; create it, or set 'create_topics'");
     }
 
@@ -139,7 +143,7 @@ final class Topics {
                 return false;
             }
             if (e.getCause() instanceof AuthorizationException) {
-                throw KnownFailure.misconfigured(
+                throw KnownFailure.needsRepair(
                         "Kafka does not let this user see the topic " + topic + "; grant Write and Create on it");
             }
             throw e;
@@ -160,7 +164,7 @@ final class Topics {
                     .all());
         } catch (ExecutionException e) {
             if (e.getCause() instanceof AuthorizationException) {
-                throw KnownFailure.misconfigured("Kafka does not let this user create the topic " + topic
+                throw KnownFailure.needsRepair("Kafka does not let this user create the topic " + topic
                         + "; create it, or grant Create on it");
             }
             if (e.getCause() instanceof InvalidTopicException invalid) {
@@ -180,10 +184,13 @@ final class Topics {
                     .getOrDefault(resource, new Config(List.of()));
             return new TopicLimits(
                     valueOf(config, "max.message.bytes").map(Integer::parseInt).orElse(Integer.MAX_VALUE),
-                    valueOf(config, "cleanup.policy").orElse("").contains("compact"));
+                    valueOf(config, "cleanup.policy").orElse("").contains("compact"),
+                    valueOf(config, "compression.type").orElse("").equals("uncompressed"));
         } catch (ExecutionException e) {
-            // The broker that responds may not have heard of a new topic yet.
-            if (e.getCause() instanceof AuthorizationException
+            // The broker that responds may not have heard of a new topic yet, and some services describe no topics.
+            if (Failures.isUnsupported(e)
+                    || e.getCause() instanceof InvalidRequestException
+                    || e.getCause() instanceof AuthorizationException
                     || e.getCause() instanceof UnknownTopicOrPartitionException) {
                 return TopicLimits.UNKNOWN;
             }

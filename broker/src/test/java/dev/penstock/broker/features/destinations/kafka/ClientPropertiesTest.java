@@ -18,7 +18,7 @@ class ClientPropertiesTest {
     private final TestSettings settings = new TestSettings(9092);
 
     private ProducerConfig config() {
-        return new ProducerConfig(ClientProperties.ofProducer(settings.build()));
+        return new ProducerConfig(ClientProperties.ofTransactionalProducer(settings.build()));
     }
 
     @ParameterizedTest
@@ -40,7 +40,7 @@ class ClientPropertiesTest {
     }
 
     @Test
-    void shouldWaitForAllReplicasButNotForTheEndOfTheLease() {
+    void shouldWaitForAllReplicasButNotForTheWholeTimeout() {
         settings.withDefaultTimeout();
         ProducerConfig config = config();
 

@@ -40,7 +40,6 @@ class FailuresTest {
         assertThat(faultsOf(
                         Errors.SASL_AUTHENTICATION_FAILED,
                         Errors.UNSUPPORTED_SASL_MECHANISM,
-                        Errors.TOPIC_AUTHORIZATION_FAILED,
                         Errors.CLUSTER_AUTHORIZATION_FAILED,
                         Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
                         Errors.UNSUPPORTED_VERSION,
@@ -48,6 +47,7 @@ class FailuresTest {
                         Errors.INVALID_PARTITIONS,
                         Errors.POLICY_VIOLATION))
                 .containsOnly(Fault.CONFIGURATION);
+        assertThat(faultsOf(Errors.TOPIC_AUTHORIZATION_FAILED)).containsOnly(Fault.NEEDS_REPAIR);
     }
 
     @Test
@@ -72,5 +72,14 @@ class FailuresTest {
         assertThat(Failures.outcomeOf(new ConfigException("No resolvable bootstrap urls"), settings)
                         .fault())
                 .isEqualTo(Fault.DESTINATION);
+    }
+
+    @Test
+    void shouldTellAServiceWithoutTransactionsFromOneThatIsDown() {
+        assertThat(Failures.isUnsupported(new KafkaException(
+                        "FindCoordinator asked for coordinator with type code 1 which is not supported.")))
+                .isTrue();
+        assertThat(Failures.isUnsupported(Errors.COORDINATOR_NOT_AVAILABLE.exception()))
+                .isFalse();
     }
 }

@@ -23,7 +23,8 @@ class GuardedClientsTest {
             GuardedClients clients = new GuardedClients(settings.build());
             Exception timeout = new Exception();
 
-            Producer<byte[], byte[]> producer = clients.newProducer();
+            Producer<byte[], byte[]> producer =
+                    clients.newProducer(ClientProperties.ofTransactionalProducer(settings.build()));
             await().atMost(TestKafka.TIMEOUT).until(() -> clients.causeOf(timeout) instanceof KnownFailure);
             producer.close(Duration.ZERO);
             Outcome checked = settings.check();

@@ -55,6 +55,11 @@ class KafkaAccessTest {
         assertThat(outcome.reason()).contains(texts).doesNotContain("-secret");
     }
 
+    private static void assertHolds(Outcome outcome, String... texts) {
+        assertThat(outcome.fault()).as(outcome.reason()).isEqualTo(Fault.NEEDS_REPAIR);
+        assertThat(outcome.reason()).contains(texts);
+    }
+
     @Test
     void shouldWriteWithAClientCertificate() throws Exception {
         TestSettings settings = new TestSettings(kafka.tlsPort);
@@ -113,15 +118,34 @@ class KafkaAccessTest {
         assertStops(settings.check(), "transactional id " + settings.name);
         assertStops(settings.send(order).get(0), "transactional id " + settings.name);
         grant(ResourceType.TRANSACTIONAL_ID, settings.name, AclOperation.WRITE);
-        assertStops(settings.send(order).get(0), "see the topic " + topic);
+        assertHolds(settings.send(order).get(0), "see the topic " + topic);
         grant(ResourceType.TOPIC, topic, AclOperation.DESCRIBE);
-        assertStops(settings.send(order).get(0), "create the topic " + topic);
+        assertHolds(settings.send(order).get(0), "create the topic " + topic);
         kafka.createTopic(topic, Map.of());
-        assertStops(settings.send(order).get(0), "write to the topics [" + topic + "]");
+        assertHolds(settings.send(order).get(0), "write to the topics [" + topic + "]");
         grant(ResourceType.TOPIC, topic, AclOperation.WRITE);
 
         assertThat(settings.check()).isEqualTo(ACCEPTED);
         assertThat(settings.send(order)).containsExactly(ACCEPTED);
+    }
+
+    @Test
+    void shouldWriteWithoutTheRightsForItsPositionUnlessThatIsRequired() throws Exception {
+        TestSettings settings = login(Mechanism.PLAIN, "writer", "writer-secret");
+        String topic = settings.topicOf("orders");
+        kafka.createTopic(topic, Map.of());
+        grant(ResourceType.TRANSACTIONAL_ID, settings.name, AclOperation.WRITE);
+        grant(ResourceType.TOPIC, topic, AclOperation.WRITE);
+        grant(ResourceType.GROUP, settings.name, AclOperation.READ);
+
+        assertThat(settings.send(order)).containsExactly(ACCEPTED);
+        settings.exactlyOnce = KafkaSettings.ExactlyOnce.REQUIRED;
+        assertStops(settings.send(order).get(0), "Read on the group " + settings.name + " and on the topics");
+        grant(ResourceType.TOPIC, topic, AclOperation.READ);
+        assertThat(settings.send(order)).containsExactly(ACCEPTED);
+        assertThat(settings.send(order)).containsExactly(ACCEPTED);
+
+        assertThat(kafka.offsets(topic)).containsExactly(0L, 0L);
     }
 
     private void grant(ResourceType type, String name, AclOperation operation) throws Exception {
@@ -156,8 +180,8 @@ class KafkaAccessTest {
         assertThat(settings.newSink().check(List.of(order)).join()).isEqualTo(Outcome.ACCEPTED);
         settings.newTopics = null;
 
-        assertStops(settings.send(order).get(0), settings.topicOf("orders") + " does not exist", "create_topics");
-        assertStops(settings.newSink().check(List.of(order)).join(), settings.topicOf("orders") + " does not exist");
+        assertHolds(settings.send(order).get(0), settings.topicOf("orders") + " does not exist", "create_topics");
+        assertHolds(settings.newSink().check(List.of(order)).join(), settings.topicOf("orders") + " does not exist");
     }
 
     @Test

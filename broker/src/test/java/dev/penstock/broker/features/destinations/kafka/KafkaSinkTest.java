@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.destinations.kafka;
 
+import static dev.penstock.broker.features.destinations.kafka.TestSettings.inRun;
 import static dev.penstock.broker.features.destinations.kafka.TestSettings.send;
 import static dev.penstock.sinks.Outcome.ACCEPTED;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,12 +9,15 @@ import static org.awaitility.Awaitility.await;
 
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Outcome.Fault;
+import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.TestEvents;
 import dev.penstock.storage.model.Action;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -142,21 +146,21 @@ class KafkaSinkTest {
         assertThat(outcomes).hasSize(4).startsWith(ACCEPTED, ACCEPTED, ACCEPTED);
         assertThat(outcomes.get(3).fault()).isEqualTo(Fault.INVALID_EVENT);
         assertThat(outcomes.get(3).reason()).contains("max.message.bytes of the topic " + orders + " is 10000");
-        assertThat(send(sink, batch[4]).join()).containsExactly(ACCEPTED);
 
         setLimit(3_000_000);
-        assertThat(send(sink, batch[3]).join()).containsExactly(ACCEPTED);
-        assertThat(kafka.offsets(orders)).containsExactly(0L, 1L, 2L, 4L, 3L);
+        assertThat(send(sink, batch[3], batch[4]).join()).containsExactly(ACCEPTED, ACCEPTED);
+        assertThat(kafka.offsets(orders)).containsExactly(0L, 1L, 2L, 3L, 4L);
     }
 
     @Test
-    void shouldBlameOnlyTheBatchWhoseRecordTheBrokerRefuses() throws Exception {
+    void shouldBlameOnlyTheBatchWhoseRecordTheBrokerRefusesAndWriteNothingAfterIt() throws Exception {
         KafkaSink sink = openSink();
         assertThat(send(sink, order(1)).join()).containsExactly(ACCEPTED);
         setLimit(10_000);
+        long run = TestSettings.newRun();
 
         List<CompletableFuture<List<Outcome>>> batches = IntStream.of(1, 1, 20_000, 1)
-                .mapToObj(bytes -> send(sink, order(bytes)))
+                .mapToObj(bytes -> sink.send(inRun(run, new SinkBatch(List.of(order(bytes)), 1, 1), false)))
                 .toList();
 
         assertThat(batches.stream().map(batch -> faults(batch).get(0)))
@@ -164,9 +168,11 @@ class KafkaSinkTest {
                         fault -> assertThat(fault).isEqualTo(Fault.NONE),
                         fault -> assertThat(fault).isEqualTo(Fault.NONE),
                         fault -> assertThat(fault).isIn(Fault.BATCH_SIZE, Fault.INVALID_EVENT),
-                        fault -> assertThat(fault).isEqualTo(Fault.NONE));
+                        fault -> assertThat(fault).isEqualTo(Fault.EVENT));
         assertThat(batches.get(2).join().get(0).reason()).contains("max.message.bytes");
-        assertThat(kafka.offsets(orders)).containsExactly(0L, 1L, 2L, 4L);
+        assertThat(faults(sink.send(inRun(run, new SinkBatch(List.of(order(1)), 1, 1), false))))
+                .containsExactly(Fault.EVENT);
+        assertThat(kafka.offsets(orders)).containsExactly(0L, 1L, 2L);
     }
 
     private void setLimit(int bytes) throws Exception {
@@ -257,11 +263,71 @@ class KafkaSinkTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"gzip", "lz4", "zstd"})
-    void shouldCompress(String compression) throws Exception {
+    void shouldMeasureARecordAfterCompression(String compression) throws Exception {
+        kafka.createTopic(orders, Map.of("max.message.bytes", "10000"));
         settings.compression = compression;
+        String noise = new BigInteger(100_000, new Random(1)).toString(32);
 
-        assertThat(settings.send(order(1_000))).containsExactly(ACCEPTED);
+        List<Outcome> outcomes = settings.send(order(1), order(200_000), events.insert("orders", '"' + noise + '"'));
 
-        assertThat(kafka.offsets(orders)).containsExactly(0L);
+        assertThat(outcomes).extracting(Outcome::fault).containsExactly(Fault.NONE, Fault.NONE, Fault.INVALID_EVENT);
+        assertThat(outcomes.get(2).reason()).contains("after compression", "is 10000");
+        assertThat(kafka.offsets(orders)).containsExactly(0L, 1L);
+    }
+
+    @Test
+    void shouldWriteNoEventTwiceThatANewLeaderRepeats() {
+        SinkEvent[] log = {order(1), events.insert("customers", "1"), order(1), order(1)};
+        KafkaSink former = openSink();
+        send(former, log[0]).join();
+        send(former, log[1], log[2]).join();
+        currentTerm = 2;
+
+        assertThat(send(openSink(), log).join()).hasSize(4).containsOnly(ACCEPTED);
+
+        assertThat(kafka.offsets(orders)).containsExactly(0L, 2L, 3L);
+        assertThat(kafka.offsets(settings.topicOf("customers"))).containsExactly(1L);
+    }
+
+    @Test
+    void shouldWriteBelowThePositionOnlyForARedriveASeekOrANewSink() {
+        List<SinkEvent> log = List.of(order(1), order(1));
+        List<SinkEvent> first = log.subList(0, 1);
+
+        for (SinkBatch batch : List.of(
+                new SinkBatch(log, 1, 1),
+                inRun(0, new SinkBatch(first, 1, 1), true),
+                new SinkBatch(log, 1, 1),
+                new SinkBatch(first, 2, 1),
+                new SinkBatch(first, 2, 1, new SinkBatch.Origin("", "created again"), 0))) {
+            assertThat(openSink().send(batch).join()).containsOnly(ACCEPTED);
+        }
+
+        assertThat(kafka.offsets(orders)).containsExactly(0L, 1L, 0L, 0L, 0L);
+    }
+
+    @Test
+    void shouldWriteToAServiceWithoutTransactionsWhileItLeads() {
+        settings.broker = "127.0.0.1:" + kafka.withoutTransactions.port();
+        assertThat(settings.check()).isEqualTo(ACCEPTED);
+        KafkaSink sink = openSink();
+
+        assertThat(send(sink, order(1), order(1)).join()).containsExactly(ACCEPTED, ACCEPTED);
+        currentTerm = 2;
+        assertThat(send(sink, order(1)).join().get(0).reason()).contains("still the leader");
+
+        assertThat(kafka.offsets(orders)).containsExactly(0L, 1L);
+        settings.exactlyOnce = KafkaSettings.ExactlyOnce.REQUIRED;
+        assertThat(settings.check().reason()).contains("no transactions", "'exactly_once'");
+    }
+
+    @Test
+    void shouldAcceptNoRecordThatTheBrokerRefusesOutsideOfATransaction() throws Exception {
+        settings.exactlyOnce = KafkaSettings.ExactlyOnce.OFF;
+        KafkaSink sink = openSink();
+        assertThat(send(sink, order(1)).join()).containsExactly(ACCEPTED);
+        setLimit(10_000);
+
+        assertThat(faults(send(sink, order(20_000)))).containsExactly(Fault.BATCH_SIZE);
     }
 }

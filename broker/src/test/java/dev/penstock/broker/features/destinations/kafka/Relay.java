@@ -1,11 +1,18 @@
 package dev.penstock.broker.features.destinations.kafka;
 
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.protocol.MessageUtil;
 
 /** Passes connections on to a port of loopback, or ends them while it is cut. Thread-safe. */
 final class Relay implements AutoCloseable {
@@ -13,13 +20,16 @@ final class Relay implements AutoCloseable {
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final List<Socket> sockets = new ArrayList<>();
     private final int targetPort;
+    private final Set<ApiKeys> hidden;
     private boolean cut;
 
     private interface Work {
         void run() throws IOException;
     }
 
-    Relay(int targetPort) throws IOException {
+    /** @param hidden the requests that the broker seems not to know */
+    Relay(int targetPort, Set<ApiKeys> hidden) throws IOException {
+        this.hidden = hidden;
         this.targetPort = targetPort;
         inBackground(() -> {
             while (!server.isClosed()) {
@@ -40,7 +50,29 @@ final class Relay implements AutoCloseable {
         Socket target = new Socket(InetAddress.getLoopbackAddress(), targetPort);
         sockets.addAll(List.of(client, target));
         inBackground(() -> copy(client, target));
-        inBackground(() -> copy(target, client));
+        inBackground(() -> {
+            if (!hidden.isEmpty()) {
+                hideRequests(target, client);
+            }
+            copy(target, client);
+        });
+    }
+
+    /** The first response on each connection lists the requests that the broker knows. */
+    private void hideRequests(Socket broker, Socket client) throws IOException {
+        DataInputStream in = new DataInputStream(broker.getInputStream());
+        ByteBuffer response = ByteBuffer.wrap(in.readNBytes(in.readInt()));
+        int correlationId = response.getInt();
+        short version = ApiKeys.API_VERSIONS.latestVersion();
+        ApiVersionsResponseData known = new ApiVersionsResponseData(new ByteBufferAccessor(response), version);
+        known.apiKeys().removeIf(request -> hidden.stream().anyMatch(key -> key.id == request.apiKey()));
+        ByteBuffer body = MessageUtil.toByteBufferAccessor(known, version).buffer();
+        client.getOutputStream()
+                .write(ByteBuffer.allocate(8 + body.remaining())
+                        .putInt(4 + body.remaining())
+                        .putInt(correlationId)
+                        .put(body)
+                        .array());
     }
 
     private static void copy(Socket from, Socket to) throws IOException {

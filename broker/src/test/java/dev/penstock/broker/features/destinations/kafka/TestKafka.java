@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -23,6 +24,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -47,7 +49,12 @@ final class TestKafka implements AutoCloseable {
     /** This listener advertises the port of the relay. */
     final int relayedPort = freePort();
 
+    private final int limitedPort = freePort();
+
     final Relay relay;
+    /** Through this relay the broker seems to have neither transactions nor settings of topics. */
+    final Relay withoutTransactions =
+            new Relay(limitedPort, Set.of(ApiKeys.INIT_PRODUCER_ID, ApiKeys.END_TXN, ApiKeys.DESCRIBE_CONFIGS));
     /** The certificate of the broker, which clients use too. */
     final KafkaAccess.Identity identity;
 
@@ -73,7 +80,7 @@ final class TestKafka implements AutoCloseable {
         if (!Files.isDirectory(SERVER.resolve("target/lib"))) {
             throw new IllegalStateException("expected Kafka's jars in sinks/servers/kafka/target/lib: use -Psinks");
         }
-        relay = new Relay(relayedPort);
+        relay = new Relay(relayedPort, Set.of());
         identity = makeCertificate();
         Path log = directory.resolve("kafka.log");
         process = new ProcessBuilder(command())
@@ -105,11 +112,12 @@ final class TestKafka implements AutoCloseable {
                 directory.toString(),
                 Integer.toString(plainPort),
                 Integer.toString(controllerPort),
-                "listeners=" + same + ",RELAYED://127.0.0.1:" + relayedPort + ",CONTROLLER://127.0.0.1:"
-                        + controllerPort,
-                "advertised.listeners=" + same + ",RELAYED://127.0.0.1:" + relay.port(),
+                "listeners=" + same + ",RELAYED://127.0.0.1:" + relayedPort + ",LIMITED://127.0.0.1:" + limitedPort
+                        + ",CONTROLLER://127.0.0.1:" + controllerPort,
+                "advertised.listeners=" + same + ",RELAYED://127.0.0.1:" + relay.port() + ",LIMITED://127.0.0.1:"
+                        + withoutTransactions.port(),
                 "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_SSL:SASL_SSL,RELAYED:PLAINTEXT,"
-                        + "CONTROLLER:PLAINTEXT",
+                        + "LIMITED:PLAINTEXT,CONTROLLER:PLAINTEXT",
                 "num.network.threads=1",
                 "auto.create.topics.enable=false",
                 "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
@@ -214,6 +222,7 @@ final class TestKafka implements AutoCloseable {
     public void close() throws IOException {
         admin.close(Duration.ZERO);
         relay.close();
+        withoutTransactions.close();
         process.destroyForcibly().onExit().join();
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

@@ -1,6 +1,7 @@
 package dev.penstock.broker.features.destinations.kafka;
 
 import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.Sequence;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
 import java.net.InetAddress;
@@ -8,11 +9,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Settings that a test changes field by field. Each instance has topics and a transactional id of its own. */
 final class TestSettings {
+
+    private static final AtomicLong RUNS = new AtomicLong();
 
     final String name = "t" + UUID.randomUUID();
     String broker;
@@ -25,6 +29,7 @@ final class TestSettings {
     boolean truncates;
     RecordRules.Envelope envelope = RecordRules.Envelope.OTHER;
     KafkaSettings.NewTopics newTopics = new KafkaSettings.NewTopics(0, 0, false);
+    KafkaSettings.ExactlyOnce exactlyOnce = KafkaSettings.ExactlyOnce.PREFERRED;
     String compression = "none";
     long timeoutMillis = TestKafka.TIMEOUT.toMillis();
 
@@ -46,6 +51,7 @@ final class TestSettings {
         return new KafkaSettings(
                 new KafkaAccess(List.of(broker), Optional.ofNullable(tls), Optional.ofNullable(sasl), addresses),
                 name,
+                exactlyOnce,
                 new RecordRules(
                         name, Optional.ofNullable(topic), Optional.ofNullable(key), tombstones, truncates, envelope),
                 Optional.ofNullable(newTopics),
@@ -74,6 +80,14 @@ final class TestSettings {
     }
 
     static CompletableFuture<List<Outcome>> send(KafkaSink sink, SinkEvent... events) {
-        return sink.send(new SinkBatch(List.of(events), 1, 1));
+        return sink.send(inRun(newRun(), new SinkBatch(List.of(events), 1, 1), false));
+    }
+
+    static long newRun() {
+        return RUNS.incrementAndGet();
+    }
+
+    static SinkBatch inRun(long run, SinkBatch batch, boolean redriven) {
+        return batch.with(new Sequence(run, false, batch.sequence().ends(), redriven, false));
     }
 }

@@ -1,0 +1,33 @@
+package dev.penstock.broker.features.destinations.kafka;
+
+import dev.penstock.sinks.SinkBatch;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+
+/**
+ * Writes to a service that has no transactions. Nothing there fences a former leader, so it has its leadership confirmed before each
+ * write. It stores no position, and events come again after a failure.
+ */
+record PlainWriter(Producer<byte[], byte[]> producer, Leadership leadership) implements RecordWriter {
+
+    @Override
+    public long writtenBelow(SinkBatch batch) {
+        return 0;
+    }
+
+    @Override
+    public void write(List<ProducerRecord<byte[], byte[]>> records, Optional<Position> position)
+            throws ExecutionException, InterruptedException {
+        leadership.confirm();
+        List<Future<RecordMetadata>> sent = records.stream().map(producer::send).toList();
+        producer.flush();
+        for (Future<RecordMetadata> confirmation : sent) {
+            confirmation.get();
+        }
+    }
+}
