@@ -34,12 +34,8 @@ public record RdsLogins(Optional<AwsIdentity> identity, Clock clock) {
                     "a token of IAM is valid for one host, but the URL has several; name only the writer's endpoint");
         }
         Address server = url.hosts().get(0);
-        return RdsToken.sign(
-                url.user(),
-                server,
-                AwsHosts.region(server.host()).orElse(settings.region()),
-                identity.get().keys(),
-                clock);
+        String region = AwsHosts.region(server.host()).orElse(settings.region());
+        return new AwsSigner(identity.get().keys(), region, clock).rdsToken(url.user(), server);
     }
 
     private static boolean matches(String login, String role, Address server) {

@@ -2,6 +2,7 @@ package dev.penstock.broker.features.destinations.kafka;
 
 import dev.penstock.sinks.Outcome;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.errors.AuthenticationException;
@@ -25,6 +26,10 @@ import org.apache.kafka.common.protocol.Errors;
 /** Decides whose fault a failure of the client is, and says what to do about it. */
 final class Failures {
 
+    /** MSK refuses a login with these words although the role is allowed, and a new connection succeeds later. */
+    private static final Pattern PASSING_LOGIN =
+            Pattern.compile("Too many connects|Session too short|Internal error|Cannot change principals");
+
     private Failures() {}
 
     /**
@@ -35,6 +40,12 @@ final class Failures {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof KnownFailure known) {
                 return known.outcome();
+            }
+            if (cause instanceof AuthenticationException
+                    && settings.access().iam().isPresent()
+                    && PASSING_LOGIN.matcher(detail(cause)).find()) {
+                return Outcome.unavailable(
+                        "MSK takes no login with IAM at present, or the node's credentials have changed");
             }
             if (cause instanceof Guarantee.Refused) {
                 return Outcome.misconfigured(cause.getMessage() + "; correct this, or set 'exactly_once' to preferred");
@@ -91,6 +102,10 @@ final class Failures {
         if (cause instanceof SslAuthenticationException) {
             return Optional.of("the TLS handshake with Kafka failed (" + detail(cause)
                     + "); correct 'tls_ca', 'tls_certificate' or the names in 'brokers'");
+        }
+        if (cause instanceof AuthenticationException && settings.access().iam().isPresent()) {
+            return Optional.of(
+                    "Kafka refused the login with IAM; allow the node's role kafka-cluster:Connect, and check 'region' and the ports in 'brokers'");
         }
         if (cause instanceof AuthenticationException) {
             return Optional.of("Kafka refused the login (" + detail(cause) + "); correct 'sasl', 'user' or 'password'");

@@ -1,13 +1,19 @@
 package dev.penstock.broker.features.destinations.kafka;
 
+import dev.penstock.broker.base.aws.AwsIdentity;
+import dev.penstock.broker.base.aws.AwsSigner;
+import dev.penstock.broker.base.httpclient.EndpointAddress;
+import dev.penstock.broker.features.destinations.types.IamLogin;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.ApiVersions;
@@ -40,6 +46,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.common.utils.LogContext;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,7 +72,7 @@ final class GuardedClients {
 
     @SuppressWarnings("unchecked") // Reflection loses the type arguments, which the serializers of the properties have.
     Producer<byte[], byte[]> newProducer(Map<String, Object> properties) {
-        ProducerConfig config = new ProducerConfig(properties);
+        ProducerConfig config = new ProducerConfig(withLogin(properties));
         ProducerMetadata metadata = new ProducerMetadata(
                 config.getLong("retry.backoff.ms"),
                 config.getLong("retry.backoff.max.ms"),
@@ -97,7 +104,7 @@ final class GuardedClients {
     }
 
     Admin newAdmin() {
-        AdminClientConfig config = new AdminClientConfig(ClientProperties.ofAdmin(settings));
+        AdminClientConfig config = new AdminClientConfig(withLogin(ClientProperties.ofAdmin(settings)));
         AdminMetadataManager metadata = new AdminMetadataManager(
                 log, config.getLong("retry.backoff.ms"), config.getLong("metadata.max.age.ms"), false);
         List<InetSocketAddress> bootstrap = ClientUtils.parseAndValidateAddresses(config);
@@ -114,6 +121,28 @@ final class GuardedClients {
             return (Admin) create.invoke(null, config, metadata, network, Time.SYSTEM);
         } catch (ReflectiveOperationException e) {
             throw notCreated(network, e);
+        }
+    }
+
+    private Map<String, Object> withLogin(Map<String, Object> properties) {
+        Map<String, Object> all = new HashMap<>(properties);
+        settings.access().iam().ifPresent(login -> {
+            // This fails with the reason, which the client would not pass on.
+            signer(login);
+            all.putAll(IamCallbacks.properties(() -> signer(login)));
+        });
+        return all;
+    }
+
+    private AwsSigner signer(IamLogin login) {
+        String broker = settings.access().brokers().get(0);
+        try {
+            return login.signerFor(new EndpointAddress(true, Utils.getHost(broker), Utils.getPort(broker), ""));
+        } catch (IllegalArgumentException notListed) {
+            throw KnownFailure.misconfigured(String.valueOf(notListed.getMessage()));
+        } catch (AwsIdentity.Unavailable e) {
+            refusal.complete(KnownFailure.unavailable(String.valueOf(e.getMessage())));
+            throw refusal.join();
         }
     }
 
@@ -169,7 +198,7 @@ final class GuardedClients {
         return future.get();
     }
 
-    /** Returns the refusal of an address if there was one, because the client reports it only as a timeout. */
+    /** Returns the refusal of an address or of credentials if there was one, because the client does not report its reason. */
     Throwable causeOf(Throwable failure) {
         return refusal.isDone() ? refusal.join() : failure;
     }
@@ -203,15 +232,24 @@ final class GuardedClients {
         @Override
         public void connect(String id, InetSocketAddress target, int sendBufferBytes, int receiveBufferBytes)
                 throws IOException {
-            InetAddress address = target.getAddress();
-            if (address == null || !settings.access().addresses().test(address)) {
-                String reason = "the broker " + target.getHostString() + ":" + target.getPort()
-                        + " has an address that is not public; allow its network in webhooks.allowed_networks of each"
-                        + " node, or correct 'brokers' or the broker's advertised.listeners";
-                refusal.complete(KnownFailure.misconfigured(reason));
-                throw new IOException(reason);
+            Optional<String> reason = refusalOf(target);
+            if (reason.isPresent()) {
+                refusal.complete(KnownFailure.misconfigured(reason.get()));
+                throw new IOException(reason.get());
             }
             super.connect(id, target, sendBufferBytes, receiveBufferBytes);
+        }
+
+        private Optional<String> refusalOf(InetSocketAddress target) {
+            InetAddress address = target.getAddress();
+            if (address == null || !settings.access().addresses().test(address)) {
+                return Optional.of("the broker " + target.getHostString() + ":" + target.getPort()
+                        + " has an address that is not public; allow its network in webhooks.allowed_networks of each"
+                        + " node, or correct 'brokers' or the broker's advertised.listeners");
+            }
+            // A token of IAM is valid at any broker, so each one that gets it must be listed.
+            EndpointAddress broker = new EndpointAddress(true, target.getHostString(), target.getPort(), "");
+            return settings.access().iam().flatMap(login -> login.credentials().refusal(broker));
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.destinations.kafka;
 
+import dev.penstock.broker.features.destinations.types.IamLogin;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +15,11 @@ import java.util.regex.Pattern;
  * @param addresses says which addresses the client may connect to
  */
 public record KafkaAccess(
-        List<String> brokers, Optional<Tls> tls, Optional<Sasl> sasl, Predicate<InetAddress> addresses) {
+        List<String> brokers,
+        Optional<Tls> tls,
+        Optional<Sasl> sasl,
+        Optional<IamLogin> iam,
+        Predicate<InetAddress> addresses) {
 
     private static final Pattern BROKER =
             Pattern.compile("(?:[A-Za-z0-9._-]{1,253}|\\[[0-9A-Fa-f:.]{2,45}]):(\\d{1,5})");
@@ -22,6 +27,9 @@ public record KafkaAccess(
     public KafkaAccess {
         brokers = List.copyOf(brokers);
         brokers.forEach(KafkaAccess::checkBroker);
+        if (sasl.isPresent() && iam.isPresent()) {
+            throw new IllegalArgumentException("expected 'iam' or 'sasl', but not both");
+        }
         if (brokers.isEmpty()) {
             throw new IllegalArgumentException("expected at least one host:port in 'brokers'");
         }

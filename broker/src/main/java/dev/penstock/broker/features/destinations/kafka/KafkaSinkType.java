@@ -12,6 +12,7 @@ import dev.penstock.broker.expressions.formats.MessageShape;
 import dev.penstock.broker.features.destinations.kafka.RecordRules.Envelope;
 import dev.penstock.broker.features.destinations.types.Destination;
 import dev.penstock.broker.features.destinations.types.EventTexts;
+import dev.penstock.broker.features.destinations.types.IamLogin;
 import dev.penstock.broker.features.destinations.types.SinkConfig;
 import dev.penstock.broker.features.destinations.types.SinkPorts;
 import dev.penstock.broker.features.destinations.types.SinkType;
@@ -181,7 +182,9 @@ public final class KafkaSinkType implements SinkType {
                 TLS_KEY,
                 SASL,
                 USER,
-                PASSWORD);
+                PASSWORD,
+                IamLogin.IAM,
+                IamLogin.REGION);
     }
 
     @Override
@@ -200,7 +203,8 @@ public final class KafkaSinkType implements SinkType {
 
     static KafkaSettings settingsOf(SinkConfig config, SinkPorts ports) {
         return new KafkaSettings(
-                new KafkaAccess(config.get(BROKERS), tls(config), sasl(config), ports.addresses()),
+                new KafkaAccess(
+                        config.get(BROKERS), tls(config), sasl(config), IamLogin.of(config, ports), ports.addresses()),
                 config.find(TRANSACTIONAL_ID).orElse("penstock-" + config.cluster() + "-" + config.name()),
                 KafkaSettings.ExactlyOnce.valueOf(config.get(EXACTLY_ONCE).toUpperCase(Locale.ROOT)),
                 records(config),

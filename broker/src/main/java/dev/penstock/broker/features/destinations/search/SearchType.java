@@ -15,10 +15,11 @@ import dev.penstock.broker.expressions.transforms.Transform;
 import dev.penstock.broker.expressions.transforms.TransformFailed;
 import dev.penstock.broker.features.destinations.search.SearchSettings.Credentials;
 import dev.penstock.broker.features.destinations.search.SearchSettings.Mapping;
-import dev.penstock.broker.features.destinations.types.CopySettings;
 import dev.penstock.broker.features.destinations.search.SearchSettings.Numbers;
+import dev.penstock.broker.features.destinations.types.CopySettings;
 import dev.penstock.broker.features.destinations.types.Destination;
 import dev.penstock.broker.features.destinations.types.EventTexts;
+import dev.penstock.broker.features.destinations.types.IamLogin;
 import dev.penstock.broker.features.destinations.types.SinkConfig;
 import dev.penstock.broker.features.destinations.types.SinkPorts;
 import dev.penstock.broker.features.destinations.types.SinkType;
@@ -100,6 +101,9 @@ public record SearchType(String name, String product, SearchEngine engine) imple
         if (engine == SearchEngine.MEILISEARCH) {
             all.add(NUMERIC);
         }
+        if (equals(OPENSEARCH)) {
+            all.addAll(List.of(IamLogin.IAM, IamLogin.REGION));
+        }
         return List.copyOf(all);
     }
 
@@ -155,13 +159,29 @@ public record SearchType(String name, String product, SearchEngine engine) imple
                         : Mapping.DEFAULT.layout(),
                 numbers(config));
         SearchSettings settings = new SearchSettings(endpoint, credentials(config), mapping, config.timeoutMillis());
-        SearchHttp requests = new SearchRequests(ports.http());
+        SearchHttp requests = http(config, ports);
         Lock writes = ports.writes().of(config.name());
         return new Destination(
                         origin + endpoint.getRawPath(),
                         config.limits(BATCH_BYTES, 1, true),
                         () -> engine.sink(settings, requests.holding(writes)))
                 .withCopy(() -> engine.copy(settings, requests, writes));
+    }
+
+    private SearchHttp http(SinkConfig config, SinkPorts ports) {
+        SearchHttp plain = new SearchRequests(ports.http());
+        Optional<IamLogin> login = IamLogin.of(config, ports);
+        if (login.isEmpty()) {
+            return plain;
+        }
+        if (config.find(USER).isPresent() || config.find(apiKey()).isPresent()) {
+            throw new IllegalArgumentException("expected 'iam' without 'user' and 'api_key'");
+        }
+        require(
+                !EndpointAddress.of(config.get(ENDPOINT)).host().contains(".aoss."),
+                "a domain, because OpenSearch Serverless lacks requests that the sink needs,",
+                ENDPOINT.name());
+        return new SignedRequests(plain, login.get());
     }
 
     private Numbers numbers(SinkConfig config) {

@@ -7,10 +7,13 @@ import static org.awaitility.Awaitility.await;
 import dev.penstock.broker.features.destinations.kafka.KafkaAccess.Mechanism;
 import dev.penstock.broker.features.destinations.kafka.KafkaAccess.Sasl;
 import dev.penstock.broker.features.destinations.kafka.KafkaAccess.Tls;
+import dev.penstock.broker.features.destinations.types.IamLogin;
+import dev.penstock.broker.features.destinations.types.TestLogins;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Outcome.Fault;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.TestEvents;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +30,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -193,5 +197,19 @@ class KafkaAccessTest {
 
         assertThat(outcome.fault()).isEqualTo(Fault.DESTINATION);
         assertThat(outcome.reason()).contains("'tls'");
+    }
+
+    @Test
+    void shouldLogInWithIamAtListedBrokersOnly(@TempDir Path directory) throws Exception {
+        TestSettings settings = new TestSettings(kafka.saslPort);
+        settings.tls = new Tls(Optional.of(kafka.identity.certificates()), Optional.empty());
+        settings.iam = TestLogins.allowing("127.0.0.1", directory);
+        assertThat(settings.send(order)).containsExactly(ACCEPTED);
+
+        settings.iam = new IamLogin(settings.iam.credentials(), Optional.of("eu-west-1"), settings.iam.clock());
+        assertStops(settings.check(), "kafka-cluster:Connect", "'region'");
+
+        settings.iam = TestLogins.allowing("localhost", directory);
+        assertStops(settings.check(), "add 127.0.0.1 to aws.sinks");
     }
 }

@@ -114,6 +114,9 @@ class KafkaSinkTypeTest {
                     {"transactional_id":"a\\nb"}                           | 'transactional_id'
                     {"user":"u","password":"p"}                            | 'sasl'
                     {"sasl":"plain","user":"u","password":"a\\u0000b"}     | NUL
+                    {"iam":true,"sasl":"plain","user":"u","password":"p"}  | but not both
+                    {"region":"eu-west-1"}                                 | set 'iam'
+                    {"iam":true,"region":"a.example/"}                     | a region
                     {"tls_key":"-----BEGIN PRIVATE KEY-----"}              | 'tls_certificate'
                     {"tls_ca":"-----BEGIN CERTIFICATE-----"}               | 'tls_ca'
                     """)

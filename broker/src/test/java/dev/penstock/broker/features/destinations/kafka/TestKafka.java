@@ -3,6 +3,7 @@ package dev.penstock.broker.features.destinations.kafka;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -25,6 +26,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -44,7 +46,7 @@ final class TestKafka implements AutoCloseable {
     final int plainPort = freePort();
     /** Demands a client certificate. */
     final int tlsPort = freePort();
-    /** Has PLAIN for the users admin and writer, whose passwords are their names and "-secret", and SCRAM. It has TLS too. */
+    /** Has PLAIN for the users admin and writer, whose passwords are their names and "-secret", SCRAM and IAM. It has TLS too. */
     final int saslPort = freePort();
     /** This listener advertises the port of the relay. */
     final int relayedPort = freePort();
@@ -107,7 +109,7 @@ final class TestKafka implements AutoCloseable {
                 "-XX:TieredStopAtLevel=1",
                 "-XX:ReservedCodeCacheSize=240m",
                 "-cp",
-                SERVER.resolve("target/lib") + "/*",
+                SERVER.resolve("target/lib") + "/*" + File.pathSeparator + "target/test-classes",
                 SERVER.resolve("KafkaServer.java").toString(),
                 directory.toString(),
                 Integer.toString(plainPort),
@@ -127,7 +129,10 @@ final class TestKafka implements AutoCloseable {
                 "ssl.keystore.password=" + STORE_PASSWORD,
                 "ssl.truststore.location=" + store,
                 "ssl.truststore.password=" + STORE_PASSWORD,
-                "sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256,SCRAM-SHA-512",
+                "sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-256,SCRAM-SHA-512,OAUTHBEARER",
+                "listener.name.sasl_ssl.oauthbearer.sasl.jaas.config=" + OAuthBearerLoginModule.class.getName()
+                        + " required;",
+                "listener.name.sasl_ssl.oauthbearer.sasl.server.callback.handler.class=" + MskValidator.class.getName(),
                 "listener.name.sasl_ssl.plain.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule"
                         + " required user_admin=\"admin-secret\" user_writer=\"writer-secret\";",
                 scram("scram-sha-256"),

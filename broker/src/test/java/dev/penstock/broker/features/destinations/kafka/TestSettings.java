@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.destinations.kafka;
 
+import dev.penstock.broker.features.destinations.types.IamLogin;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Sequence;
 import dev.penstock.sinks.SinkBatch;
@@ -22,6 +23,7 @@ final class TestSettings {
     String broker;
     KafkaAccess.Tls tls;
     KafkaAccess.Sasl sasl;
+    IamLogin iam;
     Predicate<InetAddress> addresses = InetAddress::isLoopbackAddress;
     Function<SinkEvent, String> topic;
     Function<SinkEvent, String> key;
@@ -49,7 +51,12 @@ final class TestSettings {
 
     KafkaSettings build() {
         return new KafkaSettings(
-                new KafkaAccess(List.of(broker), Optional.ofNullable(tls), Optional.ofNullable(sasl), addresses),
+                new KafkaAccess(
+                        List.of(broker),
+                        Optional.ofNullable(tls),
+                        Optional.ofNullable(sasl),
+                        Optional.ofNullable(iam),
+                        addresses),
                 name,
                 exactlyOnce,
                 new RecordRules(

@@ -1,0 +1,55 @@
+package dev.penstock.broker.features.destinations.types;
+
+import dev.penstock.broker.base.aws.AwsHosts;
+import dev.penstock.broker.base.aws.AwsKeys;
+import dev.penstock.broker.base.aws.AwsSigner;
+import dev.penstock.broker.base.aws.SinkCredentials;
+import dev.penstock.broker.base.httpclient.EndpointAddress;
+import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.ValueType;
+import java.time.Clock;
+import java.util.Optional;
+
+/**
+ * Lets a sink log in with the node's credentials for AWS. Thread-safe.
+ *
+ * @param region is present if the sink's settings name one
+ */
+public record IamLogin(SinkCredentials credentials, Optional<String> region, Clock clock) {
+
+    public static final Setting<Boolean> IAM = Setting.tagged(
+                    21, 6, "iam", ValueType.flag(), "Whether the sink logs in with the node's credentials for AWS.")
+            .byDefault(false);
+
+    public static final Setting<String> REGION = Setting.tagged(
+            22,
+            6,
+            "region",
+            ValueType.text(
+                    "REGION",
+                    (text, name) ->
+                            ValueType.require(text.matches("[a-z0-9-]{1,40}"), "a region such as eu-west-1", name)),
+            "The region for iam. Without this, it is the one in the name of the host, or else that of the node.");
+
+    /** Returns nothing unless the settings ask for IAM. */
+    public static Optional<IamLogin> of(SinkConfig config, SinkPorts ports) {
+        if (config.get(IAM)) {
+            return Optional.of(new IamLogin(ports.aws(), config.find(REGION), ports.wallClock()));
+        }
+        if (config.find(REGION).isPresent()) {
+            throw new IllegalArgumentException("'region' applies only to a login with IAM; set 'iam' too");
+        }
+        return Optional.empty();
+    }
+
+    /** Returns a signer for one request or login. It blocks and throws as {@link SinkCredentials#keys} does. */
+    public AwsSigner signerFor(EndpointAddress server) {
+        AwsKeys keys = credentials.keys(server);
+        return new AwsSigner(
+                keys,
+                region.or(() -> AwsHosts.region(server.host()))
+                        .or(credentials::region)
+                        .orElseThrow(),
+                clock);
+    }
+}
