@@ -106,19 +106,20 @@ final class KafkaDestination implements SinkDestination {
         for (String sink : List.of(FOLDED, SPREAD)) {
             Set<Long> all = new HashSet<>();
             for (String table : SinkWorkload.TABLES) {
-                Map<String, List<Long>> offsetsOfKeys = new HashMap<>();
+                Map<Integer, List<Long>> offsetsOfPartitions = new HashMap<>();
                 for (ConsumerRecord<String, String> record : read(sink, table)) {
-                    offsetsOfKeys
-                            .computeIfAbsent(record.key(), key -> new ArrayList<>())
+                    offsetsOfPartitions
+                            .computeIfAbsent(record.partition(), partition -> new ArrayList<>())
                             .add(offsetOf(record));
-                    all.add(offsetOf(record));
+                    if (record.value() != null) {
+                        assertThat(all.add(offsetOf(record)))
+                                .as("event %d is at %s once", offsetOf(record), sink)
+                                .isTrue();
+                    }
                 }
-                offsetsOfKeys.forEach((key, offsets) -> {
-                    // An event may come again, but then all later ones of its key must follow it.
-                    List<Long> first = offsets.stream().distinct().toList();
-                    assertThat(first).as("%s of %s at %s", key, table, sink).isSorted();
-                    assertThat(offsets).as("%s of %s at %s", key, table, sink).endsWith(first.get(first.size() - 1));
-                });
+                offsetsOfPartitions.forEach((partition, offsets) -> assertThat(offsets)
+                        .as("partition %d of %s at %s", partition, table, sink)
+                        .isSorted());
             }
             assertThat((long) all.size()).as("events at " + sink).isEqualTo(events);
         }

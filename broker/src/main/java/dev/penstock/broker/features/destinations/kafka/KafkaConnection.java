@@ -1,6 +1,7 @@
 package dev.penstock.broker.features.destinations.kafka;
 
 import dev.penstock.broker.features.destinations.types.AssumedVersions;
+import dev.penstock.broker.features.destinations.types.Leadership;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SinkBatch;
@@ -115,7 +116,9 @@ final class KafkaConnection implements AutoCloseable {
         }
         TransactionalWriter writer = new TransactionalWriter(producer, settings.transactionalId());
         writer.fence();
-        leadership.confirm();
+        if (!leadership.isConfirmed()) {
+            throw new KnownFailure(Leadership.UNCONFIRMED);
+        }
         if (guarantee == Guarantee.EXACTLY_ONCE) {
             writer.keepPosition(clients, admin);
         }

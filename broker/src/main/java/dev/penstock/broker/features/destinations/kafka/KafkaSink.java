@@ -3,6 +3,7 @@ package dev.penstock.broker.features.destinations.kafka;
 import static java.util.Objects.requireNonNull;
 
 import dev.penstock.broker.features.destinations.kafka.KafkaSettings.ExactlyOnce;
+import dev.penstock.broker.features.destinations.types.Leadership;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkBatch;
@@ -15,16 +16,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes events to Kafka in the order of the log. A producer has one transaction at a time, and a commit takes several round trips, so a
  * thread of this sink puts all batches that wait into the next one.
  */
 public final class KafkaSink implements Sink {
-
-    private static final Logger LOG = LoggerFactory.getLogger(KafkaSink.class);
 
     private static final List<Outcome> DEFERRED = List.of(Outcome.deferred("the event waits for an earlier one"));
 
@@ -39,6 +36,7 @@ public final class KafkaSink implements Sink {
     private final BlockingQueue<Job> waiting = new LinkedBlockingQueue<>();
     private final Thread writer;
     private volatile boolean closed;
+    private volatile List<String> warnings = List.of();
 
     // These belong to the caller until the writer is started, and to the writer afterwards.
     private long term;
@@ -87,6 +85,11 @@ public final class KafkaSink implements Sink {
         return CompletableFuture.completedFuture(outcome);
     }
 
+    @Override
+    public List<String> warnings() {
+        return warnings;
+    }
+
     private KafkaConnection connectForCheck() throws ExecutionException, InterruptedException {
         try {
             return KafkaConnection.open(settings, guarantee);
@@ -116,7 +119,7 @@ public final class KafkaSink implements Sink {
     private KafkaConnection connect() throws ExecutionException, InterruptedException {
         KafkaConnection opened = KafkaConnection.open(settings, guarantee);
         connection = opened;
-        records = opened.takeOver(new Leadership(() -> confirmLeader.apply(term), settings.clientTimeoutMillis()));
+        records = opened.takeOver(new Leadership(confirmLeader, term, settings.clientTimeoutMillis()));
         return opened;
     }
 
@@ -127,10 +130,6 @@ public final class KafkaSink implements Sink {
                 return call.run();
             } catch (Guarantee.Refused refused) {
                 guarantee = weakerAfter(refused);
-                LOG.warn(
-                        "The Kafka sink with the id {} can write events twice after a failure, because {}",
-                        settings.transactionalId(),
-                        refused.getMessage());
                 disconnect();
                 if (closed) {
                     throw new InterruptedException();
@@ -143,6 +142,8 @@ public final class KafkaSink implements Sink {
         if (settings.exactlyOnce() == ExactlyOnce.REQUIRED) {
             throw refused;
         }
+        warnings = List.of("events can be written twice after a failure, because " + refused.getMessage()
+                + "; correct this and restart the sink with pause and resume, or set 'exactly_once' to off");
         return refused.weaker;
     }
 
@@ -199,6 +200,7 @@ public final class KafkaSink implements Sink {
         List<List<Outcome>> outcomes = due.isEmpty()
                 ? List.of()
                 : outcomesOf(due.stream().map(Job::batch).toList());
+        jobs.get(0).batch.tables().warn(warnings);
         for (int i = 0; i < outcomes.size(); i++) {
             List<Outcome> own = outcomes.get(i);
             if (!own.get(own.size() - 1).isAccepted()) {

@@ -9,7 +9,7 @@ final class KnownFailure extends RuntimeException {
 
     private final transient Outcome outcome;
 
-    private KnownFailure(Outcome outcome) {
+    KnownFailure(Outcome outcome) {
         super(outcome.reason(), null, false, false);
         this.outcome = outcome;
     }

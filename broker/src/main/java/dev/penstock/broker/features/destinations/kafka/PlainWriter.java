@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.destinations.kafka;
 
+import dev.penstock.broker.features.destinations.types.Leadership;
 import dev.penstock.sinks.SinkBatch;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +24,9 @@ record PlainWriter(Producer<byte[], byte[]> producer, Leadership leadership) imp
     @Override
     public void write(List<ProducerRecord<byte[], byte[]>> records, Optional<Position> position)
             throws ExecutionException, InterruptedException {
-        leadership.confirm();
+        if (!leadership.isConfirmed()) {
+            throw new KnownFailure(Leadership.UNCONFIRMED);
+        }
         List<Future<RecordMetadata>> sent = records.stream().map(producer::send).toList();
         producer.flush();
         for (Future<RecordMetadata> confirmation : sent) {

@@ -3,13 +3,17 @@ package dev.penstock.broker.features.destinations.search;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.penstock.broker.features.destinations.search.SearchHttp.Response;
+import dev.penstock.broker.features.destinations.types.Leadership;
 import dev.penstock.sinks.Outcome;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Makes the requests of one sink, all within the timeout of their batch. For one thread. */
 final class Api {
@@ -26,6 +30,7 @@ final class Api {
     private final LongSupplier nanoClock;
     private final long timeoutMillis;
     private long startNanos;
+    private @Nullable Leadership leadership;
 
     Api(
             SearchSettings settings,
@@ -48,6 +53,11 @@ final class Api {
 
     Statuses statuses() {
         return statuses;
+    }
+
+    /** Has the leadership confirmed right before each later write, for a server that cannot refuse a former leader. */
+    void writeOnlyAsLeader(LongFunction<CompletableFuture<?>> confirmLeader, long term) {
+        leadership = new Leadership(confirmLeader, term, timeoutMillis / 5);
     }
 
     void startTimeout() {
@@ -89,6 +99,9 @@ final class Api {
         }
         try {
             URI url = URI.create(endpoint + path);
+            if (leadership != null && !method.equals("GET") && !leadership.isConfirmed()) {
+                throw new RequestFailed(Leadership.UNCONFIRMED);
+            }
             return whole(
                     http.send(new SearchHttp.Request(method, url, all, body, remainingMillis, maxBytes)), maxBytes);
         } catch (InterruptedException e) {

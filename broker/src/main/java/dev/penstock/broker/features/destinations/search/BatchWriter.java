@@ -4,15 +4,14 @@ import dev.penstock.broker.features.destinations.search.SearchServer.Stored;
 import dev.penstock.sinks.BatchMemory;
 import dev.penstock.sinks.Outcome;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.NavigableMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Writes the changes of one batch, and finds the events that are at fault if the server refuses some. For one thread. */
+/** Writes the changes of one batch, and finds the first event that is at fault. It sends no later change once it knows that event. For one thread. */
 final class BatchWriter {
 
     /** Stored documents can be far larger than their events, so these limits bound the memory that a batch needs. */
@@ -27,18 +26,20 @@ final class BatchWriter {
     private final SearchServer server;
     private final BatchMemory memory;
     private final Map<Address, Long> confirmed;
-    private final Map<Long, Outcome> refused;
-    /** Later changes of these documents wait, because an earlier one has not been applied. */
-    private final Set<Address> blocked = new HashSet<>();
+    private final NavigableMap<Long, Outcome> refused;
 
     /** Memory is reserved for stored documents of this size. */
     private int readBytes = BatchMemory.FREE_BYTES;
 
     /**
      * @param confirmed has and gets the offset up to which the server has confirmed the changes of each document
-     * @param refused gets the outcome for the offset of each event that is at fault
+     * @param refused has and gets the outcome for the offset of each event that is at fault
      */
-    BatchWriter(SearchServer server, BatchMemory memory, Map<Address, Long> confirmed, Map<Long, Outcome> refused) {
+    BatchWriter(
+            SearchServer server,
+            BatchMemory memory,
+            Map<Address, Long> confirmed,
+            NavigableMap<Long, Outcome> refused) {
         this.server = server;
         this.memory = memory;
         this.confirmed = confirmed;
@@ -53,19 +54,18 @@ final class BatchWriter {
     void write(List<Change> changes) {
         for (List<Change> round : Rounds.of(
                 changes.stream().filter(change -> !isConfirmed(change)).toList())) {
-            if (round.get(0) instanceof Change.Truncate && !blocked.isEmpty()) {
-                return;
-            }
             writeRound(round);
         }
+    }
+
+    private boolean isDue(Change change) {
+        return refused.isEmpty() || change.offset() < refused.firstKey();
     }
 
     private void writeRound(List<Change> round) {
         Map<Address, List<Change>> byAddress = new LinkedHashMap<>();
         for (Change change : round) {
-            if (change.touched().stream().anyMatch(blocked::contains)) {
-                blocked.addAll(change.touched());
-            } else {
+            if (isDue(change)) {
                 byAddress
                         .computeIfAbsent(change.address(), address -> new ArrayList<>())
                         .add(change);
@@ -151,7 +151,12 @@ final class BatchWriter {
     }
 
     /** Halves a request until the server takes it, or until the document that is at fault is alone. */
-    private void splitting(List<Chain> chains, Consumer<List<Chain>> request) {
+    private void splitting(List<Chain> all, Consumer<List<Chain>> request) {
+        List<Chain> chains =
+                all.stream().filter(chain -> isDue(chain.changes.get(0))).toList();
+        if (chains.isEmpty()) {
+            return;
+        }
         try {
             request.accept(chains);
         } catch (RequestFailed failed) {
@@ -171,7 +176,6 @@ final class BatchWriter {
             halves(chain.changes).forEach(this::writeRound);
         } else {
             refused.put(chain.net.offset(), Outcome.invalid(outcome.reason()));
-            blocked.addAll(chain.changes.get(0).touched());
         }
     }
 

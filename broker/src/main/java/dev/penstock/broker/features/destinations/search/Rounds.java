@@ -47,14 +47,16 @@ final class Rounds {
     }
 
     /**
-     * Returns how many changes a server without versions can take before the earlier ones have been acknowledged. After a
+     * Returns how many changes a server without versions can take before the sink's position is stored. After a
      * move, only its target has the large values. If an earlier change of that target came again, it would destroy them.
+     *
+     * @param followsUnstored whether earlier batches can come again too, which may have changed any target
      */
-    static int repeatable(List<Change> changes) {
+    static int repeatable(List<Change> changes, boolean followsUnstored) {
         Set<Address> written = new HashSet<>();
         for (int i = 0; i < changes.size(); i++) {
             Change change = changes.get(i);
-            if (!written.add(change.address()) && change.isMove()) {
+            if ((!written.add(change.address()) || followsUnstored) && change.isMove()) {
                 return i;
             }
         }

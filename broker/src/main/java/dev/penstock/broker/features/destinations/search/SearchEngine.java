@@ -4,23 +4,30 @@ import dev.penstock.broker.features.destinations.types.Copy;
 import dev.penstock.sinks.Sink;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 
-/** The kinds of search server. This is the way into the package. */
+/** The kinds of search server. */
 public enum SearchEngine {
     /** Also OpenSearch. */
     ELASTICSEARCH,
     MEILISEARCH,
     TYPESENSE;
 
-    /** Returns a sink that is not open. Its calls block, and it takes one batch at a time. */
-    public Sink sink(SearchSettings settings, SearchHttp http) {
-        return sink(settings, http, System::nanoTime);
+    /** Returns the sink of a node that stays the leader. */
+    Sink sink(SearchSettings settings, SearchHttp http) {
+        return sink(settings, http, CompletableFuture::completedFuture, System::nanoTime);
     }
 
-    Sink sink(SearchSettings settings, SearchHttp http, LongSupplier nanoClock) {
+    /** Returns a sink that is not open. Its calls block, and it takes one batch at a time. */
+    Sink sink(
+            SearchSettings settings,
+            SearchHttp http,
+            LongFunction<CompletableFuture<?>> confirmLeader,
+            LongSupplier nanoClock) {
         Api api = api(settings, http, nanoClock);
-        return new SearchSink(api, server(api), mapper(settings));
+        return new SearchSink(api, server(api), mapper(settings), confirmLeader);
     }
 
     /** @param writes the lock that the sink holds during each of its requests */

@@ -13,9 +13,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
 /** Keeps the indexes of one server equal to their tables. It blocks, and writes one batch at a time. */
@@ -26,6 +29,7 @@ final class SearchSink implements Sink {
     private final Api api;
     private final SearchServer server;
     private final EventChanges mapper;
+    private final LongFunction<CompletableFuture<?>> confirmLeader;
     private final Map<List<String>, List<String>> keyColumns = new HashMap<>();
 
     /** Outlives a batch only if the destination fails, so that a batch which needs longer than the timeout gets done. */
@@ -33,14 +37,21 @@ final class SearchSink implements Sink {
 
     private long generation;
 
-    SearchSink(Api api, SearchServer server, EventChanges mapper) {
+    /** Whether a new leader may repeat earlier batches. The runner stores its position for certain only after a batch that is cut short. */
+    private boolean followsUnstored;
+
+    SearchSink(Api api, SearchServer server, EventChanges mapper, LongFunction<CompletableFuture<?>> confirmLeader) {
         this.api = api;
         this.server = server;
         this.mapper = mapper;
+        this.confirmLeader = confirmLeader;
     }
 
     @Override
     public Outcome open(long term) {
+        if (!server.hasVersions()) {
+            api.writeOnlyAsLeader(confirmLeader, term);
+        }
         return check().join();
     }
 
@@ -60,7 +71,7 @@ final class SearchSink implements Sink {
     public CompletableFuture<List<Outcome>> send(SinkBatch batch) {
         api.startTimeout();
 
-        Map<Long, Outcome> refused = new HashMap<>();
+        NavigableMap<Long, Outcome> refused = new TreeMap<>();
         List<SinkEvent> events = AssumedVersions.eventsOf(batch);
         List<List<Change>> byEvent =
                 events.stream().map(event -> changes(event, refused)).toList();
@@ -73,10 +84,8 @@ final class SearchSink implements Sink {
                     batch.origin().stream(),
                     all.stream().map(change -> change.address().index()).collect(Collectors.toSet()));
             declareFields(events, byEvent);
-            writer.write(server.hasVersions() ? all : all.subList(0, Rounds.repeatable(all)));
-            batch.events().stream()
-                    .filter(event -> event.action() == Action.SCHEMA)
-                    .forEach(new Migrations(server, mapper, batch.tables())::follow);
+            writer.write(server.hasVersions() ? all : all.subList(0, Rounds.repeatable(all, followsUnstored)));
+            followMigrations(batch, byEvent, writer, refused);
         } catch (RequestFailed failed) {
             // The writer has dealt with the faults of documents, so no event is to blame here.
             unconfirmed =
@@ -84,16 +93,30 @@ final class SearchSink implements Sink {
         }
         List<Outcome> outcomes = new ArrayList<>();
         for (int i = 0; i < byEvent.size(); i++) {
-            boolean isDone = batch.events().get(i).action() == Action.SCHEMA
+            boolean isDone = events.get(i).action() == Action.SCHEMA
                     ? unconfirmed.equals(DEFERRED)
                     : byEvent.get(i).stream().allMatch(writer::isConfirmed);
-            Outcome outcome = isDone ? Outcome.ACCEPTED : unconfirmed;
-            outcomes.add(refused.getOrDefault(batch.events().get(i).offset(), outcome));
+            outcomes.add(refused.getOrDefault(events.get(i).offset(), isDone ? Outcome.ACCEPTED : unconfirmed));
         }
         if (unconfirmed.equals(DEFERRED)) {
             confirmed.clear();
         }
+        followsUnstored = outcomes.stream().allMatch(Outcome::isAccepted);
         return CompletableFuture.completedFuture(outcomes);
+    }
+
+    /** Stops at the first event that is not written, because all after it come again. */
+    private void followMigrations(
+            SinkBatch batch, List<List<Change>> byEvent, BatchWriter writer, Map<Long, Outcome> refused) {
+        for (int i = 0; i < byEvent.size(); i++) {
+            SinkEvent event = batch.events().get(i);
+            if (refused.containsKey(event.offset()) || !byEvent.get(i).stream().allMatch(writer::isConfirmed)) {
+                return;
+            }
+            if (event.action() == Action.SCHEMA) {
+                new Migrations(server, mapper, batch.tables()).follow(event);
+            }
+        }
     }
 
     private void declareFields(List<SinkEvent> events, List<List<Change>> byEvent) {

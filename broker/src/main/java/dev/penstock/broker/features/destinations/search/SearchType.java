@@ -164,7 +164,7 @@ public record SearchType(String name, String product, SearchEngine engine) imple
         return new Destination(
                         origin + endpoint.getRawPath(),
                         config.limits(BATCH_BYTES, 1, true),
-                        () -> engine.sink(settings, requests.holding(writes)))
+                        () -> engine.sink(settings, requests.holding(writes), ports.confirmLeader(), System::nanoTime))
                 .withCopy(() -> engine.copy(settings, requests, writes));
     }
 
@@ -192,7 +192,7 @@ public record SearchType(String name, String product, SearchEngine engine) imple
         };
     }
 
-    /** An illegal name that does not depend on the event would make every event a dead letter. */
+    /** An illegal name that does not depend on the event would refuse every event. */
     private void checkConstant(String index) {
         Matcher literal = LITERAL.matcher(index);
         if (literal.matches()) {

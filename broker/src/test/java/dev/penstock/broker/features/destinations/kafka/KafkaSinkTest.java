@@ -317,6 +317,7 @@ class KafkaSinkTest {
         assertThat(send(sink, order(1)).join().get(0).reason()).contains("still the leader");
 
         assertThat(kafka.offsets(orders)).containsExactly(0L, 1L);
+        assertThat(sink.warnings()).singleElement().asString().contains("twice", "no transactions");
         settings.exactlyOnce = KafkaSettings.ExactlyOnce.REQUIRED;
         assertThat(settings.check().reason()).contains("no transactions", "'exactly_once'");
     }

@@ -172,7 +172,7 @@ class MeilisearchSinkTest extends SearchSinkContract {
 
     @Test
     void shouldBlameTheEventForJsonThatTheServerCannotRead() throws Exception {
-        List<Outcome> outcomes = send(
+        List<Outcome> outcomes = sendPastRefusals(
                 rows.insert("{'id':'a','deep':" + "[".repeat(200) + "]".repeat(200) + "}"),
                 rows.insert("{'id':'b','number':1e999}"),
                 rows.insert("{'id':'c'}"));

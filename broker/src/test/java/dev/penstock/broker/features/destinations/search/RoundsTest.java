@@ -55,9 +55,9 @@ class RoundsTest {
 
     @Test
     void shouldHoldBackAMoveToAKeyThatTheBatchHasChangedBefore() {
-        assertThat(Rounds.repeatable(changes(rows.delete(2), rows.move(1, "{'id':2}", "large"))))
+        assertThat(Rounds.repeatable(changes(rows.delete(2), rows.move(1, "{'id':2}", "large")), false))
                 .isEqualTo(1);
-        assertThat(Rounds.repeatable(changes(rows.delete(2), rows.move(1, "{'id':2}"))))
+        assertThat(Rounds.repeatable(changes(rows.delete(2), rows.move(1, "{'id':2}")), false))
                 .isEqualTo(3);
     }
 }

@@ -91,6 +91,17 @@ abstract class SearchSinkContract extends SinkContract {
         return send(newSink(), List.of(events));
     }
 
+    /** Sends as the runner does for a sink with dead letters, which goes on after each event that is refused. */
+    List<Outcome> sendPastRefusals(SinkEvent... events) throws Exception {
+        List<Outcome> all = new ArrayList<>();
+        while (all.size() < events.length) {
+            List<Outcome> outcomes = send(newSink(), List.of(events).subList(all.size(), events.length));
+            long accepted = outcomes.stream().takeWhile(Outcome::isAccepted).count();
+            outcomes.stream().limit(accepted + 1).forEach(all::add);
+        }
+        return all;
+    }
+
     void write(Mapping mapping, SinkEvent... events) throws Exception {
         assertThat(send(sink(mapping, http()), List.of(events))).containsOnly(ACCEPTED);
     }
@@ -228,7 +239,7 @@ abstract class SearchSinkContract extends SinkContract {
     void shouldRefuseOnlyTheBadEventsOfABatchAndQuoteNoValue() throws Exception {
         write(rows.insert("{'id':'good','shape':{'a':1}}"));
 
-        List<Outcome> outcomes = send(
+        List<Outcome> outcomes = sendPastRefusals(
                 rows.insert("{'id':'a'}"),
                 rows.insert(refusedRow("b")),
                 rows.insert("{'id':'c'}"),
@@ -255,7 +266,7 @@ abstract class SearchSinkContract extends SinkContract {
 
     @Test
     void shouldNameTheLimitForAnEventThatIsTooLarge() throws Exception {
-        List<Outcome> outcomes = send(
+        List<Outcome> outcomes = sendPastRefusals(
                 rows.insert("{'id':'a'}"),
                 rows.insert("{'id':'b','large':'" + " ".repeat(1_050_000) + "'}"),
                 rows.insert("{'id':'c'}"));
@@ -279,11 +290,11 @@ abstract class SearchSinkContract extends SinkContract {
     }
 
     @Test
-    void shouldEqualTheTableAlthoughResponsesAndAcknowledgementsAreLost() throws Exception {
+    void shouldEqualTheTableAlthoughResponsesAndPositionsAreLost() throws Exception {
         assertEqualsTheTableUnderFaults(1, 60);
     }
 
-    /** Sends as the runner does: each batch begins with the first event that is not acknowledged. */
+    /** Sends as the runner does: it stores its position now and then, and after each batch that is cut short. */
     void assertEqualsTheTableUnderFaults(long seed, int count) throws Exception {
         Random random = new Random(seed);
         Workload workload = new Workload(random, count);
@@ -293,16 +304,20 @@ abstract class SearchSinkContract extends SinkContract {
             return !request.method().equals("GET") && network.nextInt(12) == 0 ? LOST : response;
         };
         Sink sink = sink(Mapping.DEFAULT, lossy);
-        List<SinkEvent> waiting = new ArrayList<>(workload.events);
-        while (!waiting.isEmpty()) {
-            List<Outcome> outcomes = send(sink, waiting.subList(0, Math.min(waiting.size(), 1 + random.nextInt(20))));
+        List<SinkEvent> log = workload.events;
+        int stored = 0;
+        int next = 0;
+        while (next < log.size()) {
+            List<Outcome> outcomes = send(sink, log.subList(next, Math.min(log.size(), next + 1 + random.nextInt(20))));
             assertThat(outcomes).noneMatch(Outcome::counts);
-            if (random.nextInt(3) == 0) {
+            int accepted =
+                    (int) outcomes.stream().takeWhile(Outcome::isAccepted).count();
+            next += accepted;
+            if (random.nextInt(4) == 0) {
                 sink = sink(Mapping.DEFAULT, lossy);
-            } else {
-                waiting.subList(0, (int)
-                                outcomes.stream().takeWhile(Outcome::isAccepted).count())
-                        .clear();
+                next = stored;
+            } else if (accepted < outcomes.size() || random.nextInt(3) == 0) {
+                stored = next;
             }
         }
         assertThat(documents("docs")).as("seed %d", seed).isEqualTo(workload.table);

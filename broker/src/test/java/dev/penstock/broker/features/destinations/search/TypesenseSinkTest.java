@@ -16,6 +16,7 @@ import dev.penstock.storage.model.Action;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -107,8 +108,11 @@ class TypesenseSinkTest extends SearchSinkContract {
             nanos.addAndGet(500_000_000);
             return server.send(request);
         };
-        Sink sink =
-                engine().sink(new SearchSettings(endpoint(), credentials(), Mapping.DEFAULT, 1_000), slow, nanos::get);
+        Sink sink = engine().sink(
+                        new SearchSettings(endpoint(), credentials(), Mapping.DEFAULT, 1_000),
+                        slow,
+                        CompletableFuture::completedFuture,
+                        nanos::get);
         List<SinkEvent> batch = List.of(rows.move("'a'", "{'id':'b'}", "large"));
 
         assertThat(send(sink, batch))
@@ -152,5 +156,33 @@ class TypesenseSinkTest extends SearchSinkContract {
             assertThat(outcome.fault()).isEqualTo(fault);
             assertThat(outcome.reason()).doesNotContain("secret");
         });
+    }
+
+    @Test
+    void shouldWriteNothingAsAFormerLeader() throws Exception {
+        AtomicLong currentTerm = new AtomicLong(1);
+        Sink sink = engine().sink(
+                        new SearchSettings(endpoint(), credentials(), Mapping.DEFAULT, TIMEOUT_MILLIS),
+                        server,
+                        term -> term == currentTerm.get()
+                                ? CompletableFuture.completedFuture(term)
+                                : CompletableFuture.failedFuture(new IllegalStateException()),
+                        System::nanoTime);
+        sink.open(1);
+        send(sink, List.of(rows.insert("{'id':'a'}")));
+        currentTerm.set(2);
+
+        assertThat(send(sink, List.of(rows.delete("'a'"))).get(0).reason()).contains("still the leader");
+
+        assertDocs("{'id':'a'}");
+    }
+
+    @Test
+    void shouldWriteNothingAfterAnEventThatCannotBecomeADocument() throws Exception {
+        List<Outcome> outcomes =
+                send(rows.insert("{'id':'a'}"), rows.add(Action.INSERT, "docs", "", "{}", "{}"), rows.delete("'a'"));
+
+        assertThat(outcomes).extracting(Outcome::fault).containsExactly(Fault.NONE, Fault.INVALID_EVENT, Fault.EVENT);
+        assertDocs("{'id':'a'}");
     }
 }
