@@ -3,8 +3,8 @@ package dev.penstock.broker.features.destinations.search;
 import dev.penstock.broker.features.destinations.types.Copy;
 import dev.penstock.sinks.Sink;
 import java.util.Optional;
-import java.util.concurrent.locks.Lock;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.Lock;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 
