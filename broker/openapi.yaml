@@ -35,6 +35,8 @@ tags:
   description: "The stored events of each source, to read, search and follow."
 - name: dead letters
   description: Messages that have failed too often.
+- name: documents
+  description: "Derived tables, whose rows are joined from several tables."
 - name: tables
   description: "The columns of tables, their history, and types for their rows."
 - name: node
@@ -2018,6 +2020,311 @@ paths:
           $ref: "#/components/responses/Problem.WAIT_TIMEOUT.WAIT_FAILED"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+  /v1/documents:
+    get:
+      operationId: listDocuments
+      tags:
+      - documents
+      summary: List the definitions of documents with their progress.
+      security:
+      - bearer:
+        - view
+      - bearer:
+        - admin
+      responses:
+        "200":
+          description: "All definitions, by name."
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DocumentsList"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+    post:
+      operationId: createDocuments
+      tags:
+      - documents
+      summary: "Define documents, and begin to build the existing ones."
+      security:
+      - bearer:
+        - admin
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewDocuments"
+      responses:
+        "201":
+          description: The new definition.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DescribedDocuments"
+        "200":
+          description: The same definition exists already.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DescribedDocuments"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.UNKNOWN_STREAM"
+        "409":
+          $ref: "#/components/responses/Problem.SOURCE_CONFLICT.DOCUMENTS_CONFLICT.UPGRADE_UNFINISHED"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
+  /v1/documents/{documents}:
+    get:
+      operationId: describeDocuments
+      tags:
+      - documents
+      summary: Describe a definition of documents with its progress.
+      security:
+      - bearer:
+        - view
+      - bearer:
+        - admin
+      parameters:
+      - name: documents
+        in: path
+        schema:
+          type: string
+          pattern: "^[A-Za-z0-9_][A-Za-z0-9_-]{0,62}$"
+        required: true
+      responses:
+        "200":
+          description: The definition.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DescribedDocuments"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.NOT_FOUND"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+    delete:
+      operationId: deleteDocuments
+      tags:
+      - documents
+      summary: Delete a definition.
+      description: The stored documents stay in the stream.
+      security:
+      - bearer:
+        - admin
+      parameters:
+      - name: documents
+        in: path
+        schema:
+          type: string
+          pattern: "^[A-Za-z0-9_][A-Za-z0-9_-]{0,62}$"
+        required: true
+      responses:
+        "204":
+          description: The definition is deleted.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.NOT_FOUND"
+        "409":
+          $ref: "#/components/responses/Problem.DOCUMENTS_CONFLICT"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+    patch:
+      operationId: updateDocuments
+      tags:
+      - documents
+      summary: Change a definition.
+      description: Other tables or columns build all documents again.
+      security:
+      - bearer:
+        - admin
+      parameters:
+      - name: documents
+        in: path
+        schema:
+          type: string
+          pattern: "^[A-Za-z0-9_][A-Za-z0-9_-]{0,62}$"
+        required: true
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DocumentsChange"
+      responses:
+        "200":
+          description: The changed definition.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DescribedDocuments"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.NOT_FOUND"
+        "409":
+          $ref: "#/components/responses/Problem.SOURCE_CONFLICT.DOCUMENTS_CONFLICT"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
+  /v1/documents/{documents}/rebuild:
+    post:
+      operationId: rebuildDocuments
+      tags:
+      - documents
+      summary: "Read the foreign keys again, and build all documents again."
+      security:
+      - bearer:
+        - admin
+      parameters:
+      - name: documents
+        in: path
+        schema:
+          type: string
+          pattern: "^[A-Za-z0-9_][A-Za-z0-9_-]{0,62}$"
+        required: true
+      responses:
+        "200":
+          description: The definition.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DescribedDocuments"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.NOT_FOUND"
+        "409":
+          $ref: "#/components/responses/Problem.SOURCE_CONFLICT.DOCUMENTS_CONFLICT"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
+  /v1/documents/preview:
+    post:
+      operationId: previewNewDocuments
+      tags:
+      - documents
+      summary: "Check a tree of tables and read one document, without storing anything."
+      security:
+      - bearer:
+        - admin
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PreviewDocumentRequest"
+      responses:
+        "200":
+          description: The findings and the document.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DocumentPreview"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.UNKNOWN_STREAM"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
+  /v1/documents/{documents}/preview:
+    post:
+      operationId: previewDocuments
+      tags:
+      - documents
+      summary: "Check a stored definition, and read one document from Postgres."
+      security:
+      - bearer:
+        - admin
+      parameters:
+      - name: documents
+        in: path
+        schema:
+          type: string
+          pattern: "^[A-Za-z0-9_][A-Za-z0-9_-]{0,62}$"
+        required: true
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DocumentKey"
+      responses:
+        "200":
+          description: The findings and the document.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DocumentPreview"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.NOT_FOUND"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
   /v1/streams/{stream}/tables:
     get:
       operationId: listStreamTables
@@ -6022,6 +6329,24 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
+    Problem.NOT_FOUND:
+      description: Not found (`NOT_FOUND`).
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem.DOCUMENTS_CONFLICT:
+      description: Different documents have this name (`DOCUMENTS_CONFLICT`).
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem.SOURCE_CONFLICT.DOCUMENTS_CONFLICT.UPGRADE_UNFINISHED:
+      description: The state of the source does not allow this (`SOURCE_CONFLICT`). Different documents have this name (`DOCUMENTS_CONFLICT`). The cluster's upgrade is not finished (`UPGRADE_UNFINISHED`).
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
     Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE:
       description: The cluster has no leader at the moment (`NO_LEADER`). The request may or may not have been applied (`OUTCOME_UNKNOWN`). The node is overloaded (`OVERLOADED`). The source database does not answer (`SOURCE_UNAVAILABLE`).
       headers:
@@ -6029,6 +6354,12 @@ components:
           description: The seconds to wait before the request is repeated.
           schema:
             type: string
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem.SOURCE_CONFLICT.DOCUMENTS_CONFLICT:
+      description: The state of the source does not allow this (`SOURCE_CONFLICT`). Different documents have this name (`DOCUMENTS_CONFLICT`).
       content:
         application/problem+json:
           schema:
@@ -6071,12 +6402,6 @@ components:
             $ref: "#/components/schemas/Problem"
     Problem.UPGRADE_UNFINISHED.MEMBER_CHANGE_REFUSED.MEMBER_CHANGE_RUNNING:
       description: The cluster's upgrade is not finished (`UPGRADE_UNFINISHED`). The members cannot be changed in this way (`MEMBER_CHANGE_REFUSED`). Another change of members is running (`MEMBER_CHANGE_RUNNING`).
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-    Problem.NOT_FOUND:
-      description: Not found (`NOT_FOUND`).
       content:
         application/problem+json:
           schema:
@@ -6379,6 +6704,7 @@ components:
           - group
           - webhook
           - sink
+          - documents
         since:
           type: string
           format: date-time
@@ -7311,6 +7637,85 @@ components:
       required:
       - messages
       - next
+    DescribedDocuments:
+      type: object
+      properties:
+        name:
+          type: string
+        stream:
+          type: string
+        table:
+          type: string
+          description: "The derived table, which a reader must name."
+        root:
+          type: string
+        columns:
+          type: array
+          items:
+            type: string
+        with:
+          type: array
+          items:
+            type: string
+        rate:
+          type: integer
+          format: int32
+        joins:
+          type: array
+          items:
+            $ref: "#/components/schemas/DocumentJoin"
+          description: What the entries of `with` were found to mean.
+        state:
+          type: string
+          enum:
+          - building
+          - live
+          - updating
+          - waiting
+          - broken
+          description: "The documents are `updating` during a large change, and `waiting` while a problem can pass by itself."
+        done:
+          type: integer
+          format: int64
+          description: The documents that unfinished builds and large changes have read.
+        estimated:
+          type: integer
+          format: int64
+          description: About how many they have to read in all.
+        lag_seconds:
+          type: number
+          description: The age of the oldest change that the builder has not read.
+        problem:
+          type: string
+          description: Why the documents are `waiting` or `broken`.
+        oversized:
+          type: array
+          items:
+            type: string
+          description: "The keys of the first documents that are too large for an event, each as the text of a JSON object."
+        warnings:
+          type: array
+          items:
+            type: string
+          description: "What the checks have found, in the response to a change."
+        withheld:
+          type: array
+          items:
+            type: string
+          description: The members that the key may not see. Missing if there are none.
+      required:
+      - name
+      - stream
+      - table
+      - root
+      - columns
+      - with
+      - rate
+      - joins
+      - state
+      - done
+      - estimated
+      - lag_seconds
     DescribedGroup:
       type: object
       properties:
@@ -7664,6 +8069,119 @@ components:
       - findings
       - applied
       - refused
+    DocumentFinding:
+      type: object
+      properties:
+        check:
+          type: string
+          enum:
+          - table
+          - publication
+          - privilege
+          - row_security
+          - index
+          - replica_identity
+          - query
+        status:
+          type: string
+          enum:
+          - fail
+          - warn
+          description: A definition with a finding that fails is refused.
+        text:
+          type: string
+          description: "What was found and why it matters, for people."
+        sql:
+          type: array
+          items:
+            type: string
+          description: "The statements that fix it, if there are any."
+      required:
+      - check
+      - status
+      - text
+      - sql
+    DocumentJoin:
+      type: object
+      properties:
+        member:
+          type: string
+          description: "The names of the members that lead to the table, with dots between them."
+        table:
+          type: string
+        many:
+          type: boolean
+          description: "True for an array, and false for an object."
+        "on":
+          type: string
+          description: "The condition, for people."
+      required:
+      - member
+      - table
+      - many
+      - "on"
+    DocumentKey:
+      type: object
+      properties:
+        key:
+          type: array
+          items:
+            type: string
+          maxItems: 32
+          description: "A text for each column of the root's key. By default, the first document is shown."
+      additionalProperties: false
+    DocumentPreview:
+      type: object
+      properties:
+        tables:
+          type: array
+          items:
+            $ref: "#/components/schemas/TableChoice"
+          description: "The tables of the tree, and those that foreign keys offer for it."
+        findings:
+          type: array
+          items:
+            $ref: "#/components/schemas/DocumentFinding"
+        document:
+          description: "It is left out if there is no such row, or if a finding says why."
+      required:
+      - tables
+      - findings
+    DocumentsChange:
+      type: object
+      description: "A member that is left out keeps its value, and a list replaces the present one."
+      properties:
+        root:
+          type: string
+          description: "The table of which each row is one document, as `schema.table`."
+        columns:
+          type: array
+          items:
+            type: string
+          maxItems: 1600
+          description: "The columns of the root, beside its key. By default, all that are published."
+        with:
+          type: array
+          items:
+            type: string
+          maxItems: 32
+          description: "The joined tables, each as `TABLE[.TABLE...] [on COLUMN [= COLUMN], ...] [as NAME] [(COLUMN, ...)]`."
+        rate:
+          type: integer
+          format: int32
+          minimum: 0
+          maximum: 10000000
+          description: "Documents a second for builds and large changes. With 0 a build has no limit, and a change has 10000."
+      additionalProperties: false
+    DocumentsList:
+      type: object
+      properties:
+        documents:
+          type: array
+          items:
+            $ref: "#/components/schemas/DescribedDocuments"
+      required:
+      - documents
     Dropped:
       type: object
       properties:
@@ -8645,6 +9163,41 @@ components:
           description: "Why the delivery has failed. The first 1,024 bytes become the `last_error` of each message."
       required:
       - receipts
+      additionalProperties: false
+    NewDocuments:
+      type: object
+      properties:
+        name:
+          type: string
+          pattern: "^[A-Za-z0-9_][A-Za-z0-9_-]{0,62}$"
+          description: The derived table is `documents.NAME`.
+        stream:
+          type: string
+          pattern: "^[A-Za-z0-9_-]{1,75}$"
+        root:
+          type: string
+          description: "The table of which each row is one document, as `schema.table`."
+        columns:
+          type: array
+          items:
+            type: string
+          maxItems: 1600
+          description: "The columns of the root, beside its key. By default, all that are published."
+        with:
+          type: array
+          items:
+            type: string
+          maxItems: 32
+          description: "The joined tables, each as `TABLE[.TABLE...] [on COLUMN [= COLUMN], ...] [as NAME] [(COLUMN, ...)]`."
+        rate:
+          type: integer
+          format: int32
+          minimum: 0
+          maximum: 10000000
+          description: "Documents a second for builds and large changes. With 0 a build has no limit, and a change has 10000. The default is `0`."
+      required:
+      - name
+      - root
       additionalProperties: false
     NewElasticsearchSink:
       type: object
@@ -9936,6 +10489,36 @@ components:
       required:
       - bytes
       - columns
+    PreviewDocumentRequest:
+      type: object
+      properties:
+        stream:
+          type: string
+          pattern: "^[A-Za-z0-9_-]{1,75}$"
+        root:
+          type: string
+          description: "The table of which each row is one document, as `schema.table`."
+        columns:
+          type: array
+          items:
+            type: string
+          maxItems: 1600
+          description: "The columns of the root, beside its key. By default, all that are published."
+        with:
+          type: array
+          items:
+            type: string
+          maxItems: 32
+          description: "The joined tables, each as `TABLE[.TABLE...] [on COLUMN [= COLUMN], ...] [as NAME] [(COLUMN, ...)]`."
+        key:
+          type: array
+          items:
+            type: string
+          maxItems: 32
+          description: "A text for each column of the root's key. By default, the first document is shown."
+      required:
+      - root
+      additionalProperties: false
     Problem:
       type: object
       properties:
@@ -9970,6 +10553,7 @@ components:
           - SOURCE_CONFLICT
           - BACKFILL_EXISTS
           - BACKFILL_CHANGED
+          - DOCUMENTS_CONFLICT
           - KEY_EXISTS
           - KEY_REVOKED
           - KEY_CHANGED
@@ -10227,6 +10811,7 @@ components:
           enum:
           - source
           - stream
+          - document
           - group
           - queue
           - webhook
@@ -11630,6 +12215,43 @@ components:
             $ref: "#/components/schemas/Stream"
       required:
       - streams
+    TableChoice:
+      type: object
+      properties:
+        path:
+          type: array
+          items:
+            type: string
+          description: The names of the members that lead to it. The root has none.
+        table:
+          type: string
+        many:
+          type: boolean
+          description: "True for an array, and false for an object."
+        joined:
+          type: boolean
+          description: False if it is only offered.
+        entry:
+          type: string
+          description: "The entry of `with` that joins it, without a list of columns."
+        columns:
+          type: array
+          items:
+            type: string
+          description: "The columns that the definition lists. If there are none, the documents have all."
+        all_columns:
+          type: array
+          items:
+            type: string
+          description: All columns of a table that is joined.
+      required:
+      - path
+      - table
+      - many
+      - joined
+      - entry
+      - columns
+      - all_columns
     TableDescription:
       type: object
       properties:

@@ -7,6 +7,7 @@ import {accessSuite} from './access.js';
 import {backupsSuite} from './backups.js';
 import {clusterSuite} from './cluster.js';
 import {consumersSuite} from './consumers.js';
+import {documentsSuite} from './documents.js';
 import {eventsSuite} from './events.js';
 import {freePorts, startDemo} from './programs.js';
 import {snippetsSuite} from './snippets.js';
@@ -39,6 +40,7 @@ describe('the console', () => {
     describe('with groups', () => consumersSuite(world));
     describe('with programs to copy', () => snippetsSuite(world));
     describe('with other keys', () => accessSuite(world));
+    describe('with documents', () => documentsSuite(world));
     describe('with backups', () => backupsSuite(world));
     describe('with a cluster that changes', () => clusterSuite(world));
 });

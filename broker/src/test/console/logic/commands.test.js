@@ -19,10 +19,13 @@ const definitions = Object.entries({database: 'text', password: 'text', tls_ca: 
     .map(([name, kind]) => ({name, kind, description: '', required: false, secret: name === 'password'}));
 const destination = {database: `postgresql://me:${SECRET}@db/copy`, password: SECRET, tls_ca: 'PEM', truncate: true, batch_size: 100};
 const sink = /** @type {Api.Group} */ ({name: 'copy', delivery: 'sink'});
+const tree = {root: 'public.a', columns: ['n'], with: ['b.c (x, y)']};
 const backfill = /** @type {Api.Backfill} */ ({source: 'crm', id: 3});
 
 const EXAMPLES = [
     actions.startBackupsOver(),
+    actions.previewTree('crm', tree), actions.createDocuments('docs', 'crm', tree), actions.updateDocuments('docs', {...tree, with: []}),
+    actions.previewDocuments('docs'), actions.rebuildDocuments('docs'), actions.deleteDocuments('docs'),
     actions.checkDatabase(database), actions.fixDatabase(database, [], role), actions.listTables(database), actions.addSource(database),
     actions.checkSource('crm'), actions.fixSource('crm', [], role), actions.addTable('crm', 'public.c', role),
     .../** @type {const} */ (['pause', 'resume', 'accept-gap', 'resync']).map((verb) => actions.controlSource('crm', verb)),

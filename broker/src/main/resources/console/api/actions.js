@@ -275,3 +275,24 @@ export const transferLeadership = (to) => post(['cluster', 'transfer-leader'], w
 
 /** @type {() => Api.Action<unknown>} */
 export const finalizeUpgrade = () => post(['cluster', 'finalize-upgrade'], words('cluster finalize-upgrade', []));
+
+/** @type {(stream: string, tree: Api.Tree) => Api.Action<Api.DocumentPreview>} */
+export const previewTree = (stream, tree) =>
+    ({...post(['documents', 'preview'], words('documents preview', [], {stream, ...tree}), {stream, ...tree}), rows: true});
+
+/** @type {(name: string) => Api.Action<Api.DocumentPreview>} */
+export const previewDocuments = (name) => ({...post(['documents', name, 'preview'], words('documents preview', [name]), {}), rows: true});
+
+/** @type {(name: string, stream: string, tree: Api.Tree) => Api.Action<Api.Documents>} */
+export const createDocuments = (name, stream, tree) =>
+    post(['documents'], words('documents add', [name], {stream, ...tree}), {name, stream, ...tree});
+
+/** An empty option clears its list. @type {(name: string, tree: Api.Tree) => Api.Action<Api.Documents>} */
+export const updateDocuments = (name, tree) => request('PATCH', ['documents', name], [...words('documents update', [name], {...tree}),
+    ...Object.entries(tree).filter(([, value]) => value.length === 0).map(([option]) => `--${option}=`)], tree);
+
+/** @type {(name: string) => Api.Action<Api.Documents>} */
+export const rebuildDocuments = (name) => post(['documents', name, 'rebuild'], words('documents rebuild', [name]), {});
+
+/** @type {(name: string) => Api.Action<unknown>} */
+export const deleteDocuments = (name) => request('DELETE', ['documents', name], words('documents delete', [name], {yes: true}));

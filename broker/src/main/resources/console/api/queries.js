@@ -98,3 +98,9 @@ export const keys = () => get(['keys']);
 
 /** @type {(query: QueryValues) => Api.Query<{entries: Api.AuditEntry[], unanswered: string[], next?: string | null}>} */
 export const audit = (query) => get(['audit'], {...query, limit: 50});
+
+/** @type {() => Api.Query<{documents: Api.Documents[]}>} */
+export const allDocuments = () => get(['documents']);
+
+/** @type {(name: string) => Api.Query<Api.Documents>} */
+export const documents = (name) => get(['documents', name]);

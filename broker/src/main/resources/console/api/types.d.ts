@@ -45,6 +45,11 @@ declare namespace Api {
     type Backfill = Schema<'Backfill'>;
     type Recipients = Schema<'BackfillRecipients'>;
 
+    type Documents = Schema<'DescribedDocuments'>;
+    type DocumentPreview = Schema<'DocumentPreview'>;
+    type TableChoice = Schema<'TableChoice'>;
+    type Tree = Pick<Documents, 'root' | 'columns' | 'with'>;
+
     type Stream = Schema<'Stream'>;
     type Retention = Form<'RetentionLimits'>;
     type TablePage = Schema<'TablePage'>;

@@ -88,7 +88,7 @@ export const Settings = component(({group}) => {
                     options: [['changes', 'Every change'], ['rows', 'The newest versions, and no deletes']]}),
                 Select({label: 'Retention', value: fields.retention, onChange: (retention) => set({retention}),
                     options: [['trim', 'Does not wait for it'], ['hold', 'Keeps its events']]})),
-            filterFields(published, fields.filter, (filter) => set({filter})),
+            filterFields(group.stream, published, fields.filter, (filter) => set({filter})),
             removalField(fields, group.delivery === 'sink', (removes) => set({removes})),
             change.filter && h('p.hint', 'A new filter applies to events that the group has not read yet. For older ones, seek back.',
                 group.delivery === 'sink' && ' A sink that keeps rows reads its tables again when the condition on them changes.'),

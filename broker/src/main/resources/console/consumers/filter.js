@@ -2,7 +2,7 @@
 import {useState} from 'preact/hooks';
 import * as actions from '../api/actions.js';
 import {useQuery, useSettled} from '../api/hooks.js';
-import {actionTag, gist, rowName} from '../events/parts.js';
+import {actionTag, gist, rowName, useDerivedTables} from '../events/parts.js';
 import {columnsOf, selectedTables} from '../logic/conditions.js';
 import {ACTIONS} from '../logic/events.js';
 import {count, counted} from '../logic/format.js';
@@ -20,11 +20,12 @@ const MATCHES_SHOWN = 5;
 export const tidy = ({tables, actions: chosen, where}) =>
     ({tables: tables?.length ? tables : undefined, actions: chosen?.length ? chosen : undefined, where: where?.trim() || undefined});
 
-/** @type {Component<{names: string[], chosen: string[], onChange: (tables: string[]) => void}>} */
-const Tables = component(({names, chosen, onChange}) => {
+/** @type {Component<{stream: string, names: string[], chosen: string[], onChange: (tables: string[]) => void}>} */
+const Tables = component(({stream, names, chosen, onChange}) => {
+    const derived = useDerivedTables(stream);
     const [search, setSearch] = useState('');
     const [first] = useState(chosen);
-    const all = [...new Set([...first, ...names, ...chosen])];
+    const all = [...new Set([...first, ...derived, ...names, ...chosen])];
     const found = all.filter((name) => name.toLowerCase().includes(search.trim().toLowerCase()));
     const typed = /^\S+\.\S+$/.test(search.trim()) && found.length === 0 ? [search.trim()] : [];
     const shown = [...new Set([...found.slice(0, TABLES_SHOWN), ...typed, ...chosen])];
@@ -34,14 +35,16 @@ const Tables = component(({names, chosen, onChange}) => {
         h('div.checks', shown.map((name) => h('div', {key: name},
             checkbox(isolated(name), chosen.includes(name), (checked) => onChange(toggled(chosen, name, checked)))))),
         h('p.hint', found.length > TABLES_SHOWN && `Search to see the other ${count(found.length - TABLES_SHOWN)}. `,
-            'If you tick none, it gets all tables, including those that you publish later.'));
+            'If you tick none, it gets all tables, including those that you publish later.',
+            derived.length > 0 && ' It gets documents only if you tick their table.'));
 });
 
-/** @param {Api.Table[]} published @param {Api.Filter} filter @param {(filter: Api.Filter) => void} onChange */
-export function filterFields(published, filter, onChange) {
+/** @param {string} stream @param {Api.Table[]} published @param {Api.Filter} filter @param {(filter: Api.Filter) => void} onChange */
+export function filterFields(stream, published, filter, onChange) {
     const chosen = filter.actions ?? [];
     return [
-        Tables({names: published.map(({name}) => name), chosen: filter.tables ?? [], onChange: (tables) => onChange({...filter, tables})}),
+        Tables({stream, names: published.map(({name}) => name), chosen: filter.tables ?? [],
+            onChange: (tables) => onChange({...filter, tables})}),
         fieldset('Actions',
             h('div.actions', [...new Set([...ACTIONS, ...chosen])].map((action) =>
                 checkbox(action, chosen.includes(action), (checked) => onChange({...filter, actions: toggled(chosen, action, checked)})))),

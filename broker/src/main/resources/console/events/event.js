@@ -55,7 +55,9 @@ const origin = ({id, offset: at, metadata}) => card({title: 'Origin'}, facts([
 /** @type {Component<{route: Route, event: Api.Event}>} */
 const Transaction = component(({route, event}) => {
     const state = useQuery(queries.transaction(event.metadata.stream, event.offset, route.query.from), {keep: true});
-    return card({title: 'Its transaction', flush: true}, loaded(state, ({events, next, transaction}) => [
+    // A document belongs to no transaction of the database.
+    const isEmpty = state.data?.transaction.events === 0;
+    return !isEmpty && card({title: 'Its transaction', flush: true}, loaded(state, ({events, next, transaction}) => [
         eventTable('Events of the transaction', events),
         pager(`The transaction has ${counted(transaction.events, 'event')}${transaction.whole ? '' : ' that are stored, and others'}.`,
             'from' in route.query && ['First', href(route.segments)],

@@ -124,7 +124,14 @@ export const useTables = (stream) => published(useQuery(allows(me().scopes, 'vie
 const published = (data) => data?.tables.filter((other) => other.published);
 
 /** @param {string} stream */
-export const useTableNames = (stream) => useTables(stream)?.map(({name}) => name);
+export const useDerivedTables = (stream) => (useQuery(allows(me().scopes, 'view') && queries.allDocuments()).data?.documents ?? [])
+    .filter((documents) => documents.stream === stream).map((documents) => documents.table);
+
+/** @param {string} stream */
+export function useTableNames(stream) {
+    const derived = useDerivedTables(stream);
+    return useTables(stream)?.map(({name}) => name).concat(derived);
+}
 
 /** @param {Api.Event['metadata']} metadata */
 export const hasContext = (metadata) => 'context' in metadata || 'context_error' in metadata;

@@ -11,6 +11,7 @@ export const TOPICS = {
     deadLetters: 'get-started/consuming.md#retries-and-dead-letters',
     java: 'get-started/consuming.md#java-client',
     filters: 'recipes/filters.md',
+    documents: 'recipes/documents.md',
     formats: 'recipes/formats.md',
     webhooks: 'recipes/webhooks.md',
     sinks: 'recipes/sinks.md',

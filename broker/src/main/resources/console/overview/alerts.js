@@ -22,7 +22,7 @@ const SEVERITIES = {
 /** @param {Api.Alert} alert */
 function subjectLink({subject, subject_kind: kind}) {
     const segments = {
-        cluster: undefined, node: ['cluster'], source: ['sources', subject], stream: ['sources'],
+        cluster: undefined, node: ['cluster'], source: ['sources', subject], stream: ['sources'], documents: ['documents', subject],
         group: ['consumers', subject], webhook: ['consumers', subject], sink: ['consumers', subject],
     }[kind];
     return segments && [nameLink(href(segments), `${kind} ${subject}`), ' · '];

@@ -16,6 +16,7 @@ const SECTIONS = [
     ['Events', 'events', ['events']],
     ['Row history', 'history', ['history']],
     ['Table history', 'table', ['tables']],
+    ['Documents', 'document', ['documents', 'new-documents']],
     ['Groups', 'consumer', ['consumers', 'new-consumer', 'new-queue', 'try']],
     ['Cluster', 'cluster', ['cluster']],
     ['Backups', 'backup', ['backups']],

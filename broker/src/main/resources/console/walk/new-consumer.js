@@ -129,9 +129,9 @@ const delivery = (stream, fields, set, sinkTypes) => card({title: 'Where they go
             placeholder: '30s', hint: 'A message that is not acknowledged in this time comes again.'}),
         maxDeliveriesField(fields.most, (most) => set({most}))));
 
-/** @type {Component<{stream: string, choice: Child}>} */
-const NewConsumer = component(({stream, choice}) => {
-    const [typed, set] = useForm(DEFAULTS);
+/** @type {Component<{stream: string, choice: Child, table?: string}>} */
+const NewConsumer = component(({stream, choice, table: wanted}) => {
+    const [typed, set] = useForm(/** @type {Fields} */ (wanted ? {...DEFAULTS, filter: {tables: [wanted]}, start: 'rows'} : DEFAULTS));
     const fields = applicable(typed);
     const published = useTables(stream) ?? [];
     const selected = selectedTables(published, fields.filter.tables);
@@ -151,7 +151,7 @@ const NewConsumer = component(({stream, choice}) => {
         card({title: 'What it gets'},
             fieldRow(Field({label: 'Name', value: fields.name, onInput: (name) => set({name}), required: true, pattern: NAME_PATTERN,
                 placeholder: 'billing', hint: 'Letters, digits, - and _.'}), choice),
-            filterFields(published, fields.filter, (filter) => set({filter})),
+            filterFields(stream, published, fields.filter, (filter) => set({filter})),
             !isPulse && removalField(fields, fields.delivery === 'sink', (removes) => set({removes})),
             checkbox('It needs old values', fields.wantsOldValues, (wantsOldValues) => set({wantsOldValues}),
                 selected.length > 0 && lacking.length === 0 ? 'The updates and deletes of these tables have them.'
@@ -172,4 +172,4 @@ export const page = ({route}) => h('div.walk.broad',
     stepper(2),
     PageHead({title: 'Create a consumer group', help: 'groups',
         lead: 'It has its own position in the stream, and gets each event that it selects at least once.'}),
-    WithStream({route, view: (stream, choice) => NewConsumer({stream, choice, key: stream})}));
+    WithStream({route, view: (stream, choice) => NewConsumer({stream, choice, table: route.query.table, key: stream})}));

@@ -36,6 +36,7 @@ class LayersTest {
             "sources",
             "streams",
             "tables",
+            "documents",
             "history",
             "deadletters",
             "groups",

@@ -6,7 +6,7 @@ package dev.penstock.client;
  * @param code stable, for programs; the runbook has a section for each one
  * @param severity {@code critical}, {@code warning} or {@code info}
  * @param subject name of what the alert is about
- * @param subjectKind cluster, node, source, stream, group or webhook
+ * @param subjectKind cluster, node, source, stream, group, webhook, sink or documents
  * @param since time in RFC 3339
  * @param summary one sentence with the cause
  * @param fix what to do; commands and SQL stand between backticks

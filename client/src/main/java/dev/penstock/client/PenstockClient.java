@@ -438,6 +438,10 @@ public final class PenstockClient {
         return new StreamTokens(requests);
     }
 
+    public Documents documents() {
+        return new Documents(requests);
+    }
+
     public TableVersions tables(String stream) {
         return new TableVersions(requests, stream);
     }

@@ -10,6 +10,7 @@ import dev.penstock.broker.features.console.ConsoleRoutes;
 import dev.penstock.broker.features.destinations.api.SinkApi;
 import dev.penstock.broker.features.destinations.api.SinkRoutes;
 import dev.penstock.broker.features.destinations.api.WebhookRoutes;
+import dev.penstock.broker.features.documents.api.DocumentApi;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.api.FollowerReads;
 import dev.penstock.broker.features.groups.api.GroupCache;
@@ -191,6 +192,7 @@ final class NodeHttp implements AutoCloseable {
                 services.backfills,
                 readers));
         routes.addAll(new TableApi(services.ports, services.sourceAdministration.doctor(), readers).routes());
+        routes.addAll(new DocumentApi(services.documents, stream, readers).routes());
         routes.addAll(ConsoleRoutes.of(readers));
         routes.add(AuditApi.route(services.audit, network.peers()::others, network.client(), network.handlers()));
         routes.addAll(MemberRoutes.of(services.members, services.upgrade));
@@ -227,6 +229,7 @@ final class NodeHttp implements AutoCloseable {
                 services.ports,
                 services.sourceAdministration,
                 services.retention,
+                services.documents,
                 services.groups,
                 services.backfills,
                 services.sinks.service(),

@@ -13,6 +13,7 @@ import dev.penstock.broker.engine.delivery.ReceiptHandles;
 import dev.penstock.broker.engine.events.EventReader;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.features.destinations.SinkTypes;
+import dev.penstock.broker.features.documents.DocumentService;
 import dev.penstock.broker.features.groups.GroupLimits;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.stats.DeadLetterCounter;
@@ -83,6 +84,7 @@ final class NodeServices {
     final LeaderTasks tasks;
     final SourceService sourceAdministration;
     final BackfillService backfills;
+    final DocumentService documents;
     final KeyRing keyRing;
     final KeyCatchUp keyCatchUp;
     final KeyService keys;
@@ -191,6 +193,14 @@ final class NodeServices {
                         masterKey,
                         new PostgresDatabases(),
                         tasks::followed));
+        documents = open.add(
+                "definitions of documents",
+                new DocumentService(
+                        ports,
+                        new CommandExecutor(submitter, ports),
+                        sourceAdministration::configOf,
+                        Clock.systemUTC()));
+        metrics.watchDocuments(() -> ports.leadership().leads() ? documents.list() : List.of());
         samples.attach(groups, readers, backfills, upgrade);
         samples.attach(report.health());
         report.start();

@@ -22,6 +22,8 @@ import dev.penstock.broker.features.destinations.api.SinkApi;
 import dev.penstock.broker.features.destinations.api.SinkRoutes;
 import dev.penstock.broker.features.destinations.api.WebhookRoutes;
 import dev.penstock.broker.features.destinations.webhook.ServedWebhooks;
+import dev.penstock.broker.features.documents.DocumentService;
+import dev.penstock.broker.features.documents.api.DocumentApi;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.api.FollowerReads;
 import dev.penstock.broker.features.groups.api.GroupCache;
@@ -313,6 +315,9 @@ public final class TestNode implements AutoCloseable {
                 counters.responseMemory().turn());
         routes.add(new WaitApi(waits, service.delivery().holds()).route());
         SourceService sources = sourceService(masterKey);
+        DocumentService documents = new DocumentService(
+                stored, new CommandExecutor(stored, stored), name -> Optional.empty(), groups.clock);
+        routes.addAll(new DocumentApi(documents, main, readers).routes());
         routes.addAll(new TableApi(stored, sources.doctor(), readers).routes());
         routes.addAll(
                 SourceRoutes.of(stored, new FixedCluster(), source -> gap, List::of, sources, backfills, readers));
@@ -341,6 +346,7 @@ public final class TestNode implements AutoCloseable {
                         stored,
                         sourceService(masterKey),
                         ports.retention(),
+                        documents,
                         service,
                         backfills,
                         sinks.service,

@@ -20,7 +20,12 @@ public sealed interface JsonForm {
     /** @param type its name in the catalog, such as {@code int4} */
     record BuiltIn(String type, Scalar scalar) implements JsonForm {}
 
-    record ListOf(JsonForm element) implements JsonForm {}
+    record ListOf(JsonForm element, boolean hasNulls) implements JsonForm {
+        /** The elements of an array of Postgres can always be null. */
+        public ListOf(JsonForm element) {
+            this(element, true);
+        }
+    }
 
     record ObjectOf(List<Member> members) implements JsonForm {
         public ObjectOf {
@@ -35,7 +40,12 @@ public sealed interface JsonForm {
         }
     }
 
-    record Member(String name, JsonForm form) {}
+    record Member(String name, JsonForm form, boolean nullable) {
+        /** The members of a composite type can always be null. */
+        public Member(String name, JsonForm form) {
+            this(name, form, true);
+        }
+    }
 
     /** @param types the type and all its parts, built-in ones too */
     static JsonForm of(int oid, Map<Integer, TypeDefinition> types, NumberForms forms) {

@@ -44,6 +44,11 @@ public final class TableFilter {
         return wants(name.schema(), name.table());
     }
 
+    /** Only its name selects a derived table, because the rules that hide a reader's columns do not reach into documents. */
+    public boolean wants(TableName name, boolean isDerived) {
+        return isDerived ? tables.contains(name.text()) : wants(name);
+    }
+
     /** Tables selected by name, in the given order. */
     public List<TableName> named() {
         return List.copyOf(named);

@@ -1,6 +1,7 @@
 package dev.penstock.broker.base.alerts;
 
 import dev.penstock.broker.base.status.BackupStatus;
+import dev.penstock.broker.base.status.DocumentStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -20,7 +21,8 @@ public record StateSurvey(
         List<FailedBackfill> failedBackfills,
         List<Group> groups,
         Optional<BackupStatus> backups,
-        boolean paused) {
+        boolean paused,
+        List<DocumentStatus> documents) {
 
     public static final StateSurvey EMPTY = new StateSurvey(List.of(), List.of(), List.of());
 
@@ -34,15 +36,19 @@ public record StateSurvey(
     }
 
     public StateSurvey(List<String> unlimitedStreams, List<FailedBackfill> failedBackfills, List<Group> groups) {
-        this(unlimitedStreams, failedBackfills, groups, Optional.empty(), false);
+        this(unlimitedStreams, failedBackfills, groups, Optional.empty(), false, List.of());
     }
 
     public StateSurvey withBackups(Optional<BackupStatus> status) {
-        return new StateSurvey(unlimitedStreams, failedBackfills, groups, status, paused);
+        return new StateSurvey(unlimitedStreams, failedBackfills, groups, status, paused, documents);
     }
 
     public StateSurvey withPause(boolean isPaused) {
-        return new StateSurvey(unlimitedStreams, failedBackfills, groups, backups, isPaused);
+        return new StateSurvey(unlimitedStreams, failedBackfills, groups, backups, isPaused, documents);
+    }
+
+    public StateSurvey withDocuments(List<DocumentStatus> all) {
+        return new StateSurvey(unlimitedStreams, failedBackfills, groups, backups, paused, all);
     }
 
     /** @param isRetried true if it still runs, and only its last attempt has failed */

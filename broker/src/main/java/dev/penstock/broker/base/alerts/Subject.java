@@ -12,7 +12,8 @@ public record Subject(Kind kind, String name) {
         STREAM,
         GROUP,
         WEBHOOK,
-        SINK;
+        SINK,
+        DOCUMENTS;
 
         public String word() {
             return name().toLowerCase(Locale.ROOT);

@@ -1,10 +1,16 @@
 package dev.penstock.broker.base.ports;
 
+import dev.penstock.storage.model.DocumentDefinition;
+import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.PublicationFacts;
+import dev.penstock.storage.model.TableFilter;
+import dev.penstock.storage.model.TableName;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** The state of sources that are read on this node, the leader. Thread-safe. */
 public interface SourceView {
@@ -29,13 +35,15 @@ public interface SourceView {
      * @param children tables that are not published, though they inherit from a published one as others do that are; with
      *     their parents
      * @param facts why other tables, columns and actions are not published
+     * @param documents the derived tables, which are among the others only {@linkplain #seenBy for a reader that names them}
      */
     record Published(
             boolean known,
             Map<String, List<String>> columns,
             Map<String, List<String>> oldValues,
             Map<String, String> children,
-            PublicationFacts facts) {
+            PublicationFacts facts,
+            List<DocumentDefinition> documents) {
 
         public static final Published UNKNOWN = new Published(false, Map.of(), Map.of(), Map.of());
 
@@ -50,7 +58,40 @@ public interface SourceView {
                 Map<String, List<String>> columns,
                 Map<String, List<String>> oldValues,
                 Map<String, String> children) {
-            this(known, columns, oldValues, children, PublicationFacts.UNKNOWN);
+            this(known, columns, oldValues, children, PublicationFacts.UNKNOWN, List.of());
+        }
+
+        /** Adds the derived tables that the filter names. Their columns are not known if those of their root are not. */
+        public Published seenBy(TableFilter filter) {
+            List<DocumentDefinition> named = documents.stream()
+                    .filter(one -> filter.wants(one.table(), true))
+                    .toList();
+            if (named.isEmpty()) {
+                return this;
+            }
+            Map<String, List<String>> allColumns = new HashMap<>(columns);
+            Map<String, List<String>> allOldValues = new HashMap<>(oldValues);
+            for (DocumentDefinition derived : named) {
+                PublicationFacts.Table root =
+                        facts.tables().get(derived.root().table().text());
+                allColumns.put(derived.table().text(), root == null ? List.of() : members(derived.root(), root.key()));
+                if (root != null) {
+                    allOldValues.put(derived.table().text(), root.key());
+                }
+            }
+            return new Published(known, allColumns, allOldValues, children, facts, documents);
+        }
+
+        private List<String> members(DocumentTree root, List<String> key) {
+            Stream<String> own = columns.getOrDefault(root.table().text(), List.of()).stream()
+                    .filter(column ->
+                            root.columns().isEmpty() || root.columns().contains(column) || key.contains(column));
+            return Stream.concat(own, root.with().stream().map(DocumentTree::name))
+                    .toList();
+        }
+
+        public boolean isDerived(TableName table) {
+            return documents.stream().anyMatch(one -> one.table().equals(table));
         }
     }
 }

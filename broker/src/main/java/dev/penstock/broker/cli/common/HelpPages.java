@@ -35,6 +35,7 @@ public final class HelpPages {
                             "replay",
                             "webhooks",
                             "sinks",
+                            "documents",
                             "dead-letters",
                             "types")),
             new Section("Keep in a file", List.of("export", "plan", "apply", "import", "schema")),

@@ -99,7 +99,9 @@ public final class EventSearch {
             if (!visible.new InBatch(found.batch(), rules).mayShow(found.index())) {
                 throw new Refused(
                         ErrorCode.FORBIDDEN,
-                        "the event is a message to a queue, and the key lacks the scope consume for that queue");
+                        found.batch().isDerived(found.index())
+                                ? "the event is a document, in which the transform may hide nothing; search for it with its table in 'tables'"
+                                : "the event is a message to a queue, and the key lacks the scope consume for that queue");
             }
             return rules.renderer().renderOrError(found);
         }
@@ -126,7 +128,7 @@ public final class EventSearch {
                     at.commitLsn(),
                     of.shown(from),
                     of.shown(to - 1) + 1,
-                    to - from - schemaEvents(scan, from, to),
+                    found.batch().isDerived(found.index()) ? 0 : to - from - schemaEvents(scan, from, to),
                     begins && ends,
                     page);
         }

@@ -22,6 +22,7 @@ import java.util.function.Predicate;
  * @param granted empty = all
  * @param queues whether the messages to the queue of this name may be seen
  * @param exclusiveRows whether the rows of backfills for one group are selected
+ * @param derivedTables whether documents may be seen. Beyond that, a filter must name their table
  * @param transforms what the reader gets of the selected events
  */
 public record EventSelector(
@@ -29,6 +30,7 @@ public record EventSelector(
         Optional<GroupFilter> granted,
         Predicate<String> queues,
         boolean exclusiveRows,
+        boolean derivedTables,
         ReaderTransforms transforms) {
 
     /** Selects events that are not transformed. */
@@ -37,7 +39,7 @@ public record EventSelector(
             Optional<GroupFilter> granted,
             Predicate<String> queues,
             boolean exclusiveRows) {
-        this(asked, granted, queues, exclusiveRows, ReaderTransforms.NONE);
+        this(asked, granted, queues, exclusiveRows, true, ReaderTransforms.NONE);
     }
 
     /** The log as it is, with the messages to all queues. */
@@ -55,16 +57,22 @@ public record EventSelector(
     }
 
     /**
-     * For a reader that may see what {@code granted} selects. It gets messages to queues only if that filter names them,
-     * because the reader chooses {@code asked} itself. Throws as {@link #of(EventFilter)} does.
+     * For a reader that may see what {@code granted} selects. It gets documents and messages to queues only if that filter
+     * names them, because the reader chooses {@code asked} itself. Throws as {@link #of(EventFilter)} does.
      */
     public static EventSelector of(EventFilter asked, EventFilter granted) {
         boolean named = namesMessages(granted);
-        return new EventSelector(compile(asked), compile(granted), queue -> named, false);
+        return new EventSelector(
+                compile(asked).map(GroupFilter::narrowing),
+                compile(granted),
+                queue -> named,
+                false,
+                !granted.tables().isEmpty(),
+                ReaderTransforms.NONE);
     }
 
     public EventSelector with(ReaderTransforms given) {
-        return new EventSelector(asked, granted, queues, exclusiveRows, given);
+        return new EventSelector(asked, granted, queues, exclusiveRows, derivedTables, given);
     }
 
     private static boolean namesMessages(EventFilter filter) {
@@ -135,10 +143,21 @@ public record EventSelector(
                 visibleSubjects[i] = visibleSubjects[i]
                         && isVisible
                         && !isHiddenQueue(subject)
+                        && (!subject.derived() || mayShowDocuments())
                         && condition
                                 .filter(where -> rules.misreads(where, subject.version()))
                                 .isEmpty();
             }
+        }
+
+        /** A reader that names only an event gets no document, in which the columns that it hides would show. */
+        private boolean mayShowDocuments() {
+            return derivedTables
+                    && (hasFilter() || !transforms.asked().columns().hides());
+        }
+
+        private boolean hasFilter() {
+            return asked.isPresent() || granted.isPresent();
         }
 
         private boolean isHiddenQueue(EventSubject subject) {
@@ -158,9 +177,8 @@ public record EventSelector(
         }
 
         boolean has(int i) {
-            // Only a filter can name the action.
-            boolean isUnasked =
-                    asked.isEmpty() && granted.isEmpty() && batch.columns().action(i) == Action.SCHEMA;
+            // Only a filter can name the action, or a derived table.
+            boolean isUnasked = !hasFilter() && (batch.columns().action(i) == Action.SCHEMA || batch.isDerived(i));
             return !isUnasked && mayShow(i);
         }
 

@@ -15,6 +15,7 @@ import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.SendOptions;
 import dev.penstock.storage.model.TableFilter;
+import dev.penstock.storage.model.TableName;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * mode rows no deletion and no truncate is wanted. Messages to queues are their queues' own: a group over changes gets them only
  * if it names the action. A queue that is sent to gets the messages of its own name, and gaps. The rows of
  * a backfill for one group match only the filter {@linkplain #of of} that group. A schema event needs its action named, and
- * passes every expression.
+ * passes every expression. A derived table needs its name in {@code tables}.
  */
 public final class GroupFilter {
 
@@ -61,6 +62,9 @@ public final class GroupFilter {
     /** 0 if the filter belongs to no group. */
     private final int groupId;
 
+    /** True if it only chooses among events that another filter has selected, and so need not name a derived table. */
+    private final boolean narrows;
+
     private GroupFilter(
             TableFilter tables,
             Set<Action> actions,
@@ -69,7 +73,9 @@ public final class GroupFilter {
             @Nullable Where where,
             String expression,
             @Nullable GroupState queue,
-            int groupId) {
+            int groupId,
+            boolean narrows) {
+        this.narrows = narrows;
         this.groupId = groupId;
         this.tables = tables;
         this.actions = actions;
@@ -83,6 +89,7 @@ public final class GroupFilter {
 
     private GroupFilter(GroupFilter plain, Removals removals) {
         this.groupId = plain.groupId;
+        this.narrows = plain.narrows;
         this.tables = plain.tables;
         this.actions = plain.actions;
         this.namesMessages = plain.namesMessages;
@@ -104,7 +111,8 @@ public final class GroupFilter {
                         null,
                         "",
                         group,
-                        group.id())
+                        group.id(),
+                        false)
                 : compile(group.config().filter(), group.config().mode(), group.id(), followsMigrations(group.config()))
                         .withRemovalsOf(group);
     }
@@ -140,10 +148,11 @@ public final class GroupFilter {
     /** Compiles a filter for choosing among messages that a group has got. Without actions and an expression it selects schema events too. */
     public static GroupFilter amongDelivered(EventFilter filter) {
         return compile(
-                filter,
-                GroupConfig.Mode.CHANGES,
-                0,
-                filter.actions().isEmpty() && filter.where().isEmpty());
+                        filter,
+                        GroupConfig.Mode.CHANGES,
+                        0,
+                        filter.actions().isEmpty() && filter.where().isEmpty())
+                .narrowing();
     }
 
     /** Compiles a filter for the mode changes. */
@@ -179,7 +188,13 @@ public final class GroupFilter {
             actions.add(Action.SCHEMA);
         }
         Where where = filter.where().isEmpty() ? null : Where.compile(filter.where());
-        return new GroupFilter(tables, actions, namesMessages, namesSchema, where, filter.where(), null, groupId);
+        return new GroupFilter(
+                tables, actions, namesMessages, namesSchema, where, filter.where(), null, groupId, false);
+    }
+
+    /** Returns this filter for choosing among the events that another one has selected. */
+    public GroupFilter narrowing() {
+        return new GroupFilter(tables, actions, namesMessages, namesSchema, where, expression, queue, groupId, true);
     }
 
     private static Action actionOf(String word) {
@@ -242,10 +257,14 @@ public final class GroupFilter {
     /** Whether an event of the subject can match at all. */
     boolean wants(EventSubject subject) {
         return switch (subject.kind()) {
-            case TABLE -> queue == null && (tables.wants(subject.schema(), subject.name()) || wantsFormerName(subject));
+            case TABLE -> queue == null && (wantsTable(subject) || wantsFormerName(subject));
             case MESSAGE -> queue == null ? wantsPrefix(subject.name()) : isOwn(queue, subject.name());
             case SOURCE -> true;
         };
+    }
+
+    private boolean wantsTable(EventSubject table) {
+        return tables.wants(new TableName(table.schema(), table.name()), table.derived() && !narrows);
     }
 
     private boolean wantsFormerName(EventSubject table) {

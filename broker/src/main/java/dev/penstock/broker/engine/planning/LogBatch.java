@@ -147,4 +147,9 @@ public final class LogBatch {
     long weightBytes() {
         return stored.encoded().length + (long) bodyBytes() + (60L + FilterVerdicts.MAX_EXPRESSIONS) * size() + 512;
     }
+
+    /** Returns whether the event is of a table of documents. */
+    public boolean isDerived(int i) {
+        return header().subjects().get(columns().subject(i)).derived();
+    }
 }

@@ -16,6 +16,11 @@ public interface Checks {
     /** Returns a resource as it will be before the plan's deletions. */
     Optional<Resource> find(Kind kind, String name);
 
+    /** Returns whether the plan creates or changes the resource. */
+    default boolean isChanged(Kind kind, String name) {
+        return find(kind, name).filter(resource -> !resource.key().isEmpty()).isPresent();
+    }
+
     /** Runs a slow preparation unless another resource of the plan has run one with this key. */
     void once(String key, Runnable preparation);
 }

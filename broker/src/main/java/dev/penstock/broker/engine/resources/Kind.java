@@ -6,6 +6,7 @@ import java.util.Locale;
 public enum Kind {
     SOURCE,
     STREAM,
+    DOCUMENT,
     GROUP,
     QUEUE,
     WEBHOOK,

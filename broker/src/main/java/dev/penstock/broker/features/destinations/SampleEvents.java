@@ -25,13 +25,14 @@ final class SampleEvents {
     private SampleEvents() {}
 
     /** While the publication is unknown, the tables are those that the filter names. */
-    static List<SinkEvent> of(String stream, GroupConfig group, Published published) {
+    static List<SinkEvent> of(String stream, GroupConfig group, Published ofSource) {
         GroupFilter filter;
         try {
             filter = GroupFilter.compile(group);
         } catch (IllegalArgumentException wrong) {
             throw new Refused(ErrorCode.INVALID_REQUEST, String.valueOf(wrong.getMessage()));
         }
+        Published published = ofSource.seenBy(new TableFilter(group.filter().tables()));
         Stream<TableName> tables = published.known()
                 ? published.columns().keySet().stream().sorted().map(TableName::parse)
                 : new TableFilter(group.filter().tables()).named().stream();

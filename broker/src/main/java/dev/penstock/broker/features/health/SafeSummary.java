@@ -28,6 +28,7 @@ public final class SafeSummary {
     private static String of(AlertCode code, String summary) {
         return switch (code) {
             case SOURCE_STOPPED, SOURCE_RETRYING, SOURCE_STALLED -> Words.ending(ForeignText.beforeQuote(summary));
+            case DOCUMENTS_BROKEN, DOCUMENTS_STALLED -> Words.ending(summary.split(": ", 2)[0]);
             case BACKFILL_FAILED, BACKFILL_FAILING, SINK_DISABLED, SINK_FAILING, SINK_STALE, SINK_UNVERIFIED ->
                 withKnownWordsOfCause(summary);
             case SINK_HELD -> withKnownWordsOfCause(summary.split(SinkRules.BEFORE_KEY, 2)[0]);
@@ -61,6 +62,7 @@ public final class SafeSummary {
                     TABLES_UNPUBLISHED,
                     SOURCE_PAUSED,
                     EVENT_NEAR_LIMIT,
+                    DOCUMENT_TOO_LARGE,
                     NO_SOURCE,
                     RETENTION_UNLIMITED,
                     MESSAGES_LOST,

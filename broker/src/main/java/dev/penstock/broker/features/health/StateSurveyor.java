@@ -3,6 +3,7 @@ package dev.penstock.broker.features.health;
 import dev.penstock.broker.base.alerts.StateSurvey;
 import dev.penstock.broker.base.alerts.WithheldColumn;
 import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.base.status.DocumentStatus;
 import dev.penstock.broker.engine.delivery.HeldEvent;
 import dev.penstock.broker.features.destinations.SinkStatus;
 import dev.penstock.broker.features.destinations.StaleCopies;
@@ -76,6 +77,7 @@ public final class StateSurveyor {
         if (survey == null || began >= dueMillis) {
             try (MachineView view = state.openView()) {
                 survey = new StateSurvey(unlimited(view), failedBackfills(view), groups(view, began))
+                        .withDocuments(DocumentStatus.all(view, wallClock.millis()))
                         .withPause(view.takeover().paused());
             }
             last = survey;

@@ -3,18 +3,26 @@ package dev.penstock.broker.features.history;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.text.DidYouMean;
 import dev.penstock.broker.http.HttpFailure;
+import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.TableName;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Finds a table by the name that a person types, among those that a source publishes or has published. Immutable. */
 final class TableLookup {
 
     private final List<TableName> published;
 
-    TableLookup(List<String> published) {
-        this.published = published.stream().map(TableName::parseOrPublic).toList();
+    /** A derived table that has the name of a published one needs its schema, so that a new definition changes no other lookup. */
+    TableLookup(List<String> published, List<DocumentState> documents) {
+        List<TableName> tables =
+                published.stream().map(TableName::parseOrPublic).toList();
+        Stream<TableName> derived = documents.stream()
+                .map(one -> one.definition().table())
+                .filter(name -> tables.stream().noneMatch(table -> table.table().equals(name.table())));
+        this.published = Stream.concat(tables.stream(), derived).toList();
     }
 
     /** A name without a schema means the table in public, else the only one with that name. The result may be unpublished. */

@@ -7,10 +7,13 @@ import dev.penstock.broker.http.bind.Safe;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The groups and webhooks whose filters can select the rows of a backfill, each sorted by name.
@@ -28,8 +31,12 @@ public record BackfillRecipients(
         List<EventShape> rows = tables.stream()
                 .map(table -> EventShape.of(Optional.of(TableName.parse(table)), Action.READ))
                 .toList();
+        Set<TableName> derived = view.documents(streamId).stream()
+                .map(one -> one.definition().table())
+                .collect(Collectors.toSet());
         List<GroupState> all = view.groups().stream()
-                .filter(group -> group.streamId() == streamId && !group.name().equals(except) && mayGet(group, rows))
+                .filter(group ->
+                        group.streamId() == streamId && !group.name().equals(except) && mayGet(group, rows, derived))
                 .sorted(Comparator.comparing(GroupState::name))
                 .toList();
         return new BackfillRecipients(
@@ -44,9 +51,14 @@ public record BackfillRecipients(
     }
 
     /** A filter that only a newer version can read may select anything. */
-    private static boolean mayGet(GroupState group, List<EventShape> rows) {
+    private static boolean mayGet(GroupState group, List<EventShape> rows, Set<TableName> derived) {
         return GroupFilter.ifReadable(group)
-                .map(filter -> rows.stream().anyMatch(filter::mayMatch))
+                .map(filter -> rows.stream()
+                        .filter(filter::mayMatch)
+                        .flatMap(row -> row.table().stream())
+                        .anyMatch(
+                                table -> new TableFilter(group.config().filter().tables())
+                                        .wants(table, derived.contains(table))))
                 .orElse(true);
     }
 }

@@ -8,6 +8,8 @@ import dev.penstock.replicator.postgres.ClusterPaused;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.AddedSource;
+import dev.penstock.storage.model.DocumentDefinition;
+import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.Takeover;
@@ -149,5 +151,14 @@ public final class ClusterSources {
 
     SourceConfig configOf(AddedSource added) {
         return configOf.apply(added);
+    }
+
+    List<DocumentDefinition> documents(String source) {
+        try (MachineView view = state.openView()) {
+            return view.source(source).stream()
+                    .flatMap(known -> view.documents(known.streamId()).stream())
+                    .map(DocumentState::definition)
+                    .toList();
+        }
     }
 }

@@ -11,19 +11,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Threads that wait for databases, with a bounded queue before them. No delivery waits for them. Thread-safe. */
-final class DatabaseThreads implements AutoCloseable {
+public final class DatabaseThreads implements AutoCloseable {
 
     private static final int MAX_WAITING = 16;
 
     private final ThreadPoolExecutor threads;
 
-    DatabaseThreads(String name, int count) {
+    public DatabaseThreads(String name, int count) {
         threads = new ThreadPoolExecutor(
                 count, count, 30, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING), new DaemonThreads(name));
         threads.allowCoreThreadTimeOut(true);
     }
 
-    <T> CompletableFuture<T> run(Supplier<T> work) {
+    public <T> CompletableFuture<T> run(Supplier<T> work) {
         try {
             return CompletableFuture.supplyAsync(work, threads);
         } catch (RejectedExecutionException e) {

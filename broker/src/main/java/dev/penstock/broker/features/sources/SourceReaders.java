@@ -90,7 +90,8 @@ public final class SourceReaders implements SourceView {
                         coverage.columns(),
                         coverage.oldValues(),
                         coverage.children(),
-                        coverage.publication()))
+                        coverage.publication(),
+                        sources.documents(source)))
                 .orElse(Published.UNKNOWN);
     }
 

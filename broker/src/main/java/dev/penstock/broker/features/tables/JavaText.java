@@ -151,7 +151,7 @@ final class JavaText {
             name = recordNames.type(column, RESERVED);
             composites.put(object, name);
             List<Column> members = object.members().stream()
-                    .map(member -> new Column(member.name(), true, member.form()))
+                    .map(member -> new Column(member.name(), member.nullable(), member.form()))
                     .toList();
             String header = header(name, members, names(members));
             records.append(header).append(" {}\n");

@@ -32,11 +32,12 @@ final class TypeScriptText {
             return type(builtIn.scalar());
         }
         if (form instanceof JsonForm.ListOf list) {
-            return "(" + nullable(list.element()) + ")[]";
+            return list.hasNulls() ? "(" + nullable(list.element()) + ")[]" : type(list.element()) + "[]";
         }
         if (form instanceof JsonForm.ObjectOf object) {
             return object.members().stream()
-                    .map(member -> name(member.name()) + ": " + nullable(member.form()))
+                    .map(member -> name(member.name()) + ": "
+                            + (member.nullable() ? nullable(member.form()) : type(member.form())))
                     .collect(Collectors.joining("; ", "{", "}"));
         }
         if (form instanceof JsonForm.OneOf choice) {
@@ -51,7 +52,6 @@ final class TypeScriptText {
         };
     }
 
-    /** Elements of arrays and members of composite types can always be null. */
     private static String nullable(JsonForm form) {
         String type = type(form);
         return type.equals("unknown") ? type : type + " | null";

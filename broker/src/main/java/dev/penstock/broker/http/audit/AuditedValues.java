@@ -22,7 +22,7 @@ public final class AuditedValues {
             ordering key_columns retention numeric bigint slot publication table
             tables add remove scopes overlap method timeout batch_size concurrency write_mode target_schema topic_prefix node
             filter.tables filter.actions transform.include transform.exclude transform.mask transform.rename transform.format
-            QueueName
+            root with columns rate QueueName
             Attributes.VisibilityTimeout Attributes.DelaySeconds Attributes.MessageRetentionPeriod
             Attributes.MaximumMessageSize Attributes.ReceiveMessageWaitTimeSeconds Attributes.RedrivePolicy
             Attributes.FifoQueue Attributes.ContentBasedDeduplication""".split("\\s+", -1));

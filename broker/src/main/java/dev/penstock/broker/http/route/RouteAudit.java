@@ -37,7 +37,8 @@ final class RouteAudit {
             Set.of("/v1/groups/{group}/seek", "/v1/sources/{source}/replica-identity");
 
     /** These are recorded because they connect somewhere or give access, but they set nothing themselves. */
-    private static final Pattern SETS_NOTHING = Pattern.compile(".*/(test|check|plan|apply|tokens|databases/tables)");
+    private static final Pattern SETS_NOTHING =
+            Pattern.compile(".*/(test|check|preview|plan|apply|tokens|databases/tables)");
 
     private final Authenticator authenticator;
     private final AuditTrail trail;

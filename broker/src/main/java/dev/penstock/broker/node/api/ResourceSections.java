@@ -9,6 +9,8 @@ import dev.penstock.broker.engine.resources.StoredValues;
 import dev.penstock.broker.features.destinations.SinkService;
 import dev.penstock.broker.features.destinations.api.SinkResources;
 import dev.penstock.broker.features.destinations.types.SinkType;
+import dev.penstock.broker.features.documents.DocumentService;
+import dev.penstock.broker.features.documents.api.DocumentResources;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.api.ConsumerResources;
 import dev.penstock.broker.features.groups.api.GroupResources;
@@ -39,6 +41,7 @@ public record ResourceSections(
         AppliedState state,
         SourceService sources,
         StreamRetention retention,
+        DocumentService documents,
         GroupService groups,
         BackfillService backfills,
 
@@ -54,6 +57,8 @@ public record ResourceSections(
                 SourceResources.DEFINITION,
                 Kind.STREAM,
                 StreamResources.DEFINITION,
+                Kind.DOCUMENT,
+                DocumentResources.DEFINITION,
                 Kind.GROUP,
                 GroupResources.definition(Kind.GROUP, QueueRules.OF_RESOURCES),
                 Kind.QUEUE,
@@ -79,6 +84,8 @@ public record ResourceSections(
                 ofSources,
                 Kind.STREAM,
                 new StreamResources(state, retention, ofSources),
+                Kind.DOCUMENT,
+                new DocumentResources(documents, ofSources),
                 Kind.GROUP,
                 new GroupResources(Kind.GROUP, groups, consumers, QueueRules.OF_RESOURCES),
                 Kind.QUEUE,

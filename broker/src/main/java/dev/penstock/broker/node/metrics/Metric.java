@@ -120,6 +120,16 @@ enum Metric {
             Type.GAUGE,
             "Rows that running backfills have not read yet, as Postgres estimates.",
             "source"),
+    DOCUMENTS_LAG(
+            "penstock_documents_lag_seconds",
+            Type.GAUGE,
+            "Age of the oldest change that the builder of these documents has not read.",
+            "documents"),
+    DOCUMENTS_LEFT(
+            "penstock_documents_left",
+            Type.GAUGE,
+            "Documents that unfinished builds and large changes have not reached, as an estimate.",
+            "documents"),
     STREAM_EVENTS("penstock_stream_events", Type.GAUGE, "Stored events.", "stream"),
     STREAM_BYTES(
             "penstock_stream_bytes",

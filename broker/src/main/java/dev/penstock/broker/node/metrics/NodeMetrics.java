@@ -3,6 +3,7 @@ package dev.penstock.broker.node.metrics;
 import dev.penstock.broker.base.Build;
 import dev.penstock.broker.base.alerts.Alert;
 import dev.penstock.broker.base.status.BackupStatus;
+import dev.penstock.broker.base.status.DocumentStatus;
 import dev.penstock.broker.engine.delivery.Activities;
 import dev.penstock.broker.engine.delivery.PolicyCounts;
 import dev.penstock.broker.features.destinations.SinkObserver;
@@ -83,6 +84,7 @@ public final class NodeMetrics implements AutoCloseable {
     private volatile Supplier<Activities.Counts> messages = () -> Activities.Counts.NONE;
     private volatile Supplier<Map<TableEvents.Table, Long>> tables = Map::of;
     private volatile Supplier<Optional<BackupStatus>> backups = Optional::empty;
+    private volatile Supplier<List<DocumentStatus>> documents = List::of;
     private volatile int groups;
     private volatile long freeDiskBytes;
 
@@ -251,6 +253,10 @@ public final class NodeMetrics implements AutoCloseable {
         backups = status;
     }
 
+    public void watchDocuments(Supplier<List<DocumentStatus>> status) {
+        documents = status;
+    }
+
     public SinkObserver webhooks() {
         return webhooks;
     }
@@ -268,6 +274,7 @@ public final class NodeMetrics implements AutoCloseable {
         sampleBackups(sample(backups, Optional.empty()));
         freeDiskBytes = sample(samples.freeDiskBytes()::getAsLong, freeDiskBytes);
         sampleSources(sample(samples.sources(), List.of()));
+        sampleDocuments(sample(documents, List.of()));
         sampleStreams(sample(samples.streams(), List.of()));
         List<String> shown = sampleGroups(sample(samples.groups(), List.of()));
         return registry.scrape() + CountedMetrics.text(shown, messages.get(), sample(tables, Map.of()));
@@ -358,6 +365,11 @@ public final class NodeMetrics implements AutoCloseable {
         List<BackupStatus.Source> held =
                 status.filter(BackupStatus::noGap).map(BackupStatus::sources).orElse(List.of());
         rows(Metric.BACKUP_HELD_WAL, "source", held, BackupStatus.Source::name, BackupStatus.Source::heldBytes);
+    }
+
+    private void sampleDocuments(List<DocumentStatus> all) {
+        rows(Metric.DOCUMENTS_LAG, "documents", all, DocumentStatus::name, one -> one.lagMillis() / 1e3);
+        rows(Metric.DOCUMENTS_LEFT, "documents", all, DocumentStatus::name, DocumentStatus::left);
     }
 
     private void sampleStreams(List<Samples.Stream> streams) {

@@ -60,6 +60,7 @@ public final class SqsForm implements ErrorForm {
                     SOURCE_CONFLICT,
                     BACKFILL_EXISTS,
                     BACKFILL_CHANGED,
+                    DOCUMENTS_CONFLICT,
                     UNKNOWN_KEY,
                     KEY_EXISTS,
                     KEY_REVOKED,

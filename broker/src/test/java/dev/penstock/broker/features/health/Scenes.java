@@ -13,11 +13,18 @@ import dev.penstock.broker.base.alerts.StateSurvey.Group;
 import dev.penstock.broker.base.alerts.WithheldColumn;
 import dev.penstock.broker.base.status.BackupStatus;
 import dev.penstock.broker.base.status.DiskSpeed;
+import dev.penstock.broker.base.status.DocumentStatus;
 import dev.penstock.broker.base.status.HttpReport;
 import dev.penstock.broker.base.status.SourceMeasures;
 import dev.penstock.broker.base.status.SourceProgress;
 import dev.penstock.broker.base.status.SourceReport;
 import dev.penstock.broker.base.status.Statuses;
+import dev.penstock.storage.model.DocumentDefinition;
+import dev.penstock.storage.model.DocumentProgress;
+import dev.penstock.storage.model.DocumentShape;
+import dev.penstock.storage.model.DocumentState;
+import dev.penstock.storage.model.DocumentTree;
+import dev.penstock.storage.model.TableName;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -82,6 +89,14 @@ public final class Scenes {
                         List.of(new StateSurvey.FailedBackfill(
                                 "shop", "public.a", "denied", NOW_MILLIS, code == AlertCode.BACKFILL_FAILING)),
                         List.of()));
+            case DOCUMENTS_BROKEN, DOCUMENTS_STALLED ->
+                well.state(StateSurvey.EMPTY.withDocuments(List.of(documents(
+                        Optional.of(new DocumentProgress.Problem(
+                                code == AlertCode.DOCUMENTS_BROKEN, "denied", NOW_MILLIS - 60_000)),
+                        List.of()))));
+            case DOCUMENT_TOO_LARGE ->
+                well.state(
+                        StateSurvey.EMPTY.withDocuments(List.of(documents(Optional.empty(), List.of("{\"id\":7}")))));
             case NO_SOURCE -> well.with("n1", leader().withoutSources());
             case BACKUP_FOREIGN -> stoppedBackups(well, BackupStatus.Obstacle.Kind.FOREIGN);
             case BACKUP_MISSING -> stoppedBackups(well, BackupStatus.Obstacle.Kind.MISSING);
@@ -254,5 +269,22 @@ public final class Scenes {
                 Optional.of(new BackupStatus.Obstacle(kind, "the target has other backups")),
                 List.of());
         return well.state(StateSurvey.EMPTY.withBackups(Optional.of(status)));
+    }
+
+    public static DocumentStatus documents(Optional<DocumentProgress.Problem> problem, List<String> oversized) {
+        DocumentTree root = DocumentTree.root(new TableName("public", "orders"), List.of(), List.of());
+        DocumentProgress progress = new DocumentProgress(
+                1,
+                1,
+                0,
+                0,
+                DocumentShape.NONE,
+                false,
+                List.of(),
+                new DocumentProgress.Oversized(oversized, false),
+                problem);
+        DocumentState stored =
+                new DocumentState(1, 1, 1, new DocumentDefinition("order_docs", root, 0, "{}"), progress);
+        return new DocumentStatus("shop", stored, 0);
     }
 }

@@ -97,8 +97,7 @@ public record SinkResources(Kind kind, SinkService sinks, DefaultStream defaultS
         consumers.check(change, config, checks);
         SinkService.Wanted sink = wanted(resource);
         sinks.check(sink);
-        checks.warn(consumers.warnings(
-                resource, sinks.withDefaultsOfType(sink), sink.type().expressions(sink.values()::get)));
+        consumers.warn(resource, sinks.withDefaultsOfType(sink), sink.type().expressions(sink.values()::get), checks);
     }
 
     @Override

@@ -23,6 +23,7 @@ import dev.penstock.broker.features.sources.warnings.Warning;
 import dev.penstock.broker.features.streams.api.TransformMembers;
 import dev.penstock.broker.http.bind.RecordReader;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
@@ -30,6 +31,7 @@ import dev.penstock.storage.model.GroupName;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TaggedFields;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,7 +126,9 @@ public record ConsumerResources(
                 "publication " + stream,
                 () -> backfills.filterCheck().refresh(stream).join());
         checks.require(ordered || config.keyColumns().isEmpty(), "key_columns", "expected 'ordering: key' with it");
-        checks.attempt("transform", () -> requireNames(change, config));
+        if (!change.creates() || !readsChangedDocuments(config, checks)) {
+            checks.attempt("transform", () -> requireNames(change, config));
+        }
         if (change.creates()) {
             checkName(group, ordered, checks);
             checkStart(group, config.filter(), checks);
@@ -135,10 +139,20 @@ public record ConsumerResources(
     }
 
     /** @param expressions those of a destination, by the names of their settings */
-    public List<String> warnings(Resource group, GroupConfig config, Map<String, ValueExpression> expressions) {
-        return Warning.texts(backfills
-                .filterCheck()
-                .warnings(config, GroupSettings.transformOf(config), expressions, group.text("stream")));
+    public void warn(Resource group, GroupConfig config, Map<String, ValueExpression> expressions, Checks checks) {
+        if (!readsChangedDocuments(config, checks)) {
+            checks.warn(Warning.texts(backfills
+                    .filterCheck()
+                    .warnings(config, GroupSettings.transformOf(config), expressions, group.text("stream"))));
+        }
+    }
+
+    /** The columns of such documents are known only when the plan is applied. */
+    private static boolean readsChangedDocuments(GroupConfig config, Checks checks) {
+        return new TableFilter(config.filter().tables())
+                .named().stream()
+                        .anyMatch(table -> table.schema().equals(DocumentDefinition.SCHEMA)
+                                && checks.isChanged(Kind.DOCUMENT, table.table()));
     }
 
     /** @param ofOwnMembers the effect of an update of each further member that has one */

@@ -100,7 +100,7 @@ public record GroupResources(Kind kind, GroupService groups, ConsumerResources c
                     !change.sets("tags") || !group.members().path("tags").has(PulseMark.TAG),
                     "tags",
                     "the tag " + PulseMark.TAG + " is reserved for the streams of Prisma Pulse");
-            checks.warn(consumers.warnings(group, config, Map.of()));
+            consumers.warn(group, config, Map.of(), checks);
         }
     }
 

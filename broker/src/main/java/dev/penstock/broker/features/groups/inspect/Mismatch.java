@@ -70,8 +70,8 @@ public record Mismatch(Kind kind, String detail, Optional<String> condition) {
         if (subject.kind() == EventSubject.Type.TABLE) {
             return new Mismatch(
                     Kind.TABLE,
-                    "The group's filter does not select the table " + TableName.text(subject.schema(), subject.name())
-                            + ".");
+                    "The group's filter does not " + (subject.derived() ? "name the derived" : "select the") + " table "
+                            + TableName.text(subject.schema(), subject.name()) + ".");
         }
         return QueueConfig.isPrefix(subject.name())
                 ? new Mismatch(

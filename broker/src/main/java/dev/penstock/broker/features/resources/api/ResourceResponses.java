@@ -53,7 +53,8 @@ record ResourceResponses(ClusterResources cluster) {
                     document.withArrayProperty(resource.kind().section()).addObject();
             withoutDefaults(resource).forEach(name -> members.set(name, resource.shown(name)));
         }
-        return document;
+        // The command line of a release without documents refuses a file with that section.
+        return document.path(Kind.DOCUMENT.section()).isEmpty() ? document.without(Kind.DOCUMENT.section()) : document;
     }
 
     ResourcePlan plan(Plan plan) {

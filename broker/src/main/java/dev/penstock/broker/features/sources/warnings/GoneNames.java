@@ -44,7 +44,8 @@ public final class GoneNames {
         Set<String> tables = new TreeSet<>();
         Set<String> columns = new TreeSet<>();
         for (TableLineage table : lineage.tables()) {
-            if (table.isInStream() && selected.wants(table.name())) {
+            if (table.isInStream()
+                    && selected.wants(table.name(), table.last().version().isDerived())) {
                 formerNames(table).forEach(name -> tables.add(name.text()));
                 Stream.concat(ofStoredEvents(table), ofTransformedEvents(table))
                         .forEach(column -> columns.add(table.name().text() + "." + column));

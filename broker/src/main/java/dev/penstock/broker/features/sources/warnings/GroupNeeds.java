@@ -45,11 +45,12 @@ public record GroupNeeds(List<String> tables, List<String> columns) {
     }
 
     /** Missing tables and columns; none while it is unknown what is published. */
-    public static GroupNeeds missing(GroupState group, CompiledFilters filters, Published published) {
-        if (!published.known() || group.config().queue().isPresent()) {
+    public static GroupNeeds missing(GroupState group, CompiledFilters filters, Published ofSource) {
+        if (!ofSource.known() || group.config().queue().isPresent()) {
             return MET;
         }
         TableFilter filter = new TableFilter(group.config().filter().tables());
+        Published published = ofSource.seenBy(filter);
         Set<String> columns = new TreeSet<>();
         addMissingKeyColumns(group.config().keyColumns(), published, columns);
         if (!group.config().filter().where().isEmpty()) {

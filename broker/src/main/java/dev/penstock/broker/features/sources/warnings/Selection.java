@@ -44,12 +44,12 @@ final class Selection {
         this(written, filter, published, false);
     }
 
-    Selection(EventFilter written, GroupFilter filter, Published published, boolean removesRows) {
+    Selection(EventFilter written, GroupFilter filter, Published ofSource, boolean removesRows) {
         this.removesRows = removesRows;
         TableFilter selecting = new TableFilter(written.tables());
         this.filter = filter;
         this.tableFilter = selecting;
-        this.published = published;
+        this.published = ofSource.seenBy(selecting);
         this.asked = filter.where().map(Where::askedNames).orElse(AskedNames.NONE);
         this.actions = written.actions();
         Stream<String> names = selecting.isOpen()
@@ -147,7 +147,12 @@ final class Selection {
     }
 
     /** Ends a warning with the statements that give the first few tables all old values, and with their cost. */
-    Warning needingFullIdentity(String text, List<TableName> lacking) {
+    Warning needingFullIdentity(String text, List<TableName> without) {
+        List<TableName> lacking =
+                without.stream().filter(table -> !published.isDerived(table)).toList();
+        if (lacking.isEmpty()) {
+            return new Warning(text + ". Documents have no old values, and their deletes have only the key");
+        }
         boolean partitioned = lacking.stream()
                 .map(table -> published.facts().tables().get(table.text()))
                 .anyMatch(facts -> facts != null && facts.partitioned());

@@ -1,6 +1,7 @@
 package dev.penstock.broker.features.sources.warnings;
 
 import dev.penstock.broker.base.ports.SourceView.Published;
+import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.PublicationFacts.Kind;
 import dev.penstock.storage.model.PublicationFacts.Unpublished;
@@ -44,9 +45,15 @@ final class TableWarnings {
     }
 
     String unpublished(TableName table) {
+        if (published.isDerived(table)) {
+            return "the filter does not name the derived table " + table.text();
+        }
         return facts.unpublished().containsKey(table.text())
                 ? explained(table)
                 : "table " + table.exactText() + " is not published, and was not found in the database"
+                        + (table.schema().equals(DocumentDefinition.SCHEMA)
+                                ? " or among the definitions of documents"
+                                : "")
                         + NameHints.didYouMean(nearest(table));
     }
 
@@ -56,6 +63,10 @@ final class TableWarnings {
                         .filter(pattern::matches)
                         .findFirst()
                         .map(table -> ": " + explained(table))
+                        .or(() -> derived()
+                                .filter(pattern::matches)
+                                .findFirst()
+                                .map(table -> ", and only its name selects the derived table " + table.text()))
                         .orElseGet(() -> NameHints.didYouMean(nearest(pattern)));
     }
 
@@ -84,7 +95,9 @@ final class TableWarnings {
 
     /** Prefers a similar table in the same schema to a table in a similar schema, and that to one in any other. */
     Optional<String> nearest(TableName name) {
-        List<TableName> all = sorted(published.columns().keySet());
+        List<TableName> all = Stream.concat(
+                        sorted(published.columns().keySet()).stream(), derived().filter(table -> !table.equals(name)))
+                .toList();
         return nearestIn(name.schema(), name.table(), all)
                 .or(() -> NameHints.nearest(name.schema(), parts(all, TableName::schema))
                         .flatMap(schema -> nearestIn(schema, name.table(), all)))
@@ -92,6 +105,10 @@ final class TableWarnings {
                         .filter(table -> table.table().equalsIgnoreCase(name.table()))
                         .map(TableName::text)
                         .findFirst());
+    }
+
+    private Stream<TableName> derived() {
+        return published.documents().stream().map(DocumentDefinition::table);
     }
 
     private static Optional<String> nearestIn(String schema, String table, List<TableName> all) {

@@ -11,6 +11,8 @@ import dev.penstock.broker.expressions.transforms.ColumnRules.Rule;
 import dev.penstock.broker.expressions.transforms.StreamRules;
 import dev.penstock.broker.expressions.transforms.TableRules;
 import dev.penstock.broker.expressions.transforms.Transform;
+import dev.penstock.storage.model.DocumentDefinition;
+import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.PublicationFacts.Kind;
@@ -39,7 +41,7 @@ public final class TransformNames {
         NOT_YET,
         /** A published table lacks the column. */
         UNKNOWN,
-        /** A similar name is published. */
+        /** A similar name is published, or a rule misses a copy of its column. */
         MISTYPED,
         /** The transform fails on the table's events. */
         FAILS
@@ -109,6 +111,9 @@ public final class TransformNames {
         return Stream.of(
                         selection.tables.stream().flatMap(table -> collision(selection, table).stream()),
                         ofBody(selection).stream(),
+                        selection.published.documents().stream()
+                                .filter(documents -> selection.tables.contains(documents.table()))
+                                .flatMap(documents -> shownIn(documents, selection)),
                         transform.columns().rules().stream().flatMap(rule -> ofRule(rule, selection, all)))
                 .reduce(Stream.empty(), Stream::concat)
                 .limit(MAX_FINDINGS)
@@ -121,6 +126,39 @@ public final class TransformNames {
                 .of(table)
                 .flatMap(rules -> rules.collision(selection.columns(table)))
                 .map(text -> new Finding(Doubt.FAILS, "in transform.rename, " + text));
+    }
+
+    /** Finds the columns that the rules hide in their own table, and that the reader would get within documents. */
+    private Stream<Finding> shownIn(DocumentDefinition documents, Selection selection) {
+        DocumentTree root = documents.root();
+        Stream<String> ofRoot = hidden(root, selection)
+                .filter(column -> !hides(documents.table(), column))
+                .map(column -> root.table().text() + "." + column);
+        Stream<String> ofJoined = root.with().stream()
+                .filter(member -> !hides(documents.table(), member.name()))
+                .flatMap(DocumentTree::all)
+                .flatMap(joined ->
+                        hidden(joined, selection).map(column -> joined.table().text() + "." + column));
+        return Stream.concat(ofRoot, ofJoined)
+                .distinct()
+                .map(column -> new Finding(
+                        Doubt.MISTYPED,
+                        "the transform hides " + column + ", but not within "
+                                + documents.table().text()
+                                + "; leave the column out of the definition of these documents"));
+    }
+
+    private Stream<String> hidden(DocumentTree tree, Selection selection) {
+        return (tree.columns().isEmpty() ? selection.columns(tree.table()) : tree.columns())
+                .stream().filter(column -> hides(tree.table(), column));
+    }
+
+    private boolean hides(TableName table, String column) {
+        return transform
+                .columns()
+                .of(table)
+                .filter(rules -> rules.shownName(column).isEmpty() || rules.masks(column))
+                .isPresent();
     }
 
     private Stream<Finding> ofRule(Rule rule, Selection selection, List<TableName> all) {

@@ -34,7 +34,9 @@ public final class Withholdings {
     public Withholdings(EventFilter filter, StreamRules rules) {
         TableFilter selected = new TableFilter(filter.tables());
         for (TableLineage table : rules.lineage().tables()) {
-            if (rules.written().hides() && table.isInStream() && selected.wants(table.name())) {
+            if (rules.written().hides()
+                    && table.isInStream()
+                    && selected.wants(table.name(), table.last().version().isDerived())) {
                 rules.doubts(table.last().version())
                         .forEach((name, doubt) -> present.add(new WithheldColumn(
                                 table.name().text(), name, doubt.reason(), doubt.includeAs(), false)));

@@ -300,11 +300,8 @@ record EventApi(
     /** As in a plain read, the key's scopes decide whether it sees the messages to a queue. */
     static EventSelector selector(Exchange exchange, Optional<GroupFilter> filter, ReaderTransform transform) {
         return new EventSelector(
-                filter,
-                Optional.empty(),
-                queue -> exchange.identity().may(Scope.CONSUME, queue),
-                true,
-                transform.withToken(exchange));
+                        filter, Optional.empty(), queue -> exchange.identity().may(Scope.CONSUME, queue), true)
+                .with(transform.withToken(exchange));
     }
 
     private static Response found(EventSearch.Page page, @Nullable Long next) {

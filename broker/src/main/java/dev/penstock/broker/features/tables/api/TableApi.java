@@ -9,6 +9,7 @@ import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.base.ports.Streams;
 import dev.penstock.broker.features.sources.SourceDoctor;
+import dev.penstock.broker.features.tables.DocumentColumns;
 import dev.penstock.broker.features.tables.RowTypes;
 import dev.penstock.broker.features.tables.TableHistories;
 import dev.penstock.broker.http.HttpFailure;
@@ -25,11 +26,13 @@ import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.broker.http.route.Reply;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
+import dev.penstock.replicator.postgres.ColumnFinder;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -182,11 +185,24 @@ public final class TableApi {
             throw HttpFailure.invalid(String.valueOf(wrong.getMessage()));
         }
         // A stream is named after its source.
-        return doctor.columns(wanted.stream()).thenApply(tables -> {
-            if (tables.isEmpty()) {
-                throw new Refused(NOT_FOUND, "the source '" + wanted.stream() + "' publishes no table");
-            }
-            return Reply.ok(new SourceCode(types.of(tables)));
-        });
+        return doctor.columns(wanted.stream())
+                .thenApply(tables -> {
+                    if (tables.isEmpty()) {
+                        throw new Refused(NOT_FOUND, "the source '" + wanted.stream() + "' publishes no table");
+                    }
+                    return tables;
+                })
+                .thenCompose(tables ->
+                        readers.read(() -> Reply.ok(new SourceCode(types.of(withDocuments(wanted.stream(), tables))))));
+    }
+
+    private Map<String, List<ColumnFinder.Column>> withDocuments(
+            String name, Map<String, List<ColumnFinder.Column>> published) {
+        try (MachineView view = state.openView()) {
+            return view.stream(name)
+                    .map(stream ->
+                            new DocumentColumns(published, view.tables(stream.id())).with(view.documents(stream.id())))
+                    .orElse(published);
+        }
     }
 }

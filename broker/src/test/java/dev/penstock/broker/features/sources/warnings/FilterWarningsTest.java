@@ -44,7 +44,8 @@ class FilterWarningsTest {
                             "public.notes", new Unpublished(Kind.TABLE, ""),
                             "public.links", new Unpublished(Kind.WITHOUT_IDENTITY, ""),
                             "public.recent", new Unpublished(Kind.NO_TABLE, ""),
-                            "public.orders_1", new Unpublished(Kind.BY_ROOT, "public.orders"))));
+                            "public.orders_1", new Unpublished(Kind.BY_ROOT, "public.orders"))),
+            List.of());
 
     private static List<String> warnings(String tables, String actions, String where) {
         return warnings(new EventFilter(words(tables), words(actions), where), Map.of(), PUBLISHED);

@@ -34,7 +34,8 @@ class TransformNamesTest {
                     Map.of("public.users", new Table(List.of("id"), List.of("email"), List.of(), true, "", false)),
                     Map.of(
                             "public.user", new Unpublished(Kind.TABLE, ""),
-                            "public.visits", new Unpublished(Kind.BY_PARTITIONS, ""))));
+                            "public.visits", new Unpublished(Kind.BY_PARTITIONS, ""))),
+            List.of());
 
     private static TransformNames names(String transform, Published published) {
         return new TransformNames(

@@ -1,0 +1,71 @@
+package dev.penstock.broker.features.documents;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.base.text.Excerpt;
+import dev.penstock.broker.http.Json;
+import dev.penstock.storage.model.DocumentDefinition;
+import dev.penstock.storage.model.TableName;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The tables of a document as a user names them.
+ *
+ * @param columns those of the root, or empty for all
+ */
+public record DocumentRequest(TableName root, List<String> columns, List<Branch> with) {
+    /** The most that a table of Postgres can have. */
+    public static final int MAX_COLUMNS = 1_600;
+
+    /** The order of the lists means nothing, so equal requests get equal lists. */
+    public DocumentRequest {
+        columns = columns.stream().distinct().sorted().toList();
+        with = with.stream()
+                .distinct()
+                .sorted(Comparator.comparing(Branch::text))
+                .toList();
+    }
+
+    /** Throws {@link Refused} if a text is not well-formed. */
+    public static DocumentRequest parse(String root, List<String> columns, List<String> with) {
+        return new DocumentRequest(
+                table(root), columns, with.stream().map(Branch::parse).toList());
+    }
+
+    public static DocumentRequest of(DocumentDefinition stored) {
+        List<Branch> with = Json.trustedObject(stored.request().getBytes(StandardCharsets.UTF_8))
+                .path("with")
+                .valueStream()
+                .map(text -> Branch.parse(text.asText()))
+                .toList();
+        return new DocumentRequest(stored.root().table(), stored.root().columns(), with);
+    }
+
+    /** Parses a name whose schema defaults to public. Throws {@link Refused}. */
+    public static TableName table(String text) {
+        try {
+            if (text.indexOf('\0') < 0) {
+                return TableName.parseOrPublic(text);
+            }
+        } catch (IllegalArgumentException unreadable) {
+            // Its message would have the whole text.
+        }
+        throw new Refused(
+                ErrorCode.INVALID_REQUEST, "expected " + TableName.RULE + ", but got '" + Excerpt.of(text) + "'");
+    }
+
+    public List<String> withAsTexts() {
+        return with.stream().map(Branch::text).toList();
+    }
+
+    /** Returns the part that the stored tree does not tell. */
+    String stored() {
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        withAsTexts().forEach(json.putArray("with")::add);
+        return json.toString();
+    }
+}

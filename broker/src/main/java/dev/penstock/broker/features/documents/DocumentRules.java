@@ -1,0 +1,100 @@
+package dev.penstock.broker.features.documents;
+
+import dev.penstock.broker.base.alerts.AlertCode;
+import dev.penstock.broker.base.alerts.ClusterView;
+import dev.penstock.broker.base.alerts.Finding;
+import dev.penstock.broker.base.alerts.StateSurvey;
+import dev.penstock.broker.base.alerts.Subject;
+import dev.penstock.broker.base.alerts.Words;
+import dev.penstock.broker.base.status.DocumentStatus;
+import dev.penstock.storage.model.DocumentProgress;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** The alert rules for documents. Pure. */
+public final class DocumentRules {
+    /** An ordinary migration holds its locks for less time. */
+    private static final long PROBLEM_MILLIS = TimeUnit.SECONDS.toMillis(30);
+
+    private static final long LAG_MILLIS = TimeUnit.MINUTES.toMillis(2);
+
+    private DocumentRules() {}
+
+    public static List<Finding> evaluate(ClusterView view, StateSurvey state) {
+        return state.documents().stream()
+                .filter(any -> !state.paused())
+                .flatMap(documents -> Stream.concat(
+                        broken(documents)
+                                .or(() -> waiting(documents, view.wallMillis()))
+                                .or(() -> behind(documents))
+                                .stream(),
+                        oversized(documents).stream()))
+                .toList();
+    }
+
+    private static Optional<Finding> broken(DocumentStatus documents) {
+        String name = documents.name();
+        return documents
+                .progress()
+                .problem()
+                .filter(DocumentProgress.Problem::broken)
+                .map(problem -> new Finding(
+                        AlertCode.DOCUMENTS_BROKEN,
+                        subject(documents),
+                        "The documents " + name + " cannot be built: " + Words.ending(problem.text()),
+                        "Run `penstock documents preview " + name
+                                + "` to see what is missing. Repair the database, or change the definition with"
+                                + " `penstock documents update " + name
+                                + "`. The documents then catch up by themselves.",
+                        problem.sinceWallMillis()));
+    }
+
+    private static Optional<Finding> waiting(DocumentStatus documents, long wallMillis) {
+        return documents
+                .progress()
+                .problem()
+                .filter(problem -> wallMillis - problem.sinceWallMillis() > PROBLEM_MILLIS)
+                .map(problem -> stalled(documents, " are waiting: " + Words.ending(problem.text()))
+                        .since(problem.sinceWallMillis()));
+    }
+
+    /** At the start of a build, the builder can scan large tables before it reads the stream. */
+    private static Optional<Finding> behind(DocumentStatus documents) {
+        return documents.lagMillis() > LAG_MILLIS && !documents.stored().isBuilding()
+                ? Optional.of(stalled(
+                        documents, " lack the changes of the last " + Words.duration(documents.lagMillis()) + "."))
+                : Optional.empty();
+    }
+
+    private static Finding stalled(DocumentStatus documents, String predicate) {
+        return new Finding(
+                AlertCode.DOCUMENTS_STALLED,
+                subject(documents),
+                "The documents " + documents.name() + predicate,
+                "See that the source is streaming and that no session keeps a table locked. `penstock documents preview "
+                        + documents.name() + "` names missing indexes.");
+    }
+
+    /** The summary has no keys, because they are values of rows. */
+    private static Optional<Finding> oversized(DocumentStatus documents) {
+        DocumentProgress.Oversized oversized = documents.progress().oversized();
+        if (oversized.equals(DocumentProgress.Oversized.NONE)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Finding(
+                AlertCode.DOCUMENT_TOO_LARGE,
+                subject(documents),
+                "Readers of " + documents.stored().definition().table().text() + " lack the present state of "
+                        + (oversized.more() ? "more than " : "")
+                        + Words.count(oversized.keys().size(), "document") + " above the limit of 16 MiB.",
+                "Run `penstock documents show " + documents.name()
+                        + "` to see the keys. Leave out large columns or tables with `penstock documents update "
+                        + documents.name() + "`."));
+    }
+
+    private static Subject subject(DocumentStatus documents) {
+        return new Subject(Subject.Kind.DOCUMENTS, documents.name());
+    }
+}

@@ -1,0 +1,195 @@
+package dev.penstock.broker.features.documents;
+
+import dev.penstock.broker.base.ports.AppliedState;
+import dev.penstock.broker.base.ports.CommandExecutor;
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.base.ports.Streams;
+import dev.penstock.broker.base.status.DocumentStatus;
+import dev.penstock.broker.base.text.DidYouMean;
+import dev.penstock.broker.features.sources.DatabaseThreads;
+import dev.penstock.replicator.SourceConfig;
+import dev.penstock.storage.command.DocumentCommand;
+import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.DocumentDefinition;
+import dev.penstock.storage.model.DocumentTree;
+import java.time.Clock;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * Checks, stores and lists the definitions of documents, whose names are unique in the cluster. Thread-safe. The methods that return a
+ * future wait for Postgres on threads of their own, and the others block on the store. Refusals are {@link Refused}.
+ */
+public final class DocumentService implements AutoCloseable {
+    private static final int THREADS = 3;
+
+    /** @param rate as in {@link DocumentDefinition} */
+    public record Wanted(String name, String stream, DocumentRequest request, int rate) {
+        static Wanted of(DocumentStatus status) {
+            DocumentDefinition stored = status.stored().definition();
+            return new Wanted(stored.name(), status.stream(), DocumentRequest.of(stored), stored.rate());
+        }
+    }
+
+    public record Stored(long logIndex, DocumentStatus status, boolean existed, List<String> warnings) {}
+
+    private final AppliedState state;
+    private final CommandExecutor commands;
+    private final Function<String, Optional<SourceConfig>> sources;
+    private final Clock clock;
+    private final DatabaseThreads threads = new DatabaseThreads("penstock-definitions", THREADS);
+
+    public DocumentService(
+            AppliedState state,
+            CommandExecutor commands,
+            Function<String, Optional<SourceConfig>> sources,
+            Clock clock) {
+        this.state = state;
+        this.commands = commands;
+        this.sources = sources;
+        this.clock = clock;
+    }
+
+    public List<DocumentStatus> list() {
+        try (MachineView view = state.openView()) {
+            return DocumentStatus.all(view, clock.millis());
+        }
+    }
+
+    public DocumentStatus named(String name) {
+        return find(name)
+                .orElseThrow(() -> new Refused(
+                        ErrorCode.NOT_FOUND,
+                        "there are no documents '" + name + "'"
+                                + DidYouMean.nearest(name, list(), DocumentStatus::name)
+                                        .map(nearest -> "; did you mean " + nearest.name() + "?")
+                                        .orElse("")));
+    }
+
+    private Optional<DocumentStatus> find(String name) {
+        return list().stream().filter(one -> one.name().equals(name)).findFirst();
+    }
+
+    /** @param key the values of the root's key, or none for the first document */
+    public CompletableFuture<Trial> preview(String stream, DocumentRequest request, List<String> key) {
+        return threads.run(() -> Trial.of(source(stream), Trial.UNNAMED, request, key));
+    }
+
+    public CompletableFuture<Trial> preview(String name, List<String> key) {
+        return threads.run(() -> {
+            DocumentStatus status = named(name);
+            return Trial.of(source(status.stream()), status.stored().definition(), key);
+        });
+    }
+
+    /** Fails if the database does not allow the definition, and else completes with its warnings. */
+    public CompletableFuture<List<String>> check(Wanted wanted) {
+        return threads.run(() -> passed(wanted).sentences());
+    }
+
+    /** Repeating it with the same definition changes nothing. */
+    public CompletableFuture<Stored> create(Wanted wanted) {
+        return threads.run(() -> {
+            Optional<DocumentStatus> before = find(wanted.name());
+            if (before.filter(known -> !Wanted.of(known).equals(wanted)).isPresent()) {
+                throw new Refused(
+                        ErrorCode.DOCUMENTS_CONFLICT,
+                        "the documents '" + wanted.name()
+                                + "' have another definition; `penstock documents update` changes it");
+            }
+            return put(wanted, before, false);
+        });
+    }
+
+    /** @param rebuild true to resolve the joins and to build all documents again, even if the request stays the same */
+    public CompletableFuture<Stored> update(String name, UnaryOperator<Wanted> change, boolean rebuild) {
+        return threads.run(() -> {
+            DocumentStatus before = named(name);
+            return put(change.apply(Wanted.of(before)), Optional.of(before), rebuild);
+        });
+    }
+
+    /** Completes with the index in the log. */
+    public CompletableFuture<Long> remove(String name) {
+        return threads.run(() -> {
+            DocumentStatus before = named(name);
+            return execute(
+                    new DocumentCommand.RemoveDocuments(before.stored().streamId(), name),
+                    name,
+                    Set.of(Optional.of(Wanted.of(before))));
+        });
+    }
+
+    private Stored put(Wanted wanted, Optional<DocumentStatus> before, boolean rebuild) {
+        Optional<Wanted> present = before.map(Wanted::of);
+        boolean keepsTree = !rebuild && present.map(Wanted::request).equals(Optional.of(wanted.request()));
+        Optional<Trial> trial = keepsTree ? Optional.empty() : Optional.of(passed(wanted));
+        DocumentTree tree = trial.map(Trial::tree)
+                .orElseGet(() -> before.orElseThrow().stored().definition().root());
+        DocumentDefinition definition = new DocumentDefinition(
+                wanted.name(), tree, wanted.rate(), wanted.request().stored());
+        long index = execute(
+                new DocumentCommand.PutDocuments(streamId(wanted.stream()), definition, rebuild),
+                wanted.name(),
+                List.of(present, Optional.of(wanted)));
+        return new Stored(
+                index,
+                named(wanted.name()),
+                before.isPresent(),
+                trial.map(Trial::sentences).orElse(List.of()));
+    }
+
+    /** @param expected what may be stored under the name, which another request can have changed while Postgres was asked */
+    private synchronized long execute(DocumentCommand command, String name, Collection<Optional<Wanted>> expected) {
+        if (!expected.contains(find(name).map(Wanted::of))) {
+            throw new Refused(
+                    ErrorCode.DOCUMENTS_CONFLICT, "another request has changed the documents '" + name + "' meanwhile");
+        }
+        return commands.execute(command, (index, reply) -> {
+                    CommandExecutor.expect(Reply.Done.class, reply);
+                    return index;
+                })
+                .join();
+    }
+
+    private Trial passed(Wanted wanted) {
+        if (!state.hasFeatureLevel(DocumentDefinition.FEATURE_LEVEL)) {
+            throw new Refused(
+                    ErrorCode.UPGRADE_UNFINISHED, "the cluster can build documents when its upgrade is finished");
+        }
+        Trial trial = Trial.of(source(wanted.stream()), wanted.name(), wanted.request(), List.of());
+        if (trial.fails()) {
+            throw new Refused(
+                    ErrorCode.SOURCE_CONFLICT,
+                    trial.findings().stream()
+                            .map(finding -> (finding.fails() ? "" : "warning: ") + finding.sentence())
+                            .collect(Collectors.joining("\n")));
+        }
+        return trial;
+    }
+
+    private int streamId(String stream) {
+        try (MachineView view = state.openView()) {
+            return Streams.named(stream, state, view).id();
+        }
+    }
+
+    /** A stream is named after its source. */
+    private SourceConfig source(String stream) {
+        return sources.apply(stream)
+                .orElseThrow(() -> new Refused(ErrorCode.UNKNOWN_STREAM, "there is no source '" + stream + "'"));
+    }
+
+    @Override
+    public void close() {
+        threads.close();
+    }
+}

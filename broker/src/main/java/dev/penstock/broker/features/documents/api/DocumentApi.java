@@ -1,0 +1,260 @@
+package dev.penstock.broker.features.documents.api;
+
+import static dev.penstock.broker.base.ports.ErrorCode.DOCUMENTS_CONFLICT;
+import static dev.penstock.broker.base.ports.ErrorCode.NOT_FOUND;
+import static dev.penstock.broker.base.ports.ErrorCode.SOURCE_CONFLICT;
+import static dev.penstock.broker.base.ports.ErrorCode.SOURCE_UNAVAILABLE;
+import static dev.penstock.broker.base.ports.ErrorCode.UNKNOWN_STREAM;
+import static dev.penstock.broker.base.ports.ErrorCode.UPGRADE_UNFINISHED;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.penstock.broker.base.ports.DefaultStream;
+import dev.penstock.broker.features.documents.Branch;
+import dev.penstock.broker.features.documents.DocumentFinding;
+import dev.penstock.broker.features.documents.DocumentRequest;
+import dev.penstock.broker.features.documents.DocumentService;
+import dev.penstock.broker.features.documents.DocumentService.Wanted;
+import dev.penstock.broker.features.documents.TableChoice;
+import dev.penstock.broker.features.documents.TreeResolver;
+import dev.penstock.broker.features.documents.Trial;
+import dev.penstock.broker.http.HttpFailure;
+import dev.penstock.broker.http.bind.As;
+import dev.penstock.broker.http.bind.Codecs;
+import dev.penstock.broker.http.bind.Default;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.Range;
+import dev.penstock.broker.http.bind.Safe;
+import dev.penstock.broker.http.route.Access;
+import dev.penstock.broker.http.route.Api;
+import dev.penstock.broker.http.route.GroupNames;
+import dev.penstock.broker.http.route.ReaderPool;
+import dev.penstock.broker.http.route.Reply;
+import dev.penstock.broker.http.route.Route;
+import dev.penstock.broker.http.route.Route.Repeat;
+import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.model.DocumentDefinition;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The routes for definitions of documents. Thread-safe. */
+public record DocumentApi(DocumentService documents, DefaultStream defaultStream, ReaderPool readers) {
+    static final String ROOT = "The table of which each row is one document, as `schema.table`.";
+    static final String COLUMNS = "The columns of the root, beside its key. By default, all that are published.";
+    static final String WITH = "The joined tables, each as `" + Branch.FORM + "`.";
+    static final String RATE =
+            "Documents a second for builds and large changes. With 0 a build has no limit, and a change has "
+                    + DocumentDefinition.DEFAULT_RATE + ".";
+    static final int MAX_RATE = 10_000_000;
+
+    private static final Api API = new Api("documents", "Derived tables, whose rows are joined from several tables.");
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_-]{0,62}");
+    private static final long DATABASE_MILLIS = 90_000;
+
+    /** The most that an index of Postgres can have. */
+    private static final int MAX_KEY_COLUMNS = 32;
+
+    static final class Name extends Codecs.Text {
+        Name() {
+            super(NAME.pattern(), DocumentApi::checkedName);
+        }
+    }
+
+    record DocumentsPath(@As(Name.class) String documents) {}
+
+    record Tree(
+            @As(GroupNames.OfStream.class) Optional<String> stream,
+            @Doc(ROOT) String root,
+
+            @Doc(COLUMNS) @Default("") @Range(max = DocumentRequest.MAX_COLUMNS)
+            List<String> columns,
+
+            @Doc(WITH) @Default("") @Range(max = TreeResolver.MAX_JOINS)
+            List<String> with) {
+        DocumentRequest request() {
+            return DocumentRequest.parse(root, columns, with);
+        }
+    }
+
+    record NewDocuments(
+            @Doc("The derived table is `documents.NAME`.") @As(Name.class)
+            String name,
+
+            @JsonUnwrapped Tree tree,
+
+            @Doc(RATE) @Default("0") @Range(min = 0, max = MAX_RATE)
+            int rate) {}
+
+    @Doc("A member that is left out keeps its value, and a list replaces the present one.")
+    record DocumentsChange(
+            @Doc(ROOT) Optional<String> root,
+
+            @Doc(COLUMNS) @Range(max = DocumentRequest.MAX_COLUMNS)
+            Optional<List<String>> columns,
+
+            @Doc(WITH) @Range(max = TreeResolver.MAX_JOINS) Optional<List<String>> with,
+            @Doc(RATE) @Range(min = 0, max = MAX_RATE) Optional<Integer> rate) {
+        Wanted appliedTo(Wanted present) {
+            DocumentRequest was = present.request();
+            DocumentRequest request = DocumentRequest.parse(
+                    root.orElse(was.root().text()), columns.orElse(was.columns()), with.orElse(was.withAsTexts()));
+            return new Wanted(present.name(), present.stream(), request, rate.orElse(present.rate()));
+        }
+    }
+
+    record DocumentKey(
+            @Doc("A text for each column of the root's key. By default, the first document is shown.")
+            @Default("")
+            @Range(max = MAX_KEY_COLUMNS)
+            List<String> key) {}
+
+    record PreviewDocumentRequest(
+            @JsonUnwrapped Tree tree, @JsonUnwrapped DocumentKey of) {}
+
+    record DocumentPreview(
+            @Doc("The tables of the tree, and those that foreign keys offer for it.")
+            List<TableChoice> tables,
+
+            List<DocumentFinding> findings,
+
+            @Doc("It is left out if there is no such row, or if a finding says why.")
+            Optional<JsonSlice> document) {}
+
+    record DocumentsList(@Safe List<DescribedDocuments> documents) {}
+
+    public List<Route> routes() {
+        return Stream.concat(
+                        ofStore(),
+                        Stream.concat(changes(), previews()).map(route -> route.waiting(exchange -> DATABASE_MILLIS)))
+                .toList();
+    }
+
+    private Stream<Route> ofStore() {
+        return Stream.of(
+                API.get("/v1/documents", Access.admin().orView())
+                        .named("listDocuments", "List the definitions of documents with their progress.")
+                        .returns(200, DocumentsList.class, "All definitions, by name.")
+                        .handle(call -> readers.read(() -> Reply.ok(new DocumentsList(documents.list().stream()
+                                .map(one -> DescribedDocuments.of(one, List.of()))
+                                .toList()))))
+                        .onLeader(Repeat.SAFE),
+                API.get("/v1/documents/{documents}", Access.admin().orView())
+                        .named("describeDocuments", "Describe a definition of documents with its progress.")
+                        .parameters(DocumentsPath.class)
+                        .returns(200, DescribedDocuments.class, "The definition.")
+                        .fails(NOT_FOUND)
+                        .handle(call -> readers.read(() -> Reply.ok(DescribedDocuments.of(
+                                documents.named(call.parameters().documents()), List.of()))))
+                        .onLeader(Repeat.SAFE),
+                API.delete("/v1/documents/{documents}", Access.admin())
+                        .named("deleteDocuments", "Delete a definition. The stored documents stay in the stream.")
+                        .parameters(DocumentsPath.class)
+                        .returns(204, "The definition is deleted.")
+                        .fails(NOT_FOUND, DOCUMENTS_CONFLICT)
+                        .handle(call -> documents
+                                .remove(call.parameters().documents())
+                                .thenApply(Reply.noContent()::withLogIndex))
+                        .onLeader(Repeat.NEVER));
+    }
+
+    private Stream<Route> changes() {
+        return Stream.of(
+                API.post("/v1/documents", Access.admin())
+                        .named("createDocuments", "Define documents, and begin to build the existing ones.")
+                        .body(NewDocuments.class)
+                        .returns(201, DescribedDocuments.class, "The new definition.")
+                        .returns(200, DescribedDocuments.class, "The same definition exists already.")
+                        .fails(
+                                UNKNOWN_STREAM,
+                                DOCUMENTS_CONFLICT,
+                                SOURCE_CONFLICT,
+                                SOURCE_UNAVAILABLE,
+                                UPGRADE_UNFINISHED)
+                        .handle(call -> create(call.body()))
+                        .onLeader(Repeat.SAFE),
+                API.patch("/v1/documents/{documents}", Access.admin())
+                        .named(
+                                "updateDocuments",
+                                "Change a definition. Other tables or columns build all documents again.")
+                        .parameters(DocumentsPath.class)
+                        .body(DocumentsChange.class)
+                        .returns(200, DescribedDocuments.class, "The changed definition.")
+                        .fails(NOT_FOUND, DOCUMENTS_CONFLICT, SOURCE_CONFLICT, SOURCE_UNAVAILABLE)
+                        .handle(call -> documents
+                                .update(call.parameters().documents(), call.body()::appliedTo, false)
+                                .thenApply(DocumentApi::stored))
+                        .onLeader(Repeat.SAFE),
+                API.post("/v1/documents/{documents}/rebuild", Access.admin())
+                        .named("rebuildDocuments", "Read the foreign keys again, and build all documents again.")
+                        .parameters(DocumentsPath.class)
+                        .returns(200, DescribedDocuments.class, "The definition.")
+                        .fails(NOT_FOUND, DOCUMENTS_CONFLICT, SOURCE_CONFLICT, SOURCE_UNAVAILABLE)
+                        .handle(call -> documents
+                                .update(call.parameters().documents(), same -> same, true)
+                                .thenApply(DocumentApi::stored))
+                        .onLeader(Repeat.NEVER));
+    }
+
+    private Stream<Route> previews() {
+        return Stream.of(
+                API.post("/v1/documents/preview", Access.admin())
+                        .named(
+                                "previewNewDocuments",
+                                "Check a tree of tables and read one document, without storing anything.")
+                        .body(PreviewDocumentRequest.class)
+                        .returns(200, DocumentPreview.class, "The findings and the document.")
+                        .fails(UNKNOWN_STREAM, SOURCE_UNAVAILABLE)
+                        .handle(call -> preview(call.body()))
+                        .onLeader(Repeat.SAFE),
+                API.post("/v1/documents/{documents}/preview", Access.admin())
+                        .named("previewDocuments", "Check a stored definition, and read one document from Postgres.")
+                        .parameters(DocumentsPath.class)
+                        .body(DocumentKey.class)
+                        .returns(200, DocumentPreview.class, "The findings and the document.")
+                        .fails(NOT_FOUND, SOURCE_UNAVAILABLE)
+                        .handle(call -> documents
+                                .preview(
+                                        call.parameters().documents(),
+                                        call.body().key())
+                                .thenApply(DocumentApi::tried))
+                        .onLeader(Repeat.SAFE));
+    }
+
+    private CompletableFuture<Reply<DescribedDocuments>> create(NewDocuments body) {
+        return stream(body.tree())
+                .thenCompose(stream -> documents.create(
+                        new Wanted(body.name(), stream, body.tree().request(), body.rate())))
+                .thenApply(DocumentApi::stored);
+    }
+
+    private CompletableFuture<Reply<DocumentPreview>> preview(PreviewDocumentRequest body) {
+        return stream(body.tree())
+                .thenCompose(stream -> documents.preview(
+                        stream, body.tree().request(), body.of().key()))
+                .thenApply(DocumentApi::tried);
+    }
+
+    private CompletableFuture<String> stream(Tree tree) {
+        return readers.read(() -> tree.stream().orElseGet(defaultStream::required));
+    }
+
+    private static Reply<DescribedDocuments> stored(DocumentService.Stored stored) {
+        return Reply.of(stored.existed() ? 200 : 201, DescribedDocuments.of(stored.status(), stored.warnings()))
+                .withLogIndex(stored.logIndex());
+    }
+
+    private static Reply<DocumentPreview> tried(Trial trial) {
+        return Reply.ok(new DocumentPreview(trial.tables(), trial.findings(), trial.document()));
+    }
+
+    static String checkedName(String name) {
+        if (!NAME.matcher(name).matches()) {
+            throw HttpFailure.invalid(
+                    "expected 1 to 63 letters, digits, '_' and '-' as the name of documents, without a schema and without '-' at its start, but got '"
+                            + HttpFailure.shown(name) + "'");
+        }
+        return name;
+    }
+}

@@ -1,0 +1,5 @@
+/** The routes for definitions of documents, and their section of a resource file. */
+@NullMarked
+package dev.penstock.broker.features.documents.api;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,31 @@
+// The tables that somebody has ticked for a document, and the request that they make.
+
+/** @type {Record<Api.Documents['state'], Status>} */
+export const STATES = {
+    building: {tone: 'info', word: 'Building'}, live: {tone: 'good', word: 'Live'}, updating: {tone: 'info', word: 'Updating'},
+    waiting: {tone: 'warn', word: 'Waiting'}, broken: {tone: 'bad', word: 'Broken'},
+};
+
+/** @param {string} name */
+const quoted = (name) => (/^\w+$/.test(name) ? name : `"${name.replaceAll('"', '""')}"`);
+
+/** Whether the table is the outer one, or anywhere below it. @param {Api.TableChoice} table @param {Api.TableChoice} outer */
+const isWithin = (table, outer) => outer.path.every((name, index) => table.path[index] === name);
+
+/** @param {Api.TableChoice[]} tables @param {Api.TableChoice} outer @param {number} levels below the outer table */
+export const below = (tables, outer, levels) =>
+    tables.filter((table) => table.path.length === outer.path.length + levels && isWithin(table, outer));
+
+/** @param {Api.TableChoice[]} ticked @param {Api.TableChoice} table */
+export const withTable = (ticked, table) => [...ticked.filter((other) => below([other], table, 0).length === 0), table];
+
+/** The tables below it go too. @param {Api.TableChoice[]} ticked @param {Api.TableChoice} table */
+export const withoutTable = (ticked, table) => ticked.filter((other) => !isWithin(other, table));
+
+/** @param {string} root @param {Api.TableChoice[]} ticked @returns {Api.Tree} */
+export const treeOf = (root, ticked) => ({
+    root,
+    columns: ticked.find(({path}) => path.length === 0)?.columns ?? [],
+    with: ticked.filter(({path}) => path.length > 0)
+        .map(({entry, columns}) => (columns.length > 0 ? `${entry} (${columns.map(quoted).join(', ')})` : entry)),
+});

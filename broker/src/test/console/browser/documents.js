@@ -1,0 +1,56 @@
+// From ticked tables to a definition that is built, changed and deleted.
+import assert from 'node:assert/strict';
+import {it} from 'node:test';
+import {api, sql} from './programs.js';
+import {assertAccessible, play, press, sees, tick, type} from './tab.js';
+
+/** @type {Scene} */
+async function define(tab, demo) {
+    await sql(demo.postgres, `create table artists (id bigint primary key, name text, fee int);
+        create table albums (id int primary key, title text, artist_id bigint references artists);
+        create table tracks (id int primary key, album_id int not null references albums, title text);
+        grant select on artists, albums, tracks to public;
+        insert into artists values (9007199254740993, '<b>Nina</b>', 7);
+        insert into albums values (1, 'Pastel', 9007199254740993);
+        insert into tracks values (1, 1, 'Opening')`);
+    await api(demo, 'POST', `sources/${demo.stream}/tables`, {tables: ['public.artists', 'public.albums', 'public.tracks']});
+    await press(tab, 'Documents');
+    await press(tab, 'Define documents');
+    await type(tab, 'Name', 'album_docs');
+    await tab.getByLabel('Root table').selectOption('public.albums');
+    await tick(tab, /^artists/);
+    await tick(tab, /^tracks/);
+    await sees(tab.getByRole('complementary'), /9007199254740993[^]*<b>Nina<\/b>[^]*Opening/);
+    await sees(tab, 'CREATE INDEX CONCURRENTLY ON "public"."tracks" ("album_id");');
+    await tab.getByText('Columns of artists').press('Enter');
+    await tick(tab, /^name$/);
+    await assertAccessible(tab);
+    await press(tab, 'Build the documents');
+    await sees(tab, /^Live$/);
+    await sees(tab.getByRole('table', {name: 'Joins'}), 'albums.id = tracks.album_id');
+    await assertAccessible(tab);
+}
+
+/** @param {World} world */
+export function documentsSuite(world) {
+    it('should show a real document of the ticked tables, build it, change it and delete it', () => play(world, async (tab, demo) => {
+        await define(tab, demo);
+
+        await press(tab, 'Edit');
+        await tick(tab, /^tracks/);
+        await tab.getByText('Join a table without a foreign key').press('Enter');
+        await type(tab, 'Join', 'tracks on title = title as namesakes');
+        await press(tab, 'Add the join');
+        await sees(tab.getByRole('complementary'), '"namesakes": []');
+        await press(tab, 'Build the documents');
+        await sees(tab.getByRole('table', {name: 'Joins'}), 'namesakes');
+        assert.deepEqual((await api(demo, 'GET', 'documents/album_docs')).with, ['artists (name)', 'tracks on title = title as namesakes']);
+
+        await press(tab, 'documents.album_docs');
+        await sees(tab.getByRole('table'), 'album_docs');
+        await tab.goBack();
+        await press(tab, 'Delete');
+        await press(tab.getByRole('dialog'), 'Delete');
+        await sees(tab, 'No documents are defined');
+    }));
+}
