@@ -109,6 +109,10 @@ record Field(List<String> path, TableColumn column, ColumnType type, boolean rep
     }
 
     boolean mayBeEmbedding() {
-        return !repeats && type.array() && type.name().matches("float[48]");
+        return !repeats && isArrayOfFloats(type);
+    }
+
+    static boolean isArrayOfFloats(ColumnType type) {
+        return type.array() && type.name().matches("float[48]");
     }
 }

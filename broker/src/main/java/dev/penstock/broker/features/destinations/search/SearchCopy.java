@@ -121,7 +121,8 @@ final class SearchCopy implements Copy {
 
     private Stream<String> floats(String path, TableColumn column) {
         Field.Kind kind = Field.Kind.of(column.type());
-        return kind == Field.Kind.VECTOR || (kind == Field.Kind.DECIMAL && server instanceof Typesense)
+        boolean mayBeVector = server instanceof Elasticsearch && Field.isArrayOfFloats(column.type());
+        return kind == Field.Kind.VECTOR || mayBeVector || (kind == Field.Kind.DECIMAL && server instanceof Typesense)
                 ? Stream.of(path)
                 : column.type().members().stream().flatMap(member -> floats(path + "." + member.name(), member));
     }
