@@ -9476,6 +9476,13 @@ components:
           - lz4
           - zstd
           description: "How records are compressed. Default: none."
+        exactly_once:
+          type: string
+          enum:
+          - preferred
+          - required
+          - false
+          description: "Whether the sink writes in transactions that hold its position. With preferred it does so as far as Kafka allows. Default: preferred."
         transactional_id:
           type: string
           description: "No other producer may use this id. Without this, it is penstock-CLUSTER-SINK."
@@ -9504,6 +9511,12 @@ components:
         password:
           type: string
           description: The password of the login.
+        iam:
+          type: boolean
+          description: "Whether the sink logs in with the node's credentials for AWS. Default: false."
+        region:
+          type: string
+          description: "The region for iam. Without this, it is the one in the name of the host, or else that of the node."
         timeout:
           $ref: "#/components/schemas/DurationInput"
           description: "Time that the destination may take for a batch, from 1s to 1h. Default: 30s."
@@ -9613,6 +9626,12 @@ components:
           minimum: 0
           maximum: 10000000
           description: "The most rows that a comparison reads from the source in a second, or 0 for no limit. Default: 50000."
+        numeric:
+          type: string
+          enum:
+          - number
+          - text
+          description: "Whether a numeric of up to 15 digits becomes a number, by which Meilisearch can sort and filter, or stays text. Default: number."
         timeout:
           $ref: "#/components/schemas/DurationInput"
           description: "Time that the destination may take for a batch, from 1s to 1h. Default: 30s."
@@ -9728,6 +9747,12 @@ components:
           minimum: 0
           maximum: 10000000
           description: "The most rows that a comparison reads from the source in a second, or 0 for no limit. Default: 50000."
+        iam:
+          type: boolean
+          description: "Whether the sink logs in with the node's credentials for AWS. Default: false."
+        region:
+          type: string
+          description: "The region for iam. Without this, it is the one in the name of the host, or else that of the node."
         timeout:
           $ref: "#/components/schemas/DurationInput"
           description: "Time that the destination may take for a batch, from 1s to 1h. Default: 30s."
