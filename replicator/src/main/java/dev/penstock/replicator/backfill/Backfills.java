@@ -98,6 +98,7 @@ public final class Backfills implements AutoCloseable {
     private final NumberForms forms;
     private final int maxEventBytes;
     private final Runnable wake;
+    private final KeylessRuns keyless;
     private final DeliveredXids delivered = new DeliveredXids();
     private final List<ChunkWork> works = new ArrayList<>();
     private @Nullable RowReader reader;
@@ -135,11 +136,16 @@ public final class Backfills implements AutoCloseable {
         this.forms = forms;
         this.maxEventBytes = maxEventBytes;
         this.wake = wake;
+        this.keyless = new KeylessRuns(log);
         this.notBeforeNanos = nowNanos;
         this.faultUntilNanos = nowNanos;
     }
 
     // ---- events of the stream ----
+
+    public KeylessRuns keyless() {
+        return keyless;
+    }
 
     public void delivered(int xid) {
         delivered.add(xid);
@@ -186,7 +192,7 @@ public final class Backfills implements AutoCloseable {
 
     private void take(ChunkWork now, TableVersions.Marker place, long nowNanos) throws SourceFault {
         ReadRows rows = now.rows.join();
-        TouchedKeys.Evaluated evaluated = now.touched.evaluate(rows);
+        TouchedKeys.Evaluated evaluated = now.evaluate(rows);
         if (evaluated.count() == 0) {
             again(now, nowNanos, RETRY_NANOS);
             return;
@@ -196,7 +202,7 @@ public final class Backfills implements AutoCloseable {
             return;
         }
         List<ChangeEvent> fresh = evaluated.latest();
-        ReplicatedLog.Chunk chunk = chunk(now, rows.first(evaluated.count()));
+        ReplicatedLog.Chunk chunk = now.chunk(rows.first(evaluated.count()));
         if (fresh.isEmpty()) {
             now.stored = log.advance(chunk);
         } else {
@@ -211,10 +217,10 @@ public final class Backfills implements AutoCloseable {
             for (int i = 0; i < fresh.size(); i++) {
                 SourcePosition at =
                         new SourcePosition(place.at().epoch(), place.at().commitLsn(), i);
-                batch.add(fresh.get(i).at(at, subject, place.commitMicros(), place.xid()));
+                batch.add(fresh.get(i).at(at, subject, place.commitMicros(), rows.isTruncate() ? 0 : place.xid()));
             }
             batch.endTransaction(place.end());
-            batch.forGroup(now.of.groupId());
+            batch.forGroup(now.groupId(rows));
             EventBatch built = batch.build();
             CompletableFuture<ReplicatedLog.AppendOutcome> outcome = log.append(chunk, built);
             batches.continueAfter(built.header().last());
@@ -222,16 +228,6 @@ public final class Backfills implements AutoCloseable {
             now.stored = outcome;
         }
         Outcomes.wake(now.stored, wake);
-    }
-
-    private static ReplicatedLog.Chunk chunk(ChunkWork of, ReadRows rows) {
-        return new ReplicatedLog.Chunk(
-                of.of.id(),
-                of.of.chunks(),
-                rows.cursor().getBytes(StandardCharsets.UTF_8),
-                rows.events().size(),
-                rows.of().estimate(),
-                rows.complete());
     }
 
     private boolean isStillWanted(ChunkWork of) {
@@ -281,7 +277,9 @@ public final class Backfills implements AutoCloseable {
         List<BackfillState> running = log.backfills().stream()
                 .filter(one -> one.phase() == Phase.RUNNING && !isOfDocuments(one))
                 .toList();
-        waits.keepOnly(running.stream().map(BackfillState::id).toList());
+        List<Long> ids = running.stream().map(BackfillState::id).toList();
+        waits.keepOnly(ids);
+        keyless.keepOnly(ids);
         if (running.isEmpty() && works.isEmpty()) {
             closeReader();
         }
@@ -316,8 +314,8 @@ public final class Backfills implements AutoCloseable {
                 of.schema(), of.table(), of.where(), new String(of.cursor(), StandardCharsets.UTF_8), most);
         ChunkWork begun = new ChunkWork(of, request, delivered.untilNow(), nowNanos);
         works.add(begun);
-        begun.rows = onReader(rows -> ReadRows.render(
-                request, rows.read(request, begun.before::areSeenBy), forms, new JsonBytes(maxEventBytes)));
+        begun.keyless = keyless.next(of);
+        begun.rows = onReader(rows -> begun.read(rows, forms, new JsonBytes(maxEventBytes)));
     }
 
     private interface Reading<T> {
@@ -362,7 +360,8 @@ public final class Backfills implements AutoCloseable {
             failed(now, e, nowNanos);
             return;
         }
-        if (!isTrusted(now, rows)) {
+        now.readNanos = nowNanos;
+        if (now.keyless.filter(KeylessRun::isPlaced).isEmpty() && !isTrusted(now, rows)) {
             waits.begin(now.of.id(), unseen(rows.of().snapshot()), nowNanos);
             again(now, nowNanos, RETRY_NANOS);
             return;
@@ -370,7 +369,7 @@ public final class Backfills implements AutoCloseable {
         waits.end(now.of.id());
         adapt(now.of, rows);
         if (rows.events().isEmpty()) {
-            now.stored = log.advance(chunk(now, rows));
+            now.stored = log.advance(now.chunk(rows));
             Outcomes.wake(now.stored, wake);
             return;
         }
@@ -408,8 +407,9 @@ public final class Backfills implements AutoCloseable {
     private void afterMark(ChunkWork now, CompletableFuture<Boolean> marked, long nowNanos) {
         try {
             if (!marked.join()) {
+                now.keyless.ifPresent(KeylessRun::spoil);
                 again(now, nowNanos, RETRY_NANOS); // the table was altered since
-            } else if (nowNanos - now.begunNanos > LOST_NANOS) {
+            } else if (nowNanos - now.readNanos > LOST_NANOS) {
                 again(now, nowNanos, 0);
             } else {
                 waits.begin(now.of.id(), BEHIND, nowNanos);
@@ -462,6 +462,7 @@ public final class Backfills implements AutoCloseable {
         if (!(cause instanceof SourceFault fault && fault.code().equals(RowReader.TABLE_LOCKED))) {
             // The fault does not concern this table only: the others have to wait too.
             closeReader();
+            keyless.keepOnly(List.of());
             faultUntilNanos = nowNanos + AFTER_FAULT_NANOS;
             notBeforeNanos = faultUntilNanos;
         }

@@ -1,7 +1,14 @@
 package dev.penstock.replicator.backfill;
 
+import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.RowReader;
+import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.render.NumberForms;
+import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.BackfillState;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +22,10 @@ final class ChunkWork {
     final DeliveredXids before;
 
     final long begunNanos;
+    long readNanos;
+    /** Present if the table may be one without a key. */
+    Optional<KeylessRun> keyless = Optional.empty();
+
     private final String nonce = UUID.randomUUID().toString();
     CompletableFuture<ReadRows> rows = new CompletableFuture<>();
 
@@ -40,5 +51,35 @@ final class ChunkWork {
     /** True for chunks behind the first one: the table may be large, and so may its recorded changes. */
     boolean isLater() {
         return of.chunks() > 0;
+    }
+
+    /** Reads the rows, on the reading thread. */
+    ReadRows read(RowReader reader, NumberForms forms, JsonBytes out) throws SourceFault, BackfillRefused {
+        return keyless.isPresent()
+                ? keyless.get().read(this, reader, forms, out)
+                : ReadRows.render(request, reader.read(request, before::areSeenBy), forms, out);
+    }
+
+    TouchedKeys.Evaluated evaluate(ReadRows read) {
+        return runOf(read).map(run -> run.evaluate(read)).orElseGet(() -> touched.evaluate(read));
+    }
+
+    /** Returns the only group that gets the rows, or 0. */
+    int groupId(ReadRows read) {
+        return runOf(read).map(run -> run.groupId).orElse(of.groupId());
+    }
+
+    private Optional<KeylessRun> runOf(ReadRows read) {
+        return keyless.filter(run -> read.of().keyColumns().isEmpty());
+    }
+
+    ReplicatedLog.Chunk chunk(ReadRows read) {
+        return new ReplicatedLog.Chunk(
+                of.id(),
+                of.chunks(),
+                read.cursor().getBytes(StandardCharsets.UTF_8),
+                read.isTruncate() ? 0 : read.events().size(),
+                read.of().estimate(),
+                read.complete());
     }
 }

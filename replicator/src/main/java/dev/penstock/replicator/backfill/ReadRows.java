@@ -7,6 +7,7 @@ import dev.penstock.replicator.render.NumberForms;
 import dev.penstock.replicator.render.TableRenderer;
 import dev.penstock.storage.json.EventTooLargeException;
 import dev.penstock.storage.json.JsonBytes;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,5 +67,10 @@ record ReadRows(RowReader.Rows of, List<ChangeEvent> events, String cursor, bool
 
     long bytes() {
         return events.stream().mapToLong(ChangeEvent::renderedBytes).sum();
+    }
+
+    /** True for the first chunk of a table without a key. */
+    boolean isTruncate() {
+        return !events.isEmpty() && events.get(0).action() == Action.TRUNCATE;
     }
 }

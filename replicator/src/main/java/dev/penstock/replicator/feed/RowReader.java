@@ -6,6 +6,7 @@ import dev.penstock.replicator.pgoutput.Tuple;
 import dev.penstock.replicator.pgoutput.TypeDefinition;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Reads existing rows of tables, on a connection beside the stream's. One thread; calls block. */
@@ -57,6 +58,10 @@ public interface RowReader extends AutoCloseable {
             tuples = List.copyOf(tuples);
         }
 
+        public Rows with(List<Tuple> others, boolean areLast) {
+            return new Rows(snapshot, nextXid, relation, key, types, shape, estimate, keyColumns, others, end, areLast);
+        }
+
         /** Cursor behind a row. */
         public String cursorAt(int row) {
             return RowCursor.of(relation, keyColumns, tuples.get(row)).text();
@@ -69,6 +74,19 @@ public interface RowReader extends AutoCloseable {
      * @param isNewEnough accepts a snapshot; otherwise newer ones are taken for a moment
      */
     Rows read(Request request, Predicate<Snapshot> isNewEnough) throws SourceFault, BackfillRefused;
+
+    /**
+     * Makes the server keep all rows of a table without a key as one snapshot has them, until they are fetched or the reader is closed. The
+     * result has no rows yet. It is empty for a table with a key.
+     */
+    default Optional<Rows> hold(Request request, Predicate<Snapshot> isNewEnough) throws SourceFault, BackfillRefused {
+        return Optional.empty();
+    }
+
+    /** Returns the next of the rows that are {@linkplain #hold held}. */
+    default Rows fetch(Request request, Rows held) throws SourceFault, BackfillRefused {
+        throw new BackfillRefused("no rows of " + request.table() + " are held");
+    }
 
     /**
      * Commits a transaction with only this message: the stream has passed the rows once it delivers the message.

@@ -195,6 +195,7 @@ final class ChangeAssembler {
             partitions.truncated();
             for (int oid : truncate.relations()) {
                 TableRenderer table = relations.table(oid);
+                backfills.keyless().truncated(table);
                 if (backfills.watches(
                         table.relation().schema(), table.relation().name())) {
                     backfills.truncated(table, xid);
@@ -227,6 +228,7 @@ final class ChangeAssembler {
             }
             batches.add(context.addTo(event), nowNanos);
             if (backfills.watches(table.relation().schema(), table.relation().name())) {
+                backfills.keyless().changed(xid, table, change);
                 if (change instanceof PgOutputMessage.Update update) {
                     backfills.changed(event, table.keyBefore(update), table, update.row());
                 } else {

@@ -11,6 +11,7 @@ import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableVersion;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -92,6 +93,11 @@ public interface ReplicatedLog {
 
     /** One backfill; cheap, however many there are. */
     Optional<BackfillState> backfill(long id);
+
+    /** Returns the only group that gets a backfill, if that is a copy which can replace all rows of a table without a key. */
+    default OptionalInt copyFor(BackfillState backfill) {
+        return OptionalInt.empty();
+    }
 
     /**
      * Part of a backfill.

@@ -15,6 +15,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -83,6 +84,7 @@ final class PgRowReader implements RowReader {
     private final Opening opening;
     private final Consumer<Connection> forget;
     private @Nullable Connection open;
+    private @Nullable HeldRows held;
     private boolean closed;
     private boolean scans;
 
@@ -106,7 +108,7 @@ final class PgRowReader implements RowReader {
         return this;
     }
 
-    private Connection connection() throws SourceFault {
+    Connection connection() throws SourceFault {
         synchronized (this) {
             if (open != null) {
                 return open;
@@ -138,12 +140,7 @@ final class PgRowReader implements RowReader {
         boolean whole = false;
         try (Statement statement = connection.createStatement()) {
             try {
-                Seen seen = begin(statement, name);
-                for (int i = 1; i < MOST_SNAPSHOTS && !isNewEnough.test(seen.snapshot()); i++) {
-                    statement.execute("rollback");
-                    LockSupport.parkNanos(BETWEEN_SNAPSHOTS_NANOS);
-                    seen = begin(statement, name);
-                }
+                Seen seen = begin(statement, name, isNewEnough);
                 TableLookup lookup = new TableLookup(settings, connection);
                 TableLookup.DatabaseState table =
                         (scans ? lookup.forScan() : lookup).find(request.schema(), request.table());
@@ -171,7 +168,45 @@ final class PgRowReader implements RowReader {
         }
     }
 
-    private record Seen(Snapshot snapshot, long nextXid) {}
+    @Override
+    public Optional<Rows> hold(Request request, Predicate<Snapshot> isNewEnough) throws SourceFault, BackfillRefused {
+        try {
+            return held().hold(request, isNewEnough);
+        } catch (SQLException e) {
+            throw refusedOrFault(e, request, "reading rows of table " + request.table());
+        }
+    }
+
+    @Override
+    public Rows fetch(Request request, Rows rows) throws SourceFault, BackfillRefused {
+        try {
+            return held().fetch(rows, request.maxRows());
+        } catch (SQLException e) {
+            throw refusedOrFault(e, request, "reading rows of table " + request.table());
+        }
+    }
+
+    private synchronized HeldRows held() {
+        if (held == null) {
+            held = new HeldRows(settings, new PgRowReader(settings, opening, forget));
+        }
+        if (closed) {
+            held.close();
+        }
+        return held;
+    }
+
+    record Seen(Snapshot snapshot, long nextXid) {}
+
+    Seen begin(Statement statement, String name, Predicate<Snapshot> isNewEnough) throws SQLException {
+        Seen seen = begin(statement, name);
+        for (int i = 1; i < MOST_SNAPSHOTS && !isNewEnough.test(seen.snapshot()); i++) {
+            statement.execute("rollback");
+            LockSupport.parkNanos(BETWEEN_SNAPSHOTS_NANOS);
+            seen = begin(statement, name);
+        }
+        return seen;
+    }
 
     private Seen begin(Statement statement, String name) throws SQLException {
         statement.execute(BEGIN_READING);
@@ -356,6 +391,7 @@ final class PgRowReader implements RowReader {
                 // Nobody can alter the table from here to the commit: the rows have its current shape.
                 lock(statement, name, "only ", BEGIN_MARKING);
                 same = new TableLookup(settings, connection)
+                        .forScan()
                         .find(request.schema(), request.table())
                         .shape()
                         .equals(shape);
@@ -423,5 +459,8 @@ final class PgRowReader implements RowReader {
     public synchronized void close() {
         closed = true;
         cut();
+        if (held != null) {
+            held.close();
+        }
     }
 }

@@ -258,11 +258,12 @@ final class TableLookup {
                 .toList();
         if (names.isEmpty() && !scans) {
             String quoted = SqlFaults.quoted(schema) + "." + SqlFaults.quoted(table);
-            throw new BackfillRefused("table " + schema + "." + table
-                    + " has no primary key, by which its rows could be"
-                    + " read in order and matched with their changes: ALTER TABLE " + quoted
-                    + " ADD PRIMARY KEY (…), or"
-                    + " REPLICA IDENTITY USING INDEX one that is unique and never null");
+            throw new BackfillRefused(
+                    "table " + schema + "." + table
+                            + " has no primary key, by which its rows could be"
+                            + " read in order and matched with their changes: ALTER TABLE " + quoted
+                            + " ADD PRIMARY KEY (…), or"
+                            + " REPLICA IDENTITY USING INDEX one that is unique and never null; only a backfill for one copy in Postgres, without a condition, needs no key");
         }
         return names;
     }

@@ -281,7 +281,8 @@ public final class GroupFilter {
 
     /** Whether an event of a matching subject is wanted by its index. A queue does not want duplicates. */
     public boolean wants(LogBatch batch, int i) {
-        return wants(batch.columns().action(i)) && (queue == null || !batch.isDuplicate(i));
+        return (wants(batch.columns().action(i)) || (groupId != 0 && beginsBackfill(batch, i)))
+                && (queue == null || !batch.isDuplicate(i));
     }
 
     /**
@@ -342,6 +343,7 @@ public final class GroupFilter {
     /** Evaluates the values of an event whose subject and action match. Gaps and changes of tables have none. */
     public FilterResult evaluate(LogBatch batch, int i) {
         if (where == null
+                || beginsBackfill(batch, i)
                 || batch.columns().action(i) == Action.GAP
                 || batch.columns().action(i) == Action.SCHEMA) {
             return MATCHES;
@@ -350,5 +352,10 @@ public final class GroupFilter {
         return removals != null && result.verdict() == FilterResult.Verdict.DOES_NOT_MATCH
                 ? removals.reconsider(batch, i, result)
                 : result;
+    }
+
+    /** The backfill of a table without a key begins with a truncate, without which its group would have the rows twice. */
+    private static boolean beginsBackfill(LogBatch batch, int i) {
+        return batch.columns().action(i) == Action.TRUNCATE && batch.header().groupId() != 0;
     }
 }

@@ -18,6 +18,7 @@ import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BackfillState.Phase;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
@@ -165,6 +166,22 @@ public final class BackfillService {
                     .map(known -> BackfillRecipients.of(view, known.streamId(), tables, except))
                     .orElse(BackfillRecipients.NONE);
         }
+    }
+
+    /** Returns those of the tables that have no key, if this group can get their rows by a backfill of its own. */
+    public List<String> keylessFor(String group, String source, List<String> tables) {
+        try (MachineView view = state.openView()) {
+            if (view.group(group).filter(ExclusiveBackfills::replacesRows).isEmpty()) {
+                return List.of();
+            }
+        }
+        Map<String, PublicationFacts.Table> known =
+                sources.published(source).facts().tables();
+        return tables.stream()
+                .filter(name -> Optional.ofNullable(known.get(name))
+                        .filter(table -> table.key().isEmpty())
+                        .isPresent())
+                .toList();
     }
 
     /** Throws {@link Refused} if there is no such source. */

@@ -5,6 +5,8 @@ import dev.penstock.broker.base.ports.CommandExecutor;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.settings.MigrationField;
+import dev.penstock.broker.engine.settings.SinkFields;
 import dev.penstock.broker.expressions.EventShape;
 import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.Reply;
@@ -134,6 +136,27 @@ public final class ExclusiveBackfills {
                 .thenCompose(canceled -> commands.execute(
                         new BackfillCommand.BackfillForGroup(group.id(), List.of(table.text()), "", rate, false),
                         (index, reply) -> ids(reply)));
+    }
+
+    /** Returns whether a group is a copy in Postgres that applies deletes, which alone can take the rows of a table without a key. */
+    static boolean replacesRows(GroupState group) {
+        return MigrationField.of(group.config()).isPresent()
+                && SinkFields.of(group.config()).type().equals("postgres")
+                && GroupFilter.ifReadable(group)
+                        .filter(filter -> filter.wants(Action.DELETE))
+                        .isPresent();
+    }
+
+    /** Returns the group for which a backfill is, or the only one that selects its table. */
+    static Optional<GroupState> onlyRecipient(MachineView view, BackfillState backfill) {
+        if (backfill.isExclusive()) {
+            return view.group(backfill.groupId());
+        }
+        BackfillRecipients all = BackfillRecipients.of(
+                view, backfill.streamId(), List.of(TableName.text(backfill.schema(), backfill.table())), "");
+        return all.groups().size() == 1 && all.webhooks().isEmpty()
+                ? view.group(all.groups().get(0))
+                : Optional.empty();
     }
 
     /** Returns the name of the backfill's group; empty if that group was deleted. */

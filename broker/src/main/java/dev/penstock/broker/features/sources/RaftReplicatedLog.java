@@ -16,6 +16,7 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.EventBatch;
+import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.SourcePosition;
@@ -24,6 +25,7 @@ import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableVersion;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -173,6 +175,15 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     @Override
     public List<BackfillState> backfills() {
         return backfills.get();
+    }
+
+    @Override
+    public OptionalInt copyFor(BackfillState backfill) {
+        try (MachineView view = state.openView()) {
+            return ExclusiveBackfills.onlyRecipient(view, backfill).filter(ExclusiveBackfills::replacesRows).stream()
+                    .mapToInt(GroupState::id)
+                    .findFirst();
+        }
     }
 
     @Override

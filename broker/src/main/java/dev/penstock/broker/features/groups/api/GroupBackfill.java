@@ -14,6 +14,7 @@ import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * The backfills that a request asks for with a new group or webhook.
@@ -41,9 +42,20 @@ public record GroupBackfill(
 
     /** @param sinceWallMillis as for {@link BackfillService#startAll} */
     public CompletableFuture<List<Long>> start(long sinceWallMillis) {
-        return exclusive
-                ? backfills.exclusive().startOnce(name, tables)
-                : backfills.startAll(stream, tables, sinceWallMillis);
+        if (exclusive) {
+            return backfills.exclusive().startOnce(name, tables);
+        }
+        List<String> keyless = backfills.keylessFor(name, stream, tables);
+        CompletableFuture<List<Long>> shared = backfills.startAll(
+                stream,
+                tables.stream().filter(table -> !keyless.contains(table)).toList(),
+                sinceWallMillis);
+        return keyless.isEmpty()
+                ? shared
+                : shared.thenCombine(
+                        backfills.exclusive().startOnce(name, keyless),
+                        (some, others) ->
+                                Stream.concat(some.stream(), others.stream()).toList());
     }
 
     /**

@@ -1,0 +1,67 @@
+package dev.penstock.replicator.backfill;
+
+import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.pgoutput.PgOutputMessage;
+import dev.penstock.replicator.render.TableRenderer;
+import dev.penstock.storage.model.BackfillState;
+import dev.penstock.storage.model.TableName;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+
+/** The passes over tables that may have no key, by the numbers of their backfills. Replicator thread only. */
+public final class KeylessRuns {
+
+    private final ReplicatedLog log;
+    private final Map<Long, KeylessRun> runs = new HashMap<>();
+
+    KeylessRuns(ReplicatedLog log) {
+        this.log = log;
+    }
+
+    /** Returns the pass for the next chunk, or nothing if the backfill needs a key or is known to have one. */
+    Optional<KeylessRun> next(BackfillState of) {
+        return Optional.ofNullable(runs.compute(of.id(), (id, known) -> {
+            if (known != null && known.continues(of)) {
+                return known;
+            }
+            OptionalInt copy = of.cursor().length == 0 && of.where().isEmpty() ? log.copyFor(of) : OptionalInt.empty();
+            return copy.isPresent() ? new KeylessRun(of, copy.getAsInt()) : null;
+        }));
+    }
+
+    public void changed(int xid, TableRenderer table, PgOutputMessage.RowChange change) {
+        if (!runs.isEmpty()) {
+            of(table).forEach(run -> {
+                if (table.keyColumns().isEmpty()) {
+                    run.changed(xid, table.relation(), change);
+                } else {
+                    run.spoil();
+                }
+            });
+        }
+    }
+
+    public void truncated(TableRenderer table) {
+        of(table).forEach(KeylessRun::spoil);
+    }
+
+    private Stream<KeylessRun> of(TableRenderer table) {
+        TableName name =
+                new TableName(table.relation().schema(), table.relation().name());
+        return runs.values().stream().filter(run -> run.table.equals(name));
+    }
+
+    /** Ends the other passes. A chunk of theirs that is under way would miss the changes from now on, so it is not stored. */
+    void keepOnly(List<Long> backfills) {
+        runs.forEach((id, run) -> {
+            if (!backfills.contains(id)) {
+                run.spoil();
+            }
+        });
+        runs.keySet().retainAll(backfills);
+    }
+}
