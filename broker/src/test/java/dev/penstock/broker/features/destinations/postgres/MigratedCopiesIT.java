@@ -89,6 +89,24 @@ class MigratedCopiesIT {
     }
 
     @Test
+    void shouldKeepItsCopyWhenAKeyIsWidenedAndRemoveRowsWhoseKeysWereRewritten() throws Exception {
+        start("keys", "");
+        create("keys", "widened", "primary key");
+        create("keys", "large", "primary key");
+        run("keys", "insert into large select generate_series(6, 11000)");
+        awaitEqual("keys");
+
+        run(
+                "keys",
+                "alter table widened alter id type bigint; delete from widened where id = 1;"
+                        + " alter table large alter id type bigint using case id when 5500 then -id else id end");
+
+        awaitEqual("keys");
+        assertThat(selects("reports", "keys")).hasSize(2);
+        assertThat(cluster.get(cluster.leader(), "/v1/sinks/keys")).doesNotContain("may have changed");
+    }
+
+    @Test
     void shouldKeepTheChangesOfARowInOrderAcrossARename() throws Exception {
         start("ordered", ",'batch_size':2");
         create("ordered", "former", "primary key");
@@ -187,13 +205,13 @@ class MigratedCopiesIT {
 
     /** Waits until the sink has nothing to do, and each copy has the rows and the types of its source. */
     private static void awaitEqual(String schema) throws SQLException {
-        String all = String.join(" union all ", selects("postgres", schema));
+        String all = String.join(" union all ", selects("postgres", schema)) + " order by 1";
         List<String> expected = query("postgres", all);
         await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(300)).untilAsserted(() -> {
             String sink = cluster.get(cluster.leader(), "/v1/sinks/" + schema);
             assertThat(sink).contains("\"backlog\":0", "\"in_flight\":0");
             try {
-                assertThat(query("reports", all)).as(sink).containsExactlyInAnyOrderElementsOf(expected);
+                assertThat(query("reports", all)).as(sink).isEqualTo(expected);
             } catch (SQLException missing) {
                 throw new AssertionError(missing.getMessage() + sink, missing);
             }
