@@ -90,7 +90,7 @@ final class ChangeWriter {
             case DELETE -> run(set, Statements::delete);
             case TRUNCATE -> truncate(set);
             case PATCH -> complete(notFound(set, Statements::patch));
-            case MOVE -> replace(new Statements(set).canMove() ? notFound(set, Statements::move) : set);
+            case MOVE -> move(set);
             case UPDATE_ONE -> withoutOldRows(notFound(set, Statements::updateOne));
             case DELETE_ONE -> withoutOldRows(notFound(set, Statements::deleteOne));
         }
@@ -167,6 +167,21 @@ final class ChangeWriter {
             throw new NotWritten(Outcome.rejected("the event has no key, and no row of "
                     + first.table().name().text() + " has its old values; start a backfill of "
                     + first.route().source().text() + " for this sink"));
+        }
+    }
+
+    private void move(List<Change> set) throws SQLException, NotWritten {
+        if (new Statements(set).canMove()) {
+            replace(notFound(set, Statements::move));
+            return;
+        }
+        // The delete of the old row must not cascade, because the source has only updated it.
+        TargetTable table = set.get(0).table();
+        boolean suspends =
+                !isSuspended && !table.constraints().fromChildren().isEmpty() && parts.foreignKeys.suspend(table);
+        replace(set);
+        if (suspends) {
+            parts.foreignKeys.resume();
         }
     }
 

@@ -128,9 +128,8 @@ final class ForeignKeys {
 
     private Optional<String> check(ForeignKey key) throws SQLException {
         if (session.hasRows(key.orphans() + " limit 1")) {
-            return Optional.of(
-                    "some rows violate the foreign key " + key.text()
-                            + ", which was suspended during a backfill or a replay; copy the rows to which they refer too, or drop the constraint");
+            return Optional.of("some rows violate the foreign key " + key.text()
+                    + ", which the sink had to suspend; copy the rows to which they refer too, or drop the constraint");
         }
         if (key.alterable()) {
             session.execute(key.validation().sql());

@@ -55,6 +55,7 @@ final class Transaction {
     private final Map<Long, Change> changes = new HashMap<>();
 
     private PendingRequests requests = new PendingRequests(SourceTables.NONE);
+    private List<String> standingWarnings = List.of();
     private boolean isOpen;
     private boolean hasParts;
     private long firstOffset;
@@ -226,8 +227,9 @@ final class Transaction {
             hasFiredTriggers |= table.constraints().hasTriggers();
         }
         if (isNew) {
-            requests.warn(warnings.standing());
+            standingWarnings = warnings.standing();
         }
+        requests.warn(standingWarnings);
     }
 
     private void reportRepeatedRows(List<Change> replayed, CopyPhase phase) {

@@ -108,6 +108,19 @@ class TransactionsIT {
     }
 
     @Test
+    void shouldNotCascadeWhenItReplacesARowWhoseKeyIsFixed() throws SQLException {
+        PostgresSink sink = open(ORDERS
+                + "insert into orders values (1); insert into lines values (1, 1); alter table orders alter id add generated always as identity;"
+                + " create table notes (line int references lines on delete cascade); insert into notes values (1)");
+
+        script.update("orders", "{'id':2}", "{'id':2}", "{'id':1}", "[]")
+                .row(UPDATE, "lines", 1, "'o':2")
+                .commitTo(sink);
+
+        assertThat(db.rows("notes")).containsExactly("(1)");
+    }
+
+    @Test
     void shouldBlameTheRowThatADeferredCheckRefuses() throws SQLException {
         PostgresSink sink = open(
                 "create table seats (id int primary key, n int unique deferrable); insert into seats values (1, 1), (2, 2)");
