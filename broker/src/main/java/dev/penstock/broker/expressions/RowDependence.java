@@ -22,7 +22,7 @@ final class RowDependence {
 
     /** A filter may also let all deletes pass, as in {@code action == 'delete' || record.published}. */
     static boolean selectsByRow(Expression condition) {
-        return condition instanceof Expression.Joined joined && joined.decisive() == Value.Bool.TRUE
+        return (condition instanceof Expression.Joined joined && joined.decisive() == Value.Bool.TRUE)
                 ? joined.parts().stream().allMatch(part -> isDelete(part) || isOfRow(part))
                 : isOfRow(condition);
     }

@@ -266,6 +266,40 @@ class VerifiedCopiesIT {
         assertEqual(verify());
     }
 
+    @Test
+    void shouldKeepTheRowsOfASecondSourceAndShowNoKeysToAViewer() throws Exception {
+        schema("merged", "create table t (id text primary key)");
+        cluster.sql("create database crm");
+        sql(
+                "crm",
+                "create schema merged; create table t (id text primary key); insert into t values ('of crm'); create publication crm for table t;"
+                        + " grant usage on schema merged to public; grant select on t to public");
+        send(
+                "POST",
+                "/v1/sources",
+                "{'name':'crm','publication':'crm','url':'" + cluster.url().replaceFirst("/postgres$", "/crm")
+                        + "','password':'" + QueueCluster.PASSWORD + "'}");
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(get("/v1/streams/crm/tables")).contains("merged"));
+        sink("merged", "");
+        sink("crm", ",'stream':'crm'");
+        sql(SOURCE, "insert into t values ('of main')");
+        sql(COPY, "insert into t values ('of crm'), ('private')");
+
+        assertThat(named(verify("--repair"))).containsExactly("surplus t {id: private}");
+
+        assertThat(rows(COPY, "t")).hasSize(2);
+        String viewer = JSON.readTree(send("POST", "/v1/keys", "{'scopes':['view']}"))
+                .path("token")
+                .asText();
+        assertThat(cli("sinks", "verify", "merged", "--last", "--json", "--token", viewer)
+                        .out())
+                .contains("\"surplus\":1")
+                .doesNotContain("private");
+        assertThat(cli("sinks", "verify", "merged", "--token", viewer).exitCode())
+                .isEqualTo(5);
+    }
+
     private void schema(String schema, String tables) throws SQLException {
         name = schema;
         sql(COPY, "create schema " + schema + "; " + tables);
@@ -279,17 +313,18 @@ class VerifiedCopiesIT {
 
     private void sink(String sink, String members) throws Exception {
         String url = cluster.url().replaceFirst("//.*@", "//postgres@").replaceFirst("/postgres$", "/" + COPY);
+        String stream = members.contains("'stream'") ? "" : ",'stream':'main'";
         String filter = members.contains("'filter'") ? "" : ",'filter':{'tables':['" + name + ".*']}";
         send(
                 "POST",
                 "/v1/sinks",
-                "{'name':'" + sink + "','type':'postgres','database':'" + url + "'" + filter + members + "}");
+                "{'name':'" + sink + "','type':'postgres','database':'" + url + "'" + stream + filter + members + "}");
         sinks.add(sink);
     }
 
     /** Waits until the log has the rows, with a group that wants none of them, so that the sink begins after their events. */
     private void sinkAfterExistingRows(String members) throws Exception {
-        send("POST", "/v1/groups", "{'name':'idle','filter':{'tables':['public.notes']}}");
+        send("POST", "/v1/groups", "{'name':'idle','stream':'main','filter':{'tables':['public.notes']}}");
         assertThat(cli("wait", "--group", "idle", "--timeout", "2m").exitCode()).isZero();
         sink(name, members);
     }
@@ -362,9 +397,10 @@ class VerifiedCopiesIT {
         return cluster.get(cluster.leader(), path);
     }
 
-    private static void send(String method, String path, String body) throws Exception {
+    private static String send(String method, String path, String body) throws Exception {
         HttpResponse<String> response = cluster.send(
                 cluster.leader(), method, path, body.replace('\'', '"').replace('`', '\''));
         assertThat(response.statusCode()).as(response.body()).isBetween(200, 201);
+        return response.body();
     }
 }
