@@ -9,12 +9,12 @@ import dev.penstock.replicator.pgoutput.Tuple;
 import dev.penstock.replicator.postgres.SourceTableReader.Unreadable;
 import dev.penstock.replicator.render.NumberForms;
 import dev.penstock.replicator.render.TableRenderer;
-import dev.penstock.storage.codec.ByteWriter;
 import dev.penstock.storage.json.EventTooLargeException;
 import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.TableVersion;
+import java.io.ByteArrayOutputStream;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -143,23 +143,22 @@ public final class LargeValueReader implements AutoCloseable {
     private Map<String, JsonSlice> rendered(Present table, Map<String, String> names, SourceTableReader.Values found)
             throws Unreadable {
         Relation relation = table.state.relation();
-        ByteWriter texts = new ByteWriter(Math.toIntExact(found.bytes()) + 1);
+        ByteArrayOutputStream texts = new ByteArrayOutputStream(Math.toIntExact(found.bytes()));
         int[] ranges = new int[2 * relation.columns().size()];
-        int at = 0;
+
         for (int i = 0; i < relation.columns().size(); i++) {
             byte[] text = found.byColumn().get(relation.columns().get(i).name());
-            ranges[2 * i] = at;
+            ranges[2 * i] = texts.size();
             ranges[2 * i + 1] = text == null ? -1 : text.length;
             if (text != null) {
-                texts.raw(text);
-                at += text.length;
+                texts.writeBytes(text);
             }
         }
         try {
             TableRenderer renderer = new TableRenderer(
                     relation, List.of(), false, table.state.types(), numbers, new JsonBytes(MAX_BYTES));
             Map<String, JsonSlice> row = JsonSlice.of(
-                            renderer.read(Tuple.of(texts.toBytes(), ranges)).record())
+                            renderer.read(Tuple.of(texts.toByteArray(), ranges)).record())
                     .members();
             Map<String, JsonSlice> json = new LinkedHashMap<>();
             names.forEach(
