@@ -1,5 +1,10 @@
 package dev.penstock.broker.features.destinations.postgres;
 
+import dev.penstock.broker.features.destinations.postgres.connection.NotWritten;
+import dev.penstock.broker.features.destinations.postgres.connection.SqlFailures;
+import dev.penstock.broker.features.destinations.postgres.rows.Change;
+import dev.penstock.broker.features.destinations.postgres.rows.Deadline;
+import dev.penstock.broker.features.destinations.postgres.rows.RefusedRow;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Outcome.Fault;

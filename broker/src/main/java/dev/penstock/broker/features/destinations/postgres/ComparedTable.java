@@ -1,6 +1,11 @@
 package dev.penstock.broker.features.destinations.postgres;
 
-import dev.penstock.broker.features.destinations.postgres.TargetTable.Column;
+import dev.penstock.broker.features.destinations.postgres.tables.TargetTable;
+import dev.penstock.broker.features.destinations.postgres.tables.TargetTable.Column;
+import dev.penstock.broker.features.destinations.postgres.values.SqlType;
+import dev.penstock.broker.features.destinations.postgres.values.TextArray;
+import dev.penstock.broker.features.destinations.postgres.values.Value;
+import dev.penstock.broker.features.destinations.postgres.values.ValueForm;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkColumn;
 import dev.penstock.sinks.SinkEvent;

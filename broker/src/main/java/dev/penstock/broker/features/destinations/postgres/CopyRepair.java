@@ -3,7 +3,15 @@ package dev.penstock.broker.features.destinations.postgres;
 import static dev.penstock.broker.features.destinations.postgres.ComparedTable.joined;
 import static dev.penstock.broker.features.destinations.postgres.ComparedTable.name;
 
-import dev.penstock.broker.features.destinations.postgres.TargetTable.Column;
+import dev.penstock.broker.features.destinations.postgres.connection.NotWritten;
+import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings;
+import dev.penstock.broker.features.destinations.postgres.connection.Session;
+import dev.penstock.broker.features.destinations.postgres.tables.Feedback;
+import dev.penstock.broker.features.destinations.postgres.tables.Position;
+import dev.penstock.broker.features.destinations.postgres.tables.TargetTable;
+import dev.penstock.broker.features.destinations.postgres.tables.TargetTable.Column;
+import dev.penstock.broker.features.destinations.postgres.values.TextArray;
+import dev.penstock.broker.features.destinations.postgres.values.Value;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.model.TableName;
 import java.sql.SQLException;

@@ -1,5 +1,15 @@
 package dev.penstock.broker.features.destinations.postgres;
 
+import dev.penstock.broker.features.destinations.postgres.connection.NotWritten;
+import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings;
+import dev.penstock.broker.features.destinations.postgres.connection.Session;
+import dev.penstock.broker.features.destinations.postgres.connection.SqlFailures;
+import dev.penstock.broker.features.destinations.postgres.source.Source;
+import dev.penstock.broker.features.destinations.postgres.tables.Feedback;
+import dev.penstock.broker.features.destinations.postgres.tables.Position;
+import dev.penstock.broker.features.destinations.postgres.tables.TableCatalog;
+import dev.penstock.broker.features.destinations.postgres.tables.Tables;
+import dev.penstock.broker.features.destinations.postgres.tables.TargetTable;
 import dev.penstock.broker.features.destinations.types.Copy;
 import dev.penstock.sinks.EventParts;
 import dev.penstock.sinks.InvalidEventException;
@@ -29,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the copies of a Postgres sink for a comparison. Only ids and digests come back from the destination. For one thread. */
 final class PostgresCopy implements Copy {
 
-    /** Keeps each response below the limit of {@link LimitedSocket}. */
+    /** Keeps each response below the limit of {@code LimitedSocket}. */
     private static final int RESPONSE_BYTES = 512 << 10;
 
     private static final int SHORT_IDS = 2_000;

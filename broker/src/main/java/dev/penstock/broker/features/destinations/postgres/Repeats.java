@@ -1,6 +1,13 @@
 package dev.penstock.broker.features.destinations.postgres;
 
-import dev.penstock.broker.features.destinations.postgres.OtherPosition.Written;
+import dev.penstock.broker.features.destinations.postgres.connection.NotWritten;
+import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings;
+import dev.penstock.broker.features.destinations.postgres.connection.Session;
+import dev.penstock.broker.features.destinations.postgres.rows.AuditRows;
+import dev.penstock.broker.features.destinations.postgres.source.Source;
+import dev.penstock.broker.features.destinations.postgres.tables.OtherPosition;
+import dev.penstock.broker.features.destinations.postgres.tables.OtherPosition.Written;
+import dev.penstock.broker.features.destinations.postgres.tables.Position;
 import dev.penstock.sinks.Restore;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;

@@ -1,5 +1,17 @@
 package dev.penstock.broker.features.destinations.postgres;
 
+import dev.penstock.broker.features.destinations.postgres.connection.NotWritten;
+import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings;
+import dev.penstock.broker.features.destinations.postgres.connection.Session;
+import dev.penstock.broker.features.destinations.postgres.connection.SqlFailures;
+import dev.penstock.broker.features.destinations.postgres.rows.AuditRows;
+import dev.penstock.broker.features.destinations.postgres.rows.CopyChanges;
+import dev.penstock.broker.features.destinations.postgres.source.Source;
+import dev.penstock.broker.features.destinations.postgres.tables.Ddl;
+import dev.penstock.broker.features.destinations.postgres.tables.Feedback;
+import dev.penstock.broker.features.destinations.postgres.tables.Tables;
+import dev.penstock.broker.features.destinations.postgres.tables.TargetTable;
+import dev.penstock.broker.features.destinations.postgres.tables.Warnings;
 import dev.penstock.replicator.postgres.SourceTableReader;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.Outcome;
@@ -181,7 +193,7 @@ final class TableTrial {
         unfilled.removeAll(names(model));
         if (!unfilled.isEmpty()) {
             throw NotWritten.misconfigured("the table " + name.text() + " of the destination needs a value for "
-                    + Statements.names(unfilled) + ", which the events do not have; give it a default, or allow null");
+                    + Ddl.names(unfilled) + ", which the events do not have; give it a default, or allow null");
         }
         return table;
     }

@@ -1,5 +1,28 @@
 package dev.penstock.broker.features.destinations.postgres;
 
+import dev.penstock.broker.features.destinations.postgres.connection.NotWritten;
+import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings;
+import dev.penstock.broker.features.destinations.postgres.connection.Session;
+import dev.penstock.broker.features.destinations.postgres.migrations.Routes;
+import dev.penstock.broker.features.destinations.postgres.rows.AuditRows;
+import dev.penstock.broker.features.destinations.postgres.rows.BulkInserts;
+import dev.penstock.broker.features.destinations.postgres.rows.Change;
+import dev.penstock.broker.features.destinations.postgres.rows.ChangeWriter;
+import dev.penstock.broker.features.destinations.postgres.rows.CopyChanges;
+import dev.penstock.broker.features.destinations.postgres.rows.CopyPhase;
+import dev.penstock.broker.features.destinations.postgres.rows.Deadline;
+import dev.penstock.broker.features.destinations.postgres.rows.DeferrableKeys;
+import dev.penstock.broker.features.destinations.postgres.rows.EarlyDeletes;
+import dev.penstock.broker.features.destinations.postgres.rows.ForeignKeys;
+import dev.penstock.broker.features.destinations.postgres.rows.Suspension;
+import dev.penstock.broker.features.destinations.postgres.source.Source;
+import dev.penstock.broker.features.destinations.postgres.tables.Feedback;
+import dev.penstock.broker.features.destinations.postgres.tables.Position;
+import dev.penstock.broker.features.destinations.postgres.tables.TableCatalog;
+import dev.penstock.broker.features.destinations.postgres.tables.Tables;
+import dev.penstock.broker.features.destinations.postgres.tables.TargetTable;
+import dev.penstock.broker.features.destinations.postgres.tables.Warnings;
+import dev.penstock.broker.features.destinations.postgres.values.ValueText;
 import dev.penstock.sinks.BatchMemory;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SinkBatch;
@@ -176,7 +199,7 @@ final class Transaction {
                     ? copies.of(event, batch, isReplay)
                     : Optional.of(AuditRows.of(event, settings.target(event), tables));
             long bytes = change.map(Change::bytes).orElse(0L);
-            Change.checkSize(bytes);
+            ValueText.checkSize(bytes);
             // The runner has reserved two copies of each event for the sink.
             excessBytes += bytes - 2L * event.json().length;
             if (excessBytes > 0 && !batch.memory().reserve(excessBytes)) {

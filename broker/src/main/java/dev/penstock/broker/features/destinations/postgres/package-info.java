@@ -1,10 +1,10 @@
 /**
- * The sink that writes to a Postgres. {@code PostgresSink} turns the events of a batch into {@code Change}s, {@code Plan}
- * gathers these into sets, and {@code ChangeWriter} writes them in the transaction that also stores the {@code Position}.
+ * The sink that writes to a Postgres. {@code PostgresSink} gives each batch to a {@code BatchWriter}, which writes it into the open {@code
+ * Transaction} and finds the event to blame if that fails. {@code TableTrial} is the sink's test, and {@code PostgresCopy} serves comparisons
+ * with the source.
  *
- * <p>Migrations are apart from this path. {@code Routes} says where the rows of a table's version go, and makes the destination follow that
- * version first. For a copy that the sink has created, {@code MigrationPlanner} turns the stored {@code CopyState}, the catalog and the version
- * into statements, which {@code CopyMigration} runs. {@code NamedTargets} serves all other tables, and {@code Rounding} guards their values.
+ * <p>Each of the packages below uses only earlier ones: {@code connection}, {@code source}, {@code values}, {@code tables}, {@code migrations}
+ * and {@code rows}.
  */
 @NullMarked
 package dev.penstock.broker.features.destinations.postgres;

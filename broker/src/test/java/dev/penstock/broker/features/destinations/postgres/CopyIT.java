@@ -2,8 +2,9 @@ package dev.penstock.broker.features.destinations.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.broker.features.destinations.postgres.PostgresSettings.Mode;
-import dev.penstock.broker.features.destinations.postgres.PostgresSettings.Option;
+import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings.Mode;
+import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings.Option;
+import dev.penstock.broker.features.destinations.postgres.source.Source;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.TableName;

@@ -4,8 +4,9 @@ import static dev.penstock.broker.features.destinations.postgres.VersionedScript
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.penstock.broker.features.destinations.postgres.PostgresSettings.Mode;
-import dev.penstock.broker.features.destinations.postgres.PostgresSettings.Option;
+import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings;
+import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings.Mode;
+import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings.Option;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.model.Action;

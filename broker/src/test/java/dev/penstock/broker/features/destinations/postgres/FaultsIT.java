@@ -3,8 +3,12 @@ package dev.penstock.broker.features.destinations.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.penstock.broker.features.destinations.postgres.PostgresSettings.Mode;
-import dev.penstock.broker.features.destinations.postgres.PostgresSettings.Option;
+import dev.penstock.broker.features.destinations.postgres.connection.AllowedSockets;
+import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings;
+import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings.Mode;
+import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings.Option;
+import dev.penstock.broker.features.destinations.postgres.connection.Server;
+import dev.penstock.broker.features.destinations.postgres.source.Source;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Outcome.Fault;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package dev.penstock.broker.features.destinations.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.broker.features.destinations.postgres.PostgresSettings.Mode;
-import dev.penstock.broker.features.destinations.postgres.PostgresSettings.Option;
+import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings.Mode;
+import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings.Option;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Restore;
 import dev.penstock.sinks.SinkBatch;

@@ -3,7 +3,7 @@ package dev.penstock.broker.features.destinations.postgres;
 import static dev.penstock.broker.features.destinations.postgres.VersionedScript.column;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.broker.features.destinations.postgres.PostgresSettings.Mode;
+import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings.Mode;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.model.TableVersion;

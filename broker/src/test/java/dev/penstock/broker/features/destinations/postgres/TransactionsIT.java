@@ -6,8 +6,8 @@ import static dev.penstock.storage.model.Action.READ;
 import static dev.penstock.storage.model.Action.UPDATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.broker.features.destinations.postgres.PostgresSettings.Mode;
-import dev.penstock.broker.features.destinations.postgres.PostgresSettings.Option;
+import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings.Mode;
+import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings.Option;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Outcome.Fault;
 import dev.penstock.sinks.SinkEvent;

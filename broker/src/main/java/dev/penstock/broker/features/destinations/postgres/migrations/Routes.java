@@ -1,0 +1,265 @@
+package dev.penstock.broker.features.destinations.postgres.migrations;
+
+import dev.penstock.broker.features.destinations.postgres.connection.NotWritten;
+import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings;
+import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings.Option;
+import dev.penstock.broker.features.destinations.postgres.connection.Session;
+import dev.penstock.broker.features.destinations.postgres.source.Source;
+import dev.penstock.broker.features.destinations.postgres.tables.Tables;
+import dev.penstock.broker.features.destinations.postgres.tables.TargetTable;
+import dev.penstock.broker.features.destinations.postgres.values.SqlType;
+import dev.penstock.sinks.Migration;
+import dev.penstock.sinks.SinkBatch;
+import dev.penstock.sinks.SinkEvent;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.StreamTables;
+import dev.penstock.storage.model.TableColumn;
+import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Finds the {@link Route} of each event, and makes the destination follow the event's version first. A copy that the sink has created for one
+ * table follows by the identities of its columns, in a {@link CopyMigration}. Any other table is left to {@link NamedTargets}. All calls
+ * are within the transaction that writes the rows, so readers see a migration together with the rows of its transaction.
+ */
+public final class Routes {
+
+    private record Key(int version, TableName target) {}
+
+    private final Session session;
+    private final PostgresSettings settings;
+    private final Source source;
+    private final Tables tables;
+    private final NamedTargets named;
+    private final Map<Key, Route> known = new HashMap<>();
+    /** The generation in which a backfill was asked for to make up for a replay, by table. */
+    private final Map<Integer, Long> replayed = new HashMap<>();
+    /** The tables for which the present batch has asked for a backfill. */
+    private final Set<Integer> repaired = new HashSet<>();
+
+    /** For the names in events without a version, the table whose copy has been migrated since. */
+    private final Map<TableName, Optional<Integer>> migratedTables = new HashMap<>();
+
+    private boolean hasStates;
+
+    public Routes(Session session, PostgresSettings settings, Source source, Tables tables) {
+        this.session = session;
+        this.settings = settings;
+        this.source = source;
+        this.tables = tables;
+        this.named = new NamedTargets(session, settings, tables);
+    }
+
+    /** Is called within the transaction that prepares the position. */
+    public void prepare() throws SQLException {
+        hasStates = CopyStates.prepare(session, settings);
+    }
+
+    public void endBatch() {
+        repaired.clear();
+    }
+
+    /** Forgets what a rollback may have undone. */
+    public void forgetAll() {
+        tables.forgetAll();
+        migratedTables.clear();
+        replayed.clear();
+        repaired.clear();
+    }
+
+    /** Returns whether the copy of an event's table is known to have the rows of other tables or sinks too. */
+    public boolean isShared(Route route, SinkEvent event, SinkBatch batch) throws SQLException {
+        Optional<TableName> target = Optional.of(route.table().name());
+        int tableId = event.version().orElseThrow().tableId();
+        return (hasStates && new CopyStates(session, settings, batch).hasOtherSinks(target.get()))
+                || batch.tables().versions().all().stream()
+                        .map(StreamTables.Stored::version)
+                        .anyMatch(other -> other.tableId() != tableId
+                                && !other.name().equals(route.source())
+                                && settings.home(other.name(), event).equals(target));
+    }
+
+    /** Returns whether the event may alter the table of one of these routes, whose changes must therefore be written first. */
+    public boolean mayAlter(SinkEvent event, Supplier<Stream<Route>> unwritten) {
+        if (event.version().isEmpty() || settings.mode() != PostgresSettings.Mode.COPY) {
+            return false;
+        }
+        if (event.action() == Action.SCHEMA) {
+            return unwritten.get().findAny().isPresent();
+        }
+        if (!hasStates || (event.action() == Action.TRUNCATE && !settings.has(Option.APPLY_TRUNCATES))) {
+            return false;
+        }
+        Key key = key(event);
+        Optional<Integer> tableId = event.version().map(TableVersion::tableId);
+        return cached(key, event).isEmpty()
+                && unwritten
+                        .get()
+                        .anyMatch(route -> route.table().name().equals(key.target)
+                                || route.version().map(TableVersion::tableId).equals(tableId));
+    }
+
+    /** Follows an event with the action schema. */
+    public void migrate(SinkEvent schema, SinkBatch batch) throws SQLException, NotWritten {
+        if (schema.version().isEmpty()) {
+            return;
+        }
+        VersionedEvent event = new VersionedEvent(schema, batch);
+        if (event.hidesKey()) {
+            // The sink's filter may leave out all rows of this table. If it does not, the first row stops the sink.
+            if (event.migration().filter(Migration::outdatesRows).isPresent()) {
+                batch.tables().backfill(event.version().tableId());
+            }
+            return;
+        }
+        Optional<TableName> home = settings.home(event.version().name(), schema);
+        if ((home.isEmpty() || follow(event, home.get()).isEmpty())
+                && !event.version().isDropped()) {
+            named.migrate(event, home);
+        }
+    }
+
+    /** Returns the route of a row or a truncate that has a version. */
+    public Route of(SinkEvent event, SinkBatch batch) throws SQLException, NotWritten {
+        Key key = key(event);
+        Route route = cached(key, event).orElse(null);
+        if (route == null) {
+            route = find(new VersionedEvent(event, batch), key.target);
+            if (known.size() >= Tables.MAX_KNOWN) {
+                known.clear();
+            }
+            if (route.table().columns().keySet().containsAll(route.names().values())) {
+                known.put(key, route);
+            }
+        }
+        TableVersion version = event.version().orElseThrow();
+        if (route.outdated() || (batch.sequence().redriven() && isSuperseded(version, batch))) {
+            repair(version.tableId(), batch);
+        }
+        return route;
+    }
+
+    /** Returns whether an event without a version is older than a migration of its copy. A backfill then makes up for the event. */
+    public boolean skipsUnversioned(SinkEvent event, SinkBatch batch) throws SQLException {
+        if (!hasStates) {
+            return false;
+        }
+        TableName name = new TableName(event.schema(), event.table());
+        Optional<Integer> migrated = migratedTables.get(name);
+        if (migrated == null) {
+            migrated = findMigrated(name, batch);
+            migratedTables.put(name, migrated);
+        }
+        migrated.ifPresent(tableId -> repair(tableId, batch));
+        return migrated.isPresent();
+    }
+
+    private Optional<Integer> findMigrated(TableName name, SinkBatch batch) throws SQLException {
+        Optional<TableVersion> first = batch.tables().versions().all().stream()
+                .map(StreamTables.Stored::version)
+                .filter(version -> !version.isPreview() && version.name().equals(name))
+                .findFirst();
+        if (first.isEmpty()) {
+            return Optional.empty();
+        }
+        return new CopyStates(session, settings, batch)
+                .find(first.get().tableId())
+                .filter(state -> state.setAside()
+                        || differs(first.get(), state, batch.tables().versions()))
+                .map(CopyState::tableId);
+    }
+
+    /** A version that only adds a column or a constraint does not keep older events from being written by name. */
+    private static boolean differs(TableVersion first, CopyState state, StreamTables all) {
+        if (state.validSince() > first.number() || !state.source().equals(first.name())) {
+            return true;
+        }
+        return all.history(first.tableId()).stream()
+                .filter(later -> later.number() <= state.version())
+                .anyMatch(later -> first.columns().stream()
+                        .anyMatch(was -> later.column(was.id())
+                                .filter(now -> now.name().equals(was.name()))
+                                .isEmpty()));
+    }
+
+    private Key key(SinkEvent event) {
+        return new Key(event.version().orElseThrow().number(), settings.target(event));
+    }
+
+    /** A changed rule of the transform shows the same version with other columns. */
+    private Optional<Route> cached(Key key, SinkEvent event) {
+        return Optional.ofNullable(known.get(key))
+                .filter(route ->
+                        tables.isCurrent(route.table()) && route.version().equals(event.version()));
+    }
+
+    private Route find(VersionedEvent event, TableName target) throws SQLException, NotWritten {
+        TableVersion version = event.version();
+        if (event.hidesKey()) {
+            throw hiddenKey(version.name());
+        }
+        boolean isHome = settings.home(version.name(), event.event()).equals(Optional.of(target));
+        CopyState state = isHome ? follow(event, target).orElse(null) : null;
+        if (state == null) {
+            return named.route(event, target);
+        }
+        TargetTable table = tables.find(state.target()).orElseThrow();
+        boolean outdated = version.number() < state.validSince();
+        Map<String, String> names = new HashMap<>();
+        for (TableColumn column : version.columns()) {
+            state.column(column.id())
+                    .filter(now -> table.columns().containsKey(now.name()))
+                    .filter(now -> !outdated
+                            || (state.key().contains(now.id())
+                                    && SqlType.of(now.type())
+                                            .holds(SqlType.of(column.type().sql()))))
+                    .ifPresent(now -> names.put(column.name(), now.name()));
+        }
+        return new Route(version.name(), Optional.of(version), table, names, outdated, Set.of());
+    }
+
+    private Optional<CopyState> follow(VersionedEvent event, TableName home) throws SQLException, NotWritten {
+        if (!hasStates) {
+            return Optional.empty();
+        }
+
+        Optional<CopyState> state = new CopyMigration(session, settings, source, tables, event).run(home);
+        migratedTables.clear();
+        return state;
+    }
+
+    private static boolean isSuperseded(TableVersion version, SinkBatch batch) {
+        StreamTables all = batch.tables().versions();
+        List<TableVersion> history = all.history(version.tableId());
+        return all.version(version.number())
+                .filter(stored -> new Migration(stored, history.get(history.size() - 1)).outdatesRows())
+                .isPresent();
+    }
+
+    /** The rows of a backfill come after all events of a replay, so one is enough for it. A dead letter can come at any time. */
+    private void repair(int tableId, SinkBatch batch) {
+        boolean isDone = batch.sequence().redriven()
+                ? repaired.contains(tableId)
+                : Objects.equals(replayed.get(tableId), batch.generation());
+        if (!isDone) {
+            batch.tables().backfill(tableId);
+            repaired.add(tableId);
+            replayed.put(tableId, batch.generation());
+        }
+    }
+
+    public static NotWritten hiddenKey(TableName from) {
+        return NotWritten.misconfigured("a copy of " + from.text()
+                + " needs its key, but the transform excludes or masks a column of that key; change the transform");
+    }
+}

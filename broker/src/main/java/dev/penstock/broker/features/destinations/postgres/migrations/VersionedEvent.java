@@ -1,0 +1,124 @@
+package dev.penstock.broker.features.destinations.postgres.migrations;
+
+import dev.penstock.broker.features.destinations.postgres.values.SqlType;
+import dev.penstock.sinks.Migration;
+import dev.penstock.sinks.SinkBatch;
+import dev.penstock.sinks.SinkEvent;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.TableColumn;
+import dev.penstock.storage.model.TableVersion;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * An event with a version, and what the cluster knows about its table.
+ *
+ * @param version as the transform shows it
+ * @param migration present if the event is a change of a table that had a version before
+ */
+record VersionedEvent(SinkEvent event, TableVersion version, Optional<Migration> migration, SinkBatch batch) {
+
+    VersionedEvent(SinkEvent event, SinkBatch batch) {
+        this(event, event.version().orElseThrow(), batch.tables().migration(event), batch);
+    }
+
+    boolean isSchema() {
+        return event.action() == Action.SCHEMA;
+    }
+
+    boolean renamesTable() {
+        return migration.filter(Migration::renamesTable).isPresent();
+    }
+
+    boolean replacesTable() {
+        return migration
+                .map(Migration::replacesTable)
+                .orElse(isSchema() && !version.replaces().isEmpty());
+    }
+
+    /**
+     * Returns whether rows may have got other keys without events, so that a backfill would leave the old rows beside the new ones. Postgres
+     * does not tell which columns a rewrite has changed, and a source that lags sees a new type before the rewrite.
+     */
+    boolean mayRewriteKeys() {
+        return migration
+                .filter(one -> !one.after().key().isEmpty() && (one.rewritesValues() || retypesKey(one)))
+                .isPresent();
+    }
+
+    private static boolean retypesKey(Migration migration) {
+        return migration.after().key().stream()
+                .flatMap(name -> migration.after().column(name).stream())
+                .anyMatch(now -> migration
+                        .before()
+                        .column(now.id())
+                        .filter(was -> !was.type().name().equals(now.type().name())
+                                && !SqlType.of(was.type().sql()).isText())
+                        .isPresent());
+    }
+
+    /** Returns whether the key is the likely subject of a rewrite, because its type has changed or no other column explains the rewrite. */
+    boolean isRewriteOfKey() {
+        if (!mayRewriteKeys()) {
+            return false;
+        }
+        Migration rewrite = migration.orElseThrow();
+        List<String> causes = rewrite.after().columns().stream()
+                .filter(now -> rewrite.before()
+                        .column(now.id())
+                        .map(was -> !was.type().equals(now.type()))
+                        .orElse(now.oldRows().kind() == TableColumn.OldRows.Kind.UNKNOWN))
+                .map(TableColumn::name)
+                .toList();
+        return causes.isEmpty() || !Collections.disjoint(causes, rewrite.after().key());
+    }
+
+    boolean interruptsBackfill() {
+        return migration.filter(batch.tables()::interruptsBackfill).isPresent();
+    }
+
+    /** Returns the table's versions without the transform, also those after this event. */
+    List<TableVersion> history() {
+        return batch.tables().versions().history(version.tableId());
+    }
+
+    /** Returns the event's version without the transform. */
+    TableVersion stored() {
+        return batch.tables().versions().version(version.number()).orElse(version);
+    }
+
+    boolean hidesKey() {
+        TableVersion stored = stored();
+        return stored.key().size() != version.key().size()
+                || (stored.replicaIdentity() == TableVersion.ReplicaIdentity.INDEX
+                        && stored.identityColumns().size()
+                                != version.identityColumns().size());
+    }
+
+    /** Returns the table before this event. The names and types that the transform gives are taken to have been the same then. */
+    TableVersion before() {
+        if (migration.isEmpty()) {
+            return version;
+        }
+        TableVersion before = migration.get().before();
+        TableVersion after = migration.get().after();
+        Map<String, TableColumn> shown = new LinkedHashMap<>();
+        for (TableColumn was : before.columns()) {
+            Optional<TableColumn> stored = after.column(was.id());
+            Optional<TableColumn> now = version.column(was.id());
+            (now.equals(stored) ? Optional.of(was) : now).ifPresent(column -> shown.put(was.name(), column));
+        }
+        UnaryOperator<List<String>> names = own -> own.stream()
+                .map(shown::get)
+                .filter(Objects::nonNull)
+                .map(TableColumn::name)
+                .toList();
+        return before.withColumns(
+                List.copyOf(shown.values()), names.apply(before.key()), names.apply(before.identityColumns()));
+    }
+}

@@ -1,0 +1,9 @@
+/**
+ * {@code Routes} says where the rows of a table's version go, and makes the destination follow that version first. For a copy that the sink
+ * has created, {@code MigrationPlanner} turns the stored {@code CopyState}, the catalog and the version into statements, which {@code
+ * CopyMigration} runs. {@code NamedTargets} serves all other tables.
+ */
+@NullMarked
+package dev.penstock.broker.features.destinations.postgres.migrations;
+
+import org.jspecify.annotations.NullMarked;

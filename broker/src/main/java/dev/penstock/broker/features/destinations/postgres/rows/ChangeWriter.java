@@ -1,0 +1,255 @@
+package dev.penstock.broker.features.destinations.postgres.rows;
+
+import dev.penstock.broker.features.destinations.postgres.connection.NotWritten;
+import dev.penstock.broker.features.destinations.postgres.connection.Session;
+import dev.penstock.broker.features.destinations.postgres.connection.SqlFailures;
+import dev.penstock.broker.features.destinations.postgres.migrations.Route;
+import dev.penstock.broker.features.destinations.postgres.rows.Change.Kind;
+import dev.penstock.broker.features.destinations.postgres.source.Source;
+import dev.penstock.broker.features.destinations.postgres.tables.Constraints;
+import dev.penstock.broker.features.destinations.postgres.tables.Ddl;
+import dev.penstock.broker.features.destinations.postgres.tables.TargetTable;
+import dev.penstock.broker.features.destinations.postgres.values.Value;
+import dev.penstock.sinks.BatchMemory;
+import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.SinkBatch;
+import dev.penstock.storage.model.Action;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Writes changes of one batch within a transaction of the session. */
+public final class ChangeWriter {
+
+    /** What outlasts a batch. */
+    public record Parts(
+            Session session, Source source, BulkInserts bulk, ForeignKeys foreignKeys, EarlyDeletes earlyDeletes) {}
+
+    private final Parts parts;
+    private final Session session;
+    private final PresentRows source;
+    private final UniqueConflicts conflicts;
+    private final SinkBatch batch;
+    private final CopyPhase phase;
+    private final Deadline deadline;
+    /** Whether the foreign keys of the present set are suspended. */
+    private boolean isSuspended;
+
+    public ChangeWriter(Parts parts, SinkBatch batch, CopyPhase phase, Deadline deadline) {
+        this.parts = parts;
+        this.session = parts.session;
+        this.source = new PresentRows(parts.source, batch.tables());
+        this.conflicts = new UniqueConflicts(session, source, phase);
+        this.batch = batch;
+        this.phase = phase;
+        this.deadline = deadline;
+    }
+
+    public void write(List<Change> changes, boolean suspendsForeignKeys) throws SQLException, NotWritten {
+        for (List<Change> set : Plan.of(changes)) {
+            isSuspended =
+                    suspendsForeignKeys && parts.foreignKeys.suspend(set.get(0).table());
+            if (conflicts.areExpected(set.get(0))) {
+                writeOverConflicts(set);
+            } else {
+                writeSet(set);
+            }
+        }
+        parts.foreignKeys.resume();
+    }
+
+    private void writeOverConflicts(List<Change> set) throws SQLException, NotWritten {
+        Optional<SQLException> conflict =
+                session.attempt(() -> writeSet(set), UniqueConflicts.UNIQUE, UniqueConflicts.EXCLUSION);
+        if (conflict.isEmpty()) {
+            return;
+        }
+        // The children of a row must stay while it is away.
+        if (!parts.foreignKeys.suspend(set.get(0).table()) || !conflicts.makeRoom(set)) {
+            throw conflict.get();
+        }
+        if (!isSuspended) {
+            parts.foreignKeys.resume();
+        }
+        writeSet(set);
+    }
+
+    /** Writes what takes the place of some changes of the present set. */
+    private void writeInPlace(List<Change> changes) throws SQLException, NotWritten {
+        for (List<Change> set : Plan.of(changes)) {
+            writeSet(set);
+        }
+    }
+
+    private void writeSet(List<Change> set) throws SQLException, NotWritten {
+        deadline.check();
+        new Rounding(session).check(set);
+        Change first = set.get(0);
+        switch (first.kind()) {
+            case APPEND -> append(first.action() == Action.READ ? parts.earlyDeletes.survivors(set) : set);
+            case INSERT, UPSERT -> upsert(set);
+            case DELETE -> run(set, Statements::delete);
+            case TRUNCATE -> truncate(set);
+            case PATCH -> complete(notFound(set, Statements::patch));
+            case MOVE -> move(set);
+            case UPDATE_ONE -> withoutOldRows(notFound(set, Statements::updateOne));
+            case DELETE_ONE -> withoutOldRows(notFound(set, Statements::deleteOne));
+        }
+    }
+
+    private void run(List<Change> set, Function<Statements, String> statement) throws SQLException {
+        if (!set.isEmpty()) {
+            Statements sql = new Statements(set);
+            session.update(statement.apply(sql), sql.parameters());
+        }
+    }
+
+    private List<Change> notFound(List<Change> set, Function<Statements, String> statement) throws SQLException {
+        Statements sql = new Statements(set);
+        return Statements.without(set, session.query(statement.apply(sql), row -> row.getInt(1), sql.parameters()));
+    }
+
+    private void append(List<Change> set) throws SQLException {
+        if (!set.isEmpty() && !parts.bulk.tryToInsert(set)) {
+            run(set, Statements::append);
+        }
+    }
+
+    private void upsert(List<Change> set) throws SQLException {
+        Change first = set.get(0);
+        Constraints constraints = first.table().constraints();
+        if (constraints.defers(first.match().keySet())) {
+            // ON CONFLICT cannot use a deferrable key.
+            append(notFound(set, Statements::patch));
+        } else if (constraints.hasTriggers() && first.kind() == Kind.UPSERT) {
+            // ON CONFLICT would fire the triggers of an insert too.
+            run(notFound(set, Statements::patch), Statements::upsert);
+        } else if (!set.stream().allMatch(change -> change.kind() == Kind.INSERT) || !parts.bulk.tryToInsert(set)) {
+            run(set, Statements::upsert);
+        }
+    }
+
+    /** Deletes the rows instead if another table refers to one of these, a check is pending, or the role may not truncate. */
+    private void truncate(List<Change> set) throws SQLException, NotWritten {
+        List<String> tables =
+                set.stream().map(change -> change.table().onlySql()).distinct().toList();
+        if (session.attempt(
+                        () -> session.execute("truncate " + String.join(", ", tables)),
+                        "0A000",
+                        "55006",
+                        SqlFailures.NO_PRIVILEGE)
+                .isPresent()) {
+            session.execute(IntStream.range(0, tables.size())
+                    .mapToObj(i -> "d" + i + " as (delete from " + tables.get(i) + ")")
+                    .collect(Collectors.joining(", ", "with ", " select")));
+        }
+        for (Change change : set) {
+            if (change.action() == Action.READ) {
+                parts.earlyDeletes.begin(change.table());
+            }
+        }
+    }
+
+    /** Deals with updates and deletes whose old values no row has. */
+    private void withoutOldRows(List<Change> set) throws SQLException, NotWritten {
+        if (set.isEmpty()) {
+            return;
+        }
+        Change first = set.get(0);
+        List<String> key = first.route().key();
+        boolean mayHaveCascaded = !isSuspended
+                && first.table().constraints().toParents().stream().anyMatch(Constraints.ForeignKey::cascades);
+        if (!key.isEmpty()) {
+            writeInPlace(set.stream().map(change -> change.byKey(key)).toList());
+        } else if (phase.isReplay() || (phase.isBackfilling(first) && !mayHaveCascaded)) {
+            parts.earlyDeletes.add(set);
+            append(first.kind() == Kind.UPDATE_ONE ? set : List.of());
+        } else if (!mayHaveCascaded) {
+            throw new NotWritten(Outcome.rejected("the event has no key, and no row of "
+                    + first.table().name().text() + " has its old values; start a backfill of "
+                    + first.route().source().text() + " for this sink"));
+        }
+    }
+
+    private void move(List<Change> set) throws SQLException, NotWritten {
+        if (new Statements(set).canMove()) {
+            replace(notFound(set, Statements::move));
+            return;
+        }
+        // The delete of the old row must not cascade, because the source has only updated it.
+        TargetTable table = set.get(0).table();
+        boolean suspends =
+                !isSuspended && !table.constraints().fromChildren().isEmpty() && parts.foreignKeys.suspend(table);
+        replace(set);
+        if (suspends) {
+            parts.foreignKeys.resume();
+        }
+    }
+
+    /** Changes keys where an update cannot: the old row is missing, the new one exists, or the key is fixed. */
+    private void replace(List<Change> moves) throws SQLException, NotWritten {
+        if (moves.isEmpty()) {
+            return;
+        }
+        protectRowsWithSameKey(moves);
+        writeInPlace(moves.stream()
+                .map(move -> new Change(Kind.DELETE, move.action(), move.route(), move.match(), Map.of(), List.of()))
+                .toList());
+        writeInPlace(moves.stream().map(move -> move.completedBy(Map.of())).toList());
+    }
+
+    /** If the source's key is deferrable, the row that has the new key may be another one, which is about to move too. */
+    private void protectRowsWithSameKey(List<Change> moves) throws SQLException, NotWritten {
+        Route route = moves.get(0).route();
+        Statements sql = new Statements(moves);
+        if (route.version().isEmpty()
+                || !parts.source.hasDeferrableKey(route.version().get())
+                || !session.hasRows(sql.newKeyOccurs(route.key(), 0), sql.parameters())) {
+            return;
+        }
+        if (!phase.isReplay() && !route.table().constraints().defers(Set.copyOf(route.key()))) {
+            throw NotWritten.needsRepair(
+                    "two rows have the same key for a moment, which only the source allows; drop the key of "
+                            + route.table().name().text() + ", and run "
+                            + Ddl.alter(
+                                            route.table().name(),
+                                            "ADD PRIMARY KEY (" + Ddl.names(route.key()) + ") DEFERRABLE")
+                                    .shown());
+        }
+        batch.tables().backfill(route.version().get().tableId());
+    }
+
+    /**
+     * Inserts rows that the destination lacks, with the large values that the source has now. If these are newer than the
+     * event, or the row is gone, later events of the row follow.
+     */
+    private void complete(List<Change> patches) throws SQLException, NotWritten {
+        List<Change> completed = new ArrayList<>();
+        long bytes = 0;
+        for (Change patch : patches) {
+            deadline.check();
+
+            Optional<Map<String, byte @Nullable []>> found = source.values(patch, batch.memory());
+            if (found.isPresent()) {
+                Map<String, @Nullable Value> values = new LinkedHashMap<>();
+                found.get().forEach((column, value) -> values.put(column, value == null ? null : Value.of(value)));
+                completed.add(patch.completedBy(values).as(Kind.UPSERT));
+                bytes += Change.bytesOf(values);
+            }
+            if (bytes > BatchMemory.FREE_BYTES) {
+                writeInPlace(completed);
+                completed.clear();
+                bytes = 0;
+            }
+        }
+        writeInPlace(completed);
+    }
+}

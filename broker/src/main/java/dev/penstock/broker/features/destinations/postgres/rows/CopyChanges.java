@@ -1,0 +1,250 @@
+package dev.penstock.broker.features.destinations.postgres.rows;
+
+import dev.penstock.broker.features.destinations.postgres.connection.NotWritten;
+import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings;
+import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings.Option;
+import dev.penstock.broker.features.destinations.postgres.migrations.Route;
+import dev.penstock.broker.features.destinations.postgres.migrations.Routes;
+import dev.penstock.broker.features.destinations.postgres.rows.Change.Kind;
+import dev.penstock.broker.features.destinations.postgres.source.Source;
+import dev.penstock.broker.features.destinations.postgres.tables.Ddl;
+import dev.penstock.broker.features.destinations.postgres.tables.Tables;
+import dev.penstock.broker.features.destinations.postgres.tables.TargetTable;
+import dev.penstock.broker.features.destinations.postgres.values.Value;
+import dev.penstock.broker.features.destinations.postgres.values.ValueForm;
+import dev.penstock.sinks.EventParts;
+import dev.penstock.sinks.InvalidEventException;
+import dev.penstock.sinks.SinkBatch;
+import dev.penstock.sinks.SinkColumn;
+import dev.penstock.sinks.SinkEvent;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Says what an event does to the copy of its table. */
+public final class CopyChanges {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CopyChanges.class);
+
+    /** The columns of an event by their names at the destination, apart from those that are unchanged. */
+    private record Row(TargetTable table, Map<String, SinkColumn> columns, List<String> unchanged) {
+
+        static Row of(List<SinkColumn> all, Route route) {
+            Row row = new Row(route.table(), new LinkedHashMap<>(), new ArrayList<>());
+            for (SinkColumn column : all) {
+                String name = route.name(column.name());
+                if (name != null && !column.unchanged()) {
+                    row.columns.put(name, column);
+                } else if (name != null && !row.table.column(name).generated()) {
+                    row.unchanged.add(name);
+                }
+            }
+            return row;
+        }
+
+        /** Returns the values of these columns, those from before the change if {@code old} is set. */
+        Map<String, @Nullable Value> values(Collection<String> names, boolean old) {
+            Map<String, @Nullable Value> values = new LinkedHashMap<>();
+            for (String name : names) {
+                SinkColumn column = columns.get(name);
+                values.put(name, column == null ? null : value(name, column, old));
+            }
+            return values;
+        }
+
+        private @Nullable Value value(String name, SinkColumn column, boolean old) {
+            if (old && column.oldValueOmitted()) {
+                throw new InvalidEventException("the row cannot be found, because the event lacks the old values of "
+                        + TableName.quoted(name) + ", with which it would be larger than 16 MiB");
+            }
+            ValueForm form = column.unparsed()
+                    ? ValueForm.Scalar.PLAIN
+                    : table.column(name).form();
+            return form.of(old ? column.oldValue().orElse(column.value()) : column.value());
+        }
+
+        boolean hasOldValues() {
+            return columns.values().stream()
+                    .anyMatch(column -> column.oldValue().isPresent());
+        }
+    }
+
+    private final PostgresSettings settings;
+    private final Source source;
+    private final Tables tables;
+    private final Routes routes;
+    /** The tables of the source that are known to have no key. */
+    private final Set<TableName> keyless = new HashSet<>();
+
+    public CopyChanges(PostgresSettings settings, Source source, Tables tables, Routes routes) {
+        this.routes = routes;
+        this.settings = settings;
+        this.source = source;
+        this.tables = tables;
+    }
+
+    /** @param isReplay whether the copy may have this event and later ones already */
+    public Optional<Change> of(SinkEvent event, SinkBatch batch, boolean isReplay) throws SQLException, NotWritten {
+        TableName from = new TableName(event.schema(), event.table());
+        return switch (event.action()) {
+            case INSERT, READ, UPDATE, DELETE -> ofRow(event, from, batch, isReplay);
+            case TRUNCATE -> beginsBackfill(event) ? ofBackfill(event, batch) : ofTruncate(event, from, batch);
+            case MESSAGE, GAP -> Optional.empty();
+            case SCHEMA -> {
+                routes.migrate(event, batch);
+                batch.tables().migration(event).ifPresent(batch.tables()::followPartitions);
+                yield Optional.empty();
+            }
+        };
+    }
+
+    /** The backfill of a table without a key begins with a truncate that belongs to no transaction. */
+    private static boolean beginsBackfill(SinkEvent truncate) {
+        return truncate.version().isPresent()
+                && new EventParts(truncate).get("metadata").member("xid").isNull();
+    }
+
+    private Optional<Change> ofBackfill(SinkEvent event, SinkBatch batch) throws SQLException, NotWritten {
+        Route route = routes.of(event, batch);
+        if (routes.isShared(route, event, batch)) {
+            throw NotWritten.needsRepair(
+                    "a backfill replaces all rows of " + route.source().text() + ", which has no key, but "
+                            + route.table().name().text()
+                            + " may have the rows of other tables too; delete those of this table there, and then skip this event");
+        }
+        return route.outdated()
+                ? Optional.empty()
+                : Optional.of(new Change(Kind.TRUNCATE, Action.READ, route, Map.of(), Map.of(), List.of()));
+    }
+
+    private Optional<Change> ofTruncate(SinkEvent event, TableName from, SinkBatch batch)
+            throws SQLException, NotWritten {
+        if (!settings.has(Option.APPLY_TRUNCATES)) {
+            LOG.warn("Sink {} keeps the rows of {}, which was truncated at the source", settings.name(), from.text());
+            return Optional.empty();
+        }
+        Optional<Route> route = Optional.empty();
+        if (event.version().isPresent()) {
+            route = Optional.of(routes.of(event, batch)).filter(found -> !found.outdated());
+        } else if (!routes.skipsUnversioned(event, batch)) {
+            route = tables.existing(settings.target(event)).map(table -> new Route(from, table));
+        }
+        return route.map(found -> new Change(Kind.TRUNCATE, Action.TRUNCATE, found, Map.of(), Map.of(), List.of()));
+    }
+
+    private Optional<Change> ofRow(SinkEvent event, TableName from, SinkBatch batch, boolean isReplay)
+            throws SQLException, NotWritten {
+        if (event.version().isEmpty() && routes.skipsUnversioned(event, batch)) {
+            return Optional.empty();
+        }
+        List<SinkColumn> columns = event.columns();
+        List<String> eventKey = event.keyColumns();
+        Route route =
+                event.version().isPresent() ? routes.of(event, batch) : unversioned(event, from, columns, eventKey);
+        Set<String> key = new LinkedHashSet<>();
+        eventKey.forEach(column -> Optional.ofNullable(route.name(column)).ifPresent(key::add));
+        // A backfill makes up for outdated events, but it deletes nothing.
+        if (route.outdated() && (event.action() != Action.DELETE || key.isEmpty() || key.size() < eventKey.size())) {
+            return Optional.empty();
+        }
+        Row row = Row.of(columns, route);
+        boolean byValues =
+                key.isEmpty() || (!isReplay && route.table().constraints().defers(key) && hasWholeOldRow(event, row));
+        return Optional.of(
+                byValues ? withoutKey(event.action(), row, route) : withKey(event.action(), row, route, key));
+    }
+
+    /** Two rows can have the same deferrable key for a moment, and only their other values tell them apart. */
+    private static boolean hasWholeOldRow(SinkEvent event, Row row) {
+        return event.action() != Action.READ
+                && row.columns.values().stream().noneMatch(SinkColumn::oldValueOmitted)
+                && event.version()
+                        .filter(version -> version.replicaIdentity() == TableVersion.ReplicaIdentity.FULL)
+                        .isPresent();
+    }
+
+    /** Without a version, the types of a new table or column are those that the source has now. */
+    private Route unversioned(SinkEvent event, TableName from, List<SinkColumn> columns, List<String> key)
+            throws SQLException, NotWritten {
+        if (key.isEmpty() && !keyless.contains(from)) {
+            refuseHiddenKey(from, source.table(from));
+            keyless.add(from);
+        }
+        Set<String> names = new LinkedHashSet<>();
+        columns.forEach(column -> names.add(column.name()));
+        return new Route(from, tables.with(settings.target(event), names, () -> model(from)));
+    }
+
+    private static Change withKey(Action action, Row row, Route route, Set<String> key) throws NotWritten {
+        TargetTable table = route.table();
+        // If the replica identity is an index, an event does not show the old value of the primary key.
+        boolean byIndex = usesIdentityIndex(table, row.columns.keySet());
+        Map<String, @Nullable Value> match = row.values(byIndex ? table.identityIndex() : key, true);
+        if (action == Action.DELETE) {
+            return new Change(Kind.DELETE, action, route, match, Map.of(), List.of());
+        }
+        if (!byIndex) {
+            requireIndex(table, key);
+        }
+        Kind whole = action == Action.UPDATE ? Kind.UPSERT : Kind.INSERT;
+        Change change = new Change(
+                row.unchanged.isEmpty() ? whole : Kind.PATCH,
+                action,
+                route,
+                match,
+                row.values(row.columns.keySet(), false),
+                row.unchanged);
+        return action == Action.UPDATE && row.hasOldValues() ? change.orMove() : change;
+    }
+
+    public static boolean usesIdentityIndex(TargetTable table, Set<String> columns) {
+        return !table.identityIndex().isEmpty() && columns.containsAll(table.identityIndex());
+    }
+
+    public static void requireIndex(TargetTable table, Set<String> key) throws NotWritten {
+        if (!table.uniqueKeys().contains(key)) {
+            throw NotWritten.needsRepair("the table " + table.name().text() + " of the destination has no unique"
+                    + " index on (" + Ddl.names(key) + "); add one that is not partial, as with "
+                    + Ddl.alter(table.name(), "ADD UNIQUE (" + Ddl.names(key) + ")")
+                            .shown());
+        }
+    }
+
+    /** Such a table has REPLICA IDENTITY FULL, or Postgres would not have allowed the update or the delete. */
+    private static Change withoutKey(Action action, Row row, Route route) {
+        Set<String> all = row.columns.keySet();
+        return switch (action) {
+            case UPDATE ->
+                new Change(Kind.UPDATE_ONE, action, route, row.values(all, true), row.values(all, false), List.of());
+            case DELETE -> new Change(Kind.DELETE_ONE, action, route, row.values(all, true), Map.of(), List.of());
+            default -> new Change(Kind.APPEND, action, route, Map.of(), row.values(all, false), row.unchanged);
+        };
+    }
+
+    private Source.Table model(TableName from) throws NotWritten {
+        Optional<Source.Table> table = source.table(from);
+        refuseHiddenKey(from, table);
+        return table.orElseThrow(() -> NotWritten.needsRepair("the types of the columns of " + from.text()
+                + " are unknown, because the source does not have this table any more; create the table with all its"
+                + " columns at the destination, or leave its events out with the filter"));
+    }
+
+    public static void refuseHiddenKey(TableName from, Optional<Source.Table> table) throws NotWritten {
+        if (table.filter(Source.Table::hidesKey).isPresent()) {
+            throw Routes.hiddenKey(from);
+        }
+    }
+}

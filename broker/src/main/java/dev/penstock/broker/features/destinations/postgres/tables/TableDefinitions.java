@@ -1,0 +1,168 @@
+package dev.penstock.broker.features.destinations.postgres.tables;
+
+import dev.penstock.broker.features.destinations.postgres.connection.NotWritten;
+import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings;
+import dev.penstock.broker.features.destinations.postgres.connection.Session;
+import dev.penstock.broker.features.destinations.postgres.connection.SqlFailures;
+import dev.penstock.broker.features.destinations.postgres.source.Source;
+import dev.penstock.sinks.InvalidEventException;
+import dev.penstock.sinks.Outcome;
+import dev.penstock.storage.model.TableName;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Creates and alters tables at the destination, within a transaction of the session. */
+public final class TableDefinitions {
+
+    /** Two sinks that create the same schema or table take turns by this advisory lock. It is "penstock" in ASCII. */
+    private static final long LOCK = 0x70656e73746f636bL;
+
+    private static final String CANNOT_CAST = "42846";
+
+    private static final String INDEXES =
+            "select relname from pg_catalog.pg_index join pg_catalog.pg_class c on c.oid = indexrelid where indrelid = pg_catalog.to_regclass(?)";
+
+    private final Session session;
+
+    public TableDefinitions(Session session) {
+        this.session = session;
+    }
+
+    /** @param elements the columns and constraints, in SQL */
+    public void create(TableName name, String elements) throws SQLException {
+        createSchemaOf(name);
+        session.execute("create table if not exists " + name.sql() + " (" + elements + ")");
+    }
+
+    private void createSchemaOf(TableName name) throws SQLException {
+        session.execute("select pg_catalog.pg_advisory_xact_lock(" + LOCK + ")");
+        // IF NOT EXISTS would need the privilege to create a schema, even if it exists.
+        if (!session.hasRows("select from pg_catalog.pg_namespace where nspname = ?", name.schema())) {
+            session.execute("create schema " + TableName.quoted(name.schema()));
+        }
+    }
+
+    public void create(TableName name, Source.Table like, boolean deferrableKey) throws SQLException {
+        List<String> elements = new ArrayList<>();
+        for (Source.Column column : like.columns()) {
+            elements.add(definition(column));
+        }
+        if (!like.primaryKey().isEmpty()) {
+            elements.add("primary key (" + Ddl.names(like.primaryKey()) + (deferrableKey ? ") deferrable" : ")"));
+        }
+        create(name, String.join(", ", elements));
+        if (!like.identityIndex().isEmpty()) {
+            long oid = session.query(
+                            "select cast(cast(pg_catalog.to_regclass(?) as oid) as bigint)",
+                            row -> row.getLong(1),
+                            name.sql())
+                    .get(0);
+            for (Ddl statement : Ddl.identityIndex(name, like.identityIndex(), oid)) {
+                session.execute(statement.sql());
+            }
+        }
+    }
+
+    public void add(TableName table, Source.Column column) throws SQLException {
+        session.execute("alter table " + table.sql() + " add column if not exists " + definition(column));
+    }
+
+    /** Postgres parses the source's text as the name of a type first, so nothing else gets into the statement. */
+    private String definition(Source.Column column) throws SQLException {
+        checkName(column.name());
+        boolean exists = session.hasRows("select where pg_catalog.to_regtype(?) is not null", column.type());
+        return TableName.quoted(column.name()) + " " + (exists ? column.type() : column.substitute());
+    }
+
+    public static void checkName(String column) {
+        if (!PostgresSettings.isName(column)) {
+            throw new InvalidEventException("the name of the column " + column + " has more than "
+                    + PostgresSettings.MAX_NAME_BYTES + " bytes");
+        }
+    }
+
+    public boolean exists(TableName name) throws SQLException {
+        return session.hasRows("select where pg_catalog.to_regclass(?) is not null", name.sql());
+    }
+
+    /** Returns a free name beside a table. */
+    public TableName asideName(TableName table) throws SQLException {
+        for (int number = 1; ; number++) {
+            TableName name = new TableName(table.schema(), Ddl.asideName(table.table(), number));
+            if (!exists(name)) {
+                return name;
+            }
+        }
+    }
+
+    public void move(TableName from, TableName to) throws SQLException, NotWritten {
+        if (!from.schema().equals(to.schema())) {
+            createSchemaOf(to);
+            // A copy that was set aside there still has an index with the same name.
+            for (String index : session.query(INDEXES, row -> row.getString(1), from.sql())) {
+                TableName taken = new TableName(to.schema(), index);
+                if (exists(taken)) {
+                    run(Ddl.of("ALTER INDEX " + new TableName(from.schema(), index).sql() + " RENAME TO "
+                            + TableName.quoted(asideName(taken).table())));
+                }
+            }
+        }
+        for (Ddl statement : Ddl.move(from, to)) {
+            run(statement);
+        }
+    }
+
+    /** Runs a statement of a migration. No event is to blame if it fails, so the sink waits. */
+    public void run(Ddl statement) throws NotWritten {
+        try {
+            session.execute(statement.sql());
+        } catch (SQLException e) {
+            throw waiting(statement, e);
+        }
+    }
+
+    /** Runs the statements that add a key. Returns false, and has changed nothing, if the table has nulls or duplicates in it. */
+    public boolean addIfRowsFit(List<Ddl> key) throws SQLException, NotWritten {
+        return key.isEmpty() || attempt(key, Set.of("23"));
+    }
+
+    /** Returns whether all values of a column can be cast to a type, and stay distinct if they are a part of a key. */
+    public boolean canCast(TargetTable table, String column, String type) throws SQLException, NotWritten {
+        Ddl change = Ddl.changeType(table.name(), column, type);
+        session.execute("savepoint trial");
+        boolean can = attempt(List.of(change), Set.of("22", "23", CANNOT_CAST));
+        session.execute("rollback to trial; release trial");
+        return can;
+    }
+
+    /** @param expected the SQLSTATEs, or their classes, after which the statements are undone */
+    private boolean attempt(List<Ddl> statements, Set<String> expected) throws SQLException, NotWritten {
+        session.execute("savepoint attempt");
+        for (Ddl statement : statements) {
+            try {
+                session.execute(statement.sql());
+            } catch (SQLException e) {
+                if (expected.stream().noneMatch(SqlFailures.state(e)::startsWith)) {
+                    throw waiting(statement, e);
+                }
+                session.execute("rollback to attempt; release attempt");
+                return false;
+            }
+        }
+        session.execute("release attempt");
+        return true;
+    }
+
+    private static NotWritten waiting(Ddl statement, SQLException e) {
+        String cause = switch (SqlFailures.state(e)) {
+            case "0A000", "2BP01" ->
+                "a view or another object depends on it; drop that object, and create it again afterwards";
+            case SqlFailures.CANCELED ->
+                "it takes more than half of the sink's timeout; raise the timeout, or run the statement yourself";
+            default -> SqlFailures.of(e).reason();
+        };
+        return new NotWritten(Outcome.unavailable("the sink cannot run " + statement.shown() + ", because " + cause));
+    }
+}
