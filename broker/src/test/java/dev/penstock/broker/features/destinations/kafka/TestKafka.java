@@ -3,6 +3,7 @@ package dev.penstock.broker.features.destinations.kafka;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
+import dev.penstock.sinks.Relay;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -55,8 +56,9 @@ final class TestKafka implements AutoCloseable {
 
     final Relay relay;
     /** Through this relay the broker seems to have neither transactions nor settings of topics. */
-    final Relay withoutTransactions =
-            new Relay(limitedPort, Set.of(ApiKeys.INIT_PRODUCER_ID, ApiKeys.END_TXN, ApiKeys.DESCRIBE_CONFIGS));
+    final Relay withoutTransactions = new Relay(
+            limitedPort,
+            new HiddenRequests(Set.of(ApiKeys.INIT_PRODUCER_ID, ApiKeys.END_TXN, ApiKeys.DESCRIBE_CONFIGS)));
     /** The certificate of the broker, which clients use too. */
     final KafkaAccess.Identity identity;
 
@@ -82,7 +84,7 @@ final class TestKafka implements AutoCloseable {
         if (!Files.isDirectory(SERVER.resolve("target/lib"))) {
             throw new IllegalStateException("expected Kafka's jars in sinks/servers/kafka/target/lib: use -Psinks");
         }
-        relay = new Relay(relayedPort, Set.of());
+        relay = new Relay(relayedPort);
         identity = makeCertificate();
         Path log = directory.resolve("kafka.log");
         process = new ProcessBuilder(command())

@@ -1,35 +1,36 @@
-package dev.penstock.broker.features.destinations.kafka;
+package dev.penstock.sinks;
 
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import org.apache.kafka.common.message.ApiVersionsResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ByteBufferAccessor;
-import org.apache.kafka.common.protocol.MessageUtil;
 
 /** Passes connections on to a port of loopback, or ends them while it is cut. Thread-safe. */
-final class Relay implements AutoCloseable {
+public final class Relay implements AutoCloseable {
 
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final List<Socket> sockets = new ArrayList<>();
     private final int targetPort;
-    private final Set<ApiKeys> hidden;
+    private final Greeting greeting;
     private boolean cut;
+
+    /** Passes on the first bytes that the server sends on a connection, and may change them. */
+    public interface Greeting {
+        void pass(Socket server, Socket client) throws IOException;
+    }
 
     private interface Work {
         void run() throws IOException;
     }
 
-    /** @param hidden the requests that the broker seems not to know */
-    Relay(int targetPort, Set<ApiKeys> hidden) throws IOException {
-        this.hidden = hidden;
+    public Relay(int targetPort) throws IOException {
+        this(targetPort, (target, client) -> {});
+    }
+
+    public Relay(int targetPort, Greeting greeting) throws IOException {
+        this.greeting = greeting;
         this.targetPort = targetPort;
         inBackground(() -> {
             while (!server.isClosed()) {
@@ -38,7 +39,7 @@ final class Relay implements AutoCloseable {
         });
     }
 
-    int port() {
+    public int port() {
         return server.getLocalPort();
     }
 
@@ -51,28 +52,9 @@ final class Relay implements AutoCloseable {
         sockets.addAll(List.of(client, target));
         inBackground(() -> copy(client, target));
         inBackground(() -> {
-            if (!hidden.isEmpty()) {
-                hideRequests(target, client);
-            }
+            greeting.pass(target, client);
             copy(target, client);
         });
-    }
-
-    /** The first response on each connection lists the requests that the broker knows. */
-    private void hideRequests(Socket broker, Socket client) throws IOException {
-        DataInputStream in = new DataInputStream(broker.getInputStream());
-        ByteBuffer response = ByteBuffer.wrap(in.readNBytes(in.readInt()));
-        int correlationId = response.getInt();
-        short version = ApiKeys.API_VERSIONS.latestVersion();
-        ApiVersionsResponseData known = new ApiVersionsResponseData(new ByteBufferAccessor(response), version);
-        known.apiKeys().removeIf(request -> hidden.stream().anyMatch(key -> key.id == request.apiKey()));
-        ByteBuffer body = MessageUtil.toByteBufferAccessor(known, version).buffer();
-        client.getOutputStream()
-                .write(ByteBuffer.allocate(8 + body.remaining())
-                        .putInt(4 + body.remaining())
-                        .putInt(correlationId)
-                        .put(body)
-                        .array());
     }
 
     private static void copy(Socket from, Socket to) throws IOException {
@@ -83,7 +65,7 @@ final class Relay implements AutoCloseable {
         }
     }
 
-    synchronized void setCut(boolean isCut) throws IOException {
+    public synchronized void setCut(boolean isCut) throws IOException {
         cut = isCut;
         if (cut) {
             for (Socket socket : sockets) {
