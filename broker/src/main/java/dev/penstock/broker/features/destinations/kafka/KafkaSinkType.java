@@ -1,8 +1,5 @@
 package dev.penstock.broker.features.destinations.kafka;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.penstock.broker.base.tls.PemFiles;
 import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.broker.engine.settings.Setting;
 import dev.penstock.broker.engine.settings.ValueType;
@@ -16,10 +13,9 @@ import dev.penstock.broker.features.destinations.types.IamLogin;
 import dev.penstock.broker.features.destinations.types.SinkConfig;
 import dev.penstock.broker.features.destinations.types.SinkPorts;
 import dev.penstock.broker.features.destinations.types.SinkType;
+import dev.penstock.broker.features.destinations.types.TlsOptions;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.model.TaggedFields;
-import java.io.IOException;
-import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -113,28 +109,7 @@ public final class KafkaSinkType implements SinkType {
                             "1 to 200 letters, digits, dots, hyphens and underscores",
                             name)),
             "No other producer may use this id. Without this, it is penstock-CLUSTER-SINK.");
-    private static final Setting<Boolean> TLS = Setting.tagged(
-                    13,
-                    5,
-                    "tls",
-                    ValueType.flag(),
-                    "Whether connections use TLS. They also do if tls_ca or tls_certificate is given.")
-            .byDefault(false);
-    private static final Setting<String> TLS_CA = Setting.tagged(
-            14,
-            5,
-            "tls_ca",
-            ValueType.pem(),
-            "The authorities of the brokers' certificates, in place of those that Java trusts.");
-    private static final Setting<String> TLS_CERTIFICATE = Setting.tagged(
-            15, 5, "tls_certificate", ValueType.pem(), "The client's certificate, followed by its intermediates.");
-    private static final Setting<String> TLS_KEY = Setting.tagged(
-                    16,
-                    5,
-                    "tls_key",
-                    ValueType.pem(),
-                    "The key of the client's certificate, in PKCS #8 and not encrypted.")
-            .secret();
+    private static final TlsOptions TLS = TlsOptions.tagged(13, 5);
     private static final Setting<String> SASL = Setting.tagged(
             17, 5, "sasl", ValueType.words("plain", "scram-sha-256", "scram-sha-512"), "The mechanism of the login.");
     private static final Setting<String> USER =
@@ -176,10 +151,10 @@ public final class KafkaSinkType implements SinkType {
                 COMPRESSION,
                 EXACTLY_ONCE,
                 TRANSACTIONAL_ID,
-                TLS,
-                TLS_CA,
-                TLS_CERTIFICATE,
-                TLS_KEY,
+                TLS.enabled(),
+                TLS.authorities(),
+                TLS.certificate(),
+                TLS.key(),
                 SASL,
                 USER,
                 PASSWORD,
@@ -267,38 +242,11 @@ public final class KafkaSinkType implements SinkType {
     }
 
     private static Optional<KafkaAccess.Tls> tls(SinkConfig config) {
-        Optional<String> authorities = config.find(TLS_CA);
-        Optional<String> certificate = config.find(TLS_CERTIFICATE);
-        require(
-                certificate.isPresent() == config.find(TLS_KEY).isPresent(),
-                "expected both 'tls_certificate' and 'tls_key', or neither");
-        if (!config.get(TLS) && authorities.isEmpty() && certificate.isEmpty()) {
-            return Optional.empty();
-        }
-        try {
-            if (authorities.isPresent()) {
-                certificatesOf(authorities.get(), TLS_CA);
-            }
-            if (certificate.isPresent()) {
-                require(
-                        PemFiles.belongTogether(
-                                certificatesOf(certificate.get(), TLS_CERTIFICATE)
-                                        .get(0),
-                                PemFiles.key(config.get(TLS_KEY).getBytes(UTF_8), "'tls_key'")),
-                        "expected the key of the first certificate of 'tls_certificate' in 'tls_key'");
-            }
-        } catch (IOException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
-        }
-        return Optional.of(new KafkaAccess.Tls(
-                authorities, certificate.map(chain -> new KafkaAccess.Identity(chain, config.get(TLS_KEY)))));
-    }
-
-    private static List<X509Certificate> certificatesOf(String pem, Setting<String> setting) throws IOException {
-        require(
-                !pem.contains("PRIVATE KEY"),
-                "expected no private key in '" + setting.name() + "', because responses show this setting");
-        return PemFiles.certificates(pem.getBytes(UTF_8), "'" + setting.name() + "'");
+        return TLS.read(config)
+                .map(checked -> new KafkaAccess.Tls(
+                        config.find(TLS.authorities()),
+                        config.find(TLS.certificate())
+                                .map(chain -> new KafkaAccess.Identity(chain, config.get(TLS.key())))));
     }
 
     private static void require(boolean valid, String problem) {
