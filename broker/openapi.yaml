@@ -9491,7 +9491,7 @@ components:
           description: "Whether connections use TLS. They also do if tls_ca or tls_certificate is given. Default: false."
         tls_ca:
           type: string
-          description: "The authorities of the brokers' certificates, in place of those that Java trusts."
+          description: "The authorities of the servers' certificates, in place of those that Java trusts."
         tls_certificate:
           type: string
           description: "The client's certificate, followed by its intermediates."
@@ -9680,6 +9680,131 @@ components:
         type:
         - endpoint
       description: Keeps indexes of Meilisearch equal to tables.
+    NewNatsSink:
+      type: object
+      properties:
+        name:
+          type: string
+          pattern: "^([A-Za-z0-9_-]{1,80}|[A-Za-z0-9_-]{1,75}[.](fifo|standard))$"
+          description: The name of the sink and of its group. Only a test needs none.
+        stream:
+          type: string
+          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          description: "By default, the stream of the default source."
+        start:
+          $ref: "#/components/schemas/Start"
+          description: Where it begins when it is created. The default is `latest`.
+        ordering:
+          type: string
+          enum:
+          - none
+          - key
+          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged."
+        key_columns:
+          type: object
+          maxProperties: 1000
+          additionalProperties:
+            type: array
+            items:
+              type: string
+            maxItems: 16
+          description: "With `ordering: key`, the columns that replace the key of the rows, by table or pattern."
+        filter:
+          $ref: "#/components/schemas/Filter"
+          description: The events that it gets.
+        backfill:
+          type: boolean
+          description: "Copies the existing rows of its tables into the stream, as events with the action `read` for every group that selects them. The default is `false`."
+        exclusive_backfill:
+          type: boolean
+          description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+        endpoint:
+          type: string
+          description: "The server as nats://HOST:PORT, or tls:// for TLS. Several hosts have commas between them."
+        user:
+          type: string
+          description: The user of the login.
+        password:
+          type: string
+          description: The password of the login.
+        prefix:
+          type: string
+          description: "Each table has the subject PREFIX.SCHEMA.TABLE. Without this, the prefix is the name of the sink."
+        subject:
+          type: string
+          description: "The subject of all events, or an expression for that of each."
+        auth_token:
+          type: string
+          description: The token of the login.
+        nkey_seed:
+          type: string
+          description: "The seed of the user's NKey, as in the second block of a .creds file."
+        jwt:
+          type: string
+          description: "The user's JWT, as in the first block of a .creds file. It needs nkey_seed."
+        allow_loss:
+          type: boolean
+          description: "Whether the sink accepts a destination that may drop what it has confirmed. Default: false."
+        tls:
+          type: boolean
+          description: "Whether connections use TLS. They also do if tls_ca or tls_certificate is given. Default: false."
+        tls_ca:
+          type: string
+          description: "The authorities of the servers' certificates, in place of those that Java trusts."
+        tls_certificate:
+          type: string
+          description: "The client's certificate, followed by its intermediates."
+        tls_key:
+          type: string
+          description: "The key of the client's certificate, in PKCS #8 and not encrypted."
+        timeout:
+          $ref: "#/components/schemas/DurationInput"
+          description: "Time that the destination may take for a batch, from 1s to 1h. Default: 30s."
+        batch_size:
+          type: integer
+          minimum: 1
+          maximum: 1000
+          description: "Maximum number of events in a batch. Default: 1000."
+        delay:
+          $ref: "#/components/schemas/DurationInput"
+          description: "Time for which each event is hidden before its first delivery, at most 12h. Default: 0s."
+        max_deliveries:
+          type: integer
+          minimum: 0
+          maximum: 2147483647
+          description: "Failed deliveries after which a message becomes a dead letter. Default: 0, no limit."
+        dead_letter_group:
+          type: string
+          description: "Group of the same stream and ordering that receives the dead letters as messages. Default: '', dead letters are kept."
+        mode:
+          type: string
+          enum:
+          - changes
+          - rows
+          description: "rows: deliver only the newest version of a row, and no deletes. Default: changes."
+        retention:
+          type: string
+          enum:
+          - trim
+          - hold
+          description: "hold: retention keeps the events that this group has not acknowledged. Default: trim."
+        transform:
+          $ref: "#/components/schemas/Transform"
+          description: "Columns to include, exclude, mask or rename, and the format or body of each message. Default: {}, events as they are."
+        remove_unmatched:
+          type: boolean
+          description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        type:
+          type: string
+          enum:
+          - nats
+      additionalProperties: false
+      required:
+      - type
+      dependentRequired:
+        type:
+        - endpoint
+      description: Publishes each change to a stream of NATS JetStream.
     NewOpensearchSink:
       type: object
       properties:
@@ -9928,6 +10053,269 @@ components:
         type:
         - database
       description: "Keeps copies of tables in a Postgres, or appends events to an audit table, exactly once."
+    NewRabbitmqSink:
+      type: object
+      properties:
+        name:
+          type: string
+          pattern: "^([A-Za-z0-9_-]{1,80}|[A-Za-z0-9_-]{1,75}[.](fifo|standard))$"
+          description: The name of the sink and of its group. Only a test needs none.
+        stream:
+          type: string
+          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          description: "By default, the stream of the default source."
+        start:
+          $ref: "#/components/schemas/Start"
+          description: Where it begins when it is created. The default is `latest`.
+        ordering:
+          type: string
+          enum:
+          - none
+          - key
+          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged."
+        key_columns:
+          type: object
+          maxProperties: 1000
+          additionalProperties:
+            type: array
+            items:
+              type: string
+            maxItems: 16
+          description: "With `ordering: key`, the columns that replace the key of the rows, by table or pattern."
+        filter:
+          $ref: "#/components/schemas/Filter"
+          description: The events that it gets.
+        backfill:
+          type: boolean
+          description: "Copies the existing rows of its tables into the stream, as events with the action `read` for every group that selects them. The default is `false`."
+        exclusive_backfill:
+          type: boolean
+          description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+        endpoint:
+          type: string
+          description: "The server as amqp://HOST:PORT/VHOST, or amqps:// for TLS. Several hosts have commas between them."
+        user:
+          type: string
+          description: The user of the login.
+        password:
+          type: string
+          description: The password of the login.
+        exchange:
+          type: string
+          description: The exchange that gets the messages. Give this or queue.
+        queue:
+          type: string
+          description: "The queue that gets all messages, through the default exchange."
+        prefix:
+          type: string
+          description: "Each table has the routing key PREFIX.SCHEMA.TABLE. Without this, the prefix is the name of the sink."
+        routing_key:
+          type: string
+          description: "The routing key of all events, or an expression for that of each."
+        allow_loss:
+          type: boolean
+          description: "Whether the sink accepts a destination that may drop what it has confirmed. Default: false."
+        tls:
+          type: boolean
+          description: "Whether connections use TLS. They also do if tls_ca or tls_certificate is given. Default: false."
+        tls_ca:
+          type: string
+          description: "The authorities of the servers' certificates, in place of those that Java trusts."
+        tls_certificate:
+          type: string
+          description: "The client's certificate, followed by its intermediates."
+        tls_key:
+          type: string
+          description: "The key of the client's certificate, in PKCS #8 and not encrypted."
+        timeout:
+          $ref: "#/components/schemas/DurationInput"
+          description: "Time that the destination may take for a batch, from 1s to 1h. Default: 30s."
+        batch_size:
+          type: integer
+          minimum: 1
+          maximum: 1000
+          description: "Maximum number of events in a batch. Default: 1000."
+        delay:
+          $ref: "#/components/schemas/DurationInput"
+          description: "Time for which each event is hidden before its first delivery, at most 12h. Default: 0s."
+        max_deliveries:
+          type: integer
+          minimum: 0
+          maximum: 2147483647
+          description: "Failed deliveries after which a message becomes a dead letter. Default: 0, no limit."
+        dead_letter_group:
+          type: string
+          description: "Group of the same stream and ordering that receives the dead letters as messages. Default: '', dead letters are kept."
+        mode:
+          type: string
+          enum:
+          - changes
+          - rows
+          description: "rows: deliver only the newest version of a row, and no deletes. Default: changes."
+        retention:
+          type: string
+          enum:
+          - trim
+          - hold
+          description: "hold: retention keeps the events that this group has not acknowledged. Default: trim."
+        transform:
+          $ref: "#/components/schemas/Transform"
+          description: "Columns to include, exclude, mask or rename, and the format or body of each message. Default: {}, events as they are."
+        remove_unmatched:
+          type: boolean
+          description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        type:
+          type: string
+          enum:
+          - rabbitmq
+      additionalProperties: false
+      required:
+      - type
+      dependentRequired:
+        type:
+        - endpoint
+      description: Publishes each change to an exchange or a queue of RabbitMQ.
+    NewRedisSink:
+      type: object
+      properties:
+        name:
+          type: string
+          pattern: "^([A-Za-z0-9_-]{1,80}|[A-Za-z0-9_-]{1,75}[.](fifo|standard))$"
+          description: The name of the sink and of its group. Only a test needs none.
+        stream:
+          type: string
+          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          description: "By default, the stream of the default source."
+        start:
+          $ref: "#/components/schemas/Start"
+          description: Where it begins when it is created. The default is `latest`.
+        ordering:
+          type: string
+          enum:
+          - none
+          - key
+          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged."
+        key_columns:
+          type: object
+          maxProperties: 1000
+          additionalProperties:
+            type: array
+            items:
+              type: string
+            maxItems: 16
+          description: "With `ordering: key`, the columns that replace the key of the rows, by table or pattern."
+        filter:
+          $ref: "#/components/schemas/Filter"
+          description: The events that it gets.
+        backfill:
+          type: boolean
+          description: "Copies the existing rows of its tables into the stream, as events with the action `read` for every group that selects them. The default is `false`."
+        exclusive_backfill:
+          type: boolean
+          description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+        endpoint:
+          type: string
+          description: "The server as redis://HOST:PORT/DATABASE, or rediss:// for TLS. Of several hosts with commas between them, the primary is used."
+        user:
+          type: string
+          description: The user of the login.
+        password:
+          type: string
+          description: The password of the login.
+        structure:
+          type: string
+          enum:
+          - stream
+          - cache
+          description: "Whether each change is added to a stream, or each row is kept as JSON under a key of its own. Default: stream."
+        prefix:
+          type: string
+          description: "A table has the stream PREFIX:SCHEMA.TABLE, and a row the key PREFIX:SCHEMA.TABLE:KEY. Without this, the prefix is the name of the sink."
+        key:
+          type: string
+          description: "The key of one stream for all events, or an expression for the key of each event's stream or of each row."
+        max_length:
+          type: integer
+          minimum: 0
+          maximum: 2147483647
+          description: "A stream is trimmed to about this many entries. Unless allow_loss is set, it keeps those that its groups have not acknowledged. Default: 0, no limit."
+        flatten:
+          type: boolean
+          description: "Whether each member of a message is a field of the stream's entry, in place of the field body. Default: false."
+        ttl:
+          $ref: "#/components/schemas/DurationInput"
+          description: "A key of the cache expires this long after its last change. Default: 0s, never."
+        replicas:
+          type: integer
+          minimum: 0
+          maximum: 100
+          description: "A change counts as written when this many replicas have it. Default: 0."
+        fsync:
+          type: boolean
+          description: "Whether a change counts as written only when it is on the server's disk. It needs Redis 7.2 with appendonly. Default: false."
+        allow_loss:
+          type: boolean
+          description: "Whether the sink accepts a destination that may drop what it has confirmed. Default: false."
+        tls:
+          type: boolean
+          description: "Whether connections use TLS. They also do if tls_ca or tls_certificate is given. Default: false."
+        tls_ca:
+          type: string
+          description: "The authorities of the servers' certificates, in place of those that Java trusts."
+        tls_certificate:
+          type: string
+          description: "The client's certificate, followed by its intermediates."
+        tls_key:
+          type: string
+          description: "The key of the client's certificate, in PKCS #8 and not encrypted."
+        timeout:
+          $ref: "#/components/schemas/DurationInput"
+          description: "Time that the destination may take for a batch, from 1s to 1h. Default: 30s."
+        batch_size:
+          type: integer
+          minimum: 1
+          maximum: 1000
+          description: "Maximum number of events in a batch. Default: 1000."
+        delay:
+          $ref: "#/components/schemas/DurationInput"
+          description: "Time for which each event is hidden before its first delivery, at most 12h. Default: 0s."
+        max_deliveries:
+          type: integer
+          minimum: 0
+          maximum: 2147483647
+          description: "Failed deliveries after which a message becomes a dead letter. Default: 0, no limit."
+        dead_letter_group:
+          type: string
+          description: "Group of the same stream and ordering that receives the dead letters as messages. Default: '', dead letters are kept."
+        mode:
+          type: string
+          enum:
+          - changes
+          - rows
+          description: "rows: deliver only the newest version of a row, and no deletes. Default: changes."
+        retention:
+          type: string
+          enum:
+          - trim
+          - hold
+          description: "hold: retention keeps the events that this group has not acknowledged. Default: trim."
+        transform:
+          $ref: "#/components/schemas/Transform"
+          description: "Columns to include, exclude, mask or rename, and the format or body of each message. Default: {}, events as they are."
+        remove_unmatched:
+          type: boolean
+          description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        type:
+          type: string
+          enum:
+          - redis
+      additionalProperties: false
+      required:
+      - type
+      dependentRequired:
+        type:
+        - endpoint
+      description: "Adds each change to a stream of Redis, or keeps a cache of rows there."
     NewSink:
       oneOf:
       - $ref: "#/components/schemas/NewKafkaSink"
@@ -9936,7 +10324,220 @@ components:
       - $ref: "#/components/schemas/NewOpensearchSink"
       - $ref: "#/components/schemas/NewMeilisearchSink"
       - $ref: "#/components/schemas/NewTypesenseSink"
+      - $ref: "#/components/schemas/NewSqsSink"
+      - $ref: "#/components/schemas/NewSnsSink"
+      - $ref: "#/components/schemas/NewRedisSink"
+      - $ref: "#/components/schemas/NewRabbitmqSink"
+      - $ref: "#/components/schemas/NewNatsSink"
       - $ref: "#/components/schemas/NewWebhookSink"
+    NewSnsSink:
+      type: object
+      properties:
+        name:
+          type: string
+          pattern: "^([A-Za-z0-9_-]{1,80}|[A-Za-z0-9_-]{1,75}[.](fifo|standard))$"
+          description: The name of the sink and of its group. Only a test needs none.
+        stream:
+          type: string
+          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          description: "By default, the stream of the default source."
+        start:
+          $ref: "#/components/schemas/Start"
+          description: Where it begins when it is created. The default is `latest`.
+        ordering:
+          type: string
+          enum:
+          - none
+          - key
+          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged."
+        key_columns:
+          type: object
+          maxProperties: 1000
+          additionalProperties:
+            type: array
+            items:
+              type: string
+            maxItems: 16
+          description: "With `ordering: key`, the columns that replace the key of the rows, by table or pattern."
+        filter:
+          $ref: "#/components/schemas/Filter"
+          description: The events that it gets.
+        backfill:
+          type: boolean
+          description: "Copies the existing rows of its tables into the stream, as events with the action `read` for every group that selects them. The default is `false`."
+        exclusive_backfill:
+          type: boolean
+          description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+        topic_arn:
+          type: string
+          description: The ARN of the topic. That of a FIFO topic ends with .fifo.
+        access_key_id:
+          type: string
+          description: "A key of the sink's own. Without this, it uses the node's credentials if aws.sinks allows that."
+        secret_access_key:
+          type: string
+          description: The secret of that key.
+        region:
+          type: string
+          description: "The region for signatures. Without this, it is that of the destination, else aws.region, else us-east-1."
+        endpoint:
+          type: string
+          description: "The server that gets the requests in place of the usual one, such as a VPC endpoint or an emulator."
+        allow_loss:
+          type: boolean
+          description: "Whether the sink accepts a destination that may drop what it has confirmed. Default: false."
+        timeout:
+          $ref: "#/components/schemas/DurationInput"
+          description: "Time that the destination may take for a batch, from 1s to 1h. Default: 30s."
+        batch_size:
+          type: integer
+          minimum: 1
+          maximum: 1000
+          description: "Maximum number of events in a batch. Default: 1000."
+        delay:
+          $ref: "#/components/schemas/DurationInput"
+          description: "Time for which each event is hidden before its first delivery, at most 12h. Default: 0s."
+        max_deliveries:
+          type: integer
+          minimum: 0
+          maximum: 2147483647
+          description: "Failed deliveries after which a message becomes a dead letter. Default: 0, no limit."
+        dead_letter_group:
+          type: string
+          description: "Group of the same stream and ordering that receives the dead letters as messages. Default: '', dead letters are kept."
+        mode:
+          type: string
+          enum:
+          - changes
+          - rows
+          description: "rows: deliver only the newest version of a row, and no deletes. Default: changes."
+        retention:
+          type: string
+          enum:
+          - trim
+          - hold
+          description: "hold: retention keeps the events that this group has not acknowledged. Default: trim."
+        transform:
+          $ref: "#/components/schemas/Transform"
+          description: "Columns to include, exclude, mask or rename, and the format or body of each message. Default: {}, events as they are."
+        remove_unmatched:
+          type: boolean
+          description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        type:
+          type: string
+          enum:
+          - sns
+      additionalProperties: false
+      required:
+      - type
+      dependentRequired:
+        type:
+        - topic_arn
+      description: Publishes each change to a topic of Amazon SNS.
+    NewSqsSink:
+      type: object
+      properties:
+        name:
+          type: string
+          pattern: "^([A-Za-z0-9_-]{1,80}|[A-Za-z0-9_-]{1,75}[.](fifo|standard))$"
+          description: The name of the sink and of its group. Only a test needs none.
+        stream:
+          type: string
+          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          description: "By default, the stream of the default source."
+        start:
+          $ref: "#/components/schemas/Start"
+          description: Where it begins when it is created. The default is `latest`.
+        ordering:
+          type: string
+          enum:
+          - none
+          - key
+          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged."
+        key_columns:
+          type: object
+          maxProperties: 1000
+          additionalProperties:
+            type: array
+            items:
+              type: string
+            maxItems: 16
+          description: "With `ordering: key`, the columns that replace the key of the rows, by table or pattern."
+        filter:
+          $ref: "#/components/schemas/Filter"
+          description: The events that it gets.
+        backfill:
+          type: boolean
+          description: "Copies the existing rows of its tables into the stream, as events with the action `read` for every group that selects them. The default is `false`."
+        exclusive_backfill:
+          type: boolean
+          description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+        queue_url:
+          type: string
+          description: The URL of the queue. That of a FIFO queue ends with .fifo.
+        access_key_id:
+          type: string
+          description: "A key of the sink's own. Without this, it uses the node's credentials if aws.sinks allows that."
+        secret_access_key:
+          type: string
+          description: The secret of that key.
+        region:
+          type: string
+          description: "The region for signatures. Without this, it is that of the destination, else aws.region, else us-east-1."
+        endpoint:
+          type: string
+          description: "The server that gets the requests in place of the usual one, such as a VPC endpoint or an emulator."
+        allow_loss:
+          type: boolean
+          description: "Whether the sink accepts a destination that may drop what it has confirmed. Default: false."
+        timeout:
+          $ref: "#/components/schemas/DurationInput"
+          description: "Time that the destination may take for a batch, from 1s to 1h. Default: 30s."
+        batch_size:
+          type: integer
+          minimum: 1
+          maximum: 1000
+          description: "Maximum number of events in a batch. Default: 1000."
+        delay:
+          $ref: "#/components/schemas/DurationInput"
+          description: "Time for which each event is hidden before its first delivery, at most 12h. Default: 0s."
+        max_deliveries:
+          type: integer
+          minimum: 0
+          maximum: 2147483647
+          description: "Failed deliveries after which a message becomes a dead letter. Default: 0, no limit."
+        dead_letter_group:
+          type: string
+          description: "Group of the same stream and ordering that receives the dead letters as messages. Default: '', dead letters are kept."
+        mode:
+          type: string
+          enum:
+          - changes
+          - rows
+          description: "rows: deliver only the newest version of a row, and no deletes. Default: changes."
+        retention:
+          type: string
+          enum:
+          - trim
+          - hold
+          description: "hold: retention keeps the events that this group has not acknowledged. Default: trim."
+        transform:
+          $ref: "#/components/schemas/Transform"
+          description: "Columns to include, exclude, mask or rename, and the format or body of each message. Default: {}, events as they are."
+        remove_unmatched:
+          type: boolean
+          description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        type:
+          type: string
+          enum:
+          - sqs
+      additionalProperties: false
+      required:
+      - type
+      dependentRequired:
+        type:
+        - queue_url
+      description: Sends each change to a queue of Amazon SQS.
     NewTypesenseSink:
       type: object
       properties:

@@ -18,8 +18,6 @@
     <elasticmq.version>1.7.1</elasticmq.version>
     <debezium.version>3.7.1.Final</debezium.version>
     <kafka.version>4.4.0</kafka.version>
-    <jnats.version>2.26.4</jnats.version>
-    <amqp-client.version>5.38.0</amqp-client.version>
     <!-- Their libraries are theirs to choose. -->
     <enforcer.skip>true</enforcer.skip>
   </properties>
@@ -77,12 +75,10 @@
     <dependency>
       <groupId>io.nats</groupId>
       <artifactId>jnats</artifactId>
-      <version>${jnats.version}</version>
     </dependency>
     <dependency>
       <groupId>com.rabbitmq</groupId>
       <artifactId>amqp-client</artifactId>
-      <version>${amqp-client.version}</version>
     </dependency>
     <dependency>
       <groupId>software.amazon.awssdk</groupId>

@@ -41,9 +41,11 @@ function field(setting, value, onInput, isStored) {
 /** @param {string} word @returns {[string, string]} */
 const same = (word) => [word, word];
 
-/** Where to connect and as whom, and what most copies need. @param {Api.SinkSetting} setting */
-const isAlwaysShown = ({name, kind, required, secret}) => required || name === 'user' || name === 'skip_triggers'
-    || (secret && kind !== 'pem');
+/** Most sinks that have one of these settings need it, although none is required. */
+const USUAL = ['user', 'skip_triggers', 'access_key_id', 'exchange', 'queue', 'structure'];
+
+/** Where to connect and as whom, and what most sinks need. @param {Api.SinkSetting} setting */
+const isAlwaysShown = ({name, kind, required, secret}) => required || USUAL.includes(name) || (secret && kind !== 'pem');
 
 /**
  * @param {Api.SinkSetting[]} definitions @param {Fields} fields @param {(fields: Fields) => void} onChange

@@ -4,7 +4,7 @@
 
 /** @param {string} name */
 export const titleOf = (name) =>
-    name.replaceAll('_', ' ').replace(/\b(?:api|ca|id|sasl|tls|url)\b|^./g, (part) => part.toUpperCase());
+    name.replaceAll('_', ' ').replace(/\b(?:api|arn|ca|id|jwt|nats|sasl|sns|sqs|tls|ttl|url)\b|mq$|^./g, (part) => part.toUpperCase());
 
 /** A stored value as its field shows it. A secret is stored as `true`. @param {Api.SinkSetting} setting @param {Api.SinkValue} [value] */
 export const textOf = ({secret, kind}, value) =>

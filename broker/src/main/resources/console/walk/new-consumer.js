@@ -118,7 +118,7 @@ const delivery = (stream, fields, set, sinkTypes) => card({title: 'Where they go
     Choice({label: 'Delivery', value: fields.delivery, onChange: (value) => set(chosen(value)), options: [
         ['pull', 'Pull', 'Your program asks, with HTTP or any AWS SDK.'],
         ['webhook', 'Webhook', 'Penstock sends signed requests to your URL.'],
-        ['sink', 'Sink', 'Penstock writes to Kafka, Postgres or a search engine.'],
+        ['sink', 'Sink', 'Penstock writes to Postgres, a search engine, a cache, Kafka or another queue.'],
         ['pulse', 'Prisma Pulse', 'Your Prisma Client streams the changes of one table.'],
     ]}),
     fields.delivery === 'webhook' && loaded(sinkTypes, (all) => endpoint(definitionsOf(all, 'webhook'), fields, set)),

@@ -187,7 +187,17 @@ class LayersTest {
         confine("org.apache.kafka..", "dev.penstock.broker.features.destinations.kafka..");
         confine("io.micrometer..", "dev.penstock.broker.node.metrics..");
         confine("org.commonmark..", "dev.penstock.broker.features.console..");
-        confine("software.amazon..", inBroker("base.aws", "features.backups"));
+        confine("redis.clients..", inBroker("features.destinations.redis"));
+        confine("com.rabbitmq..", inBroker("features.destinations.rabbitmq"));
+        confine("io.nats..", inBroker("features.destinations.nats"));
+        confine(
+                "software.amazon..",
+                inBroker(
+                        "base.aws",
+                        "features.destinations.aws",
+                        "features.destinations.sns",
+                        "features.destinations.sqs",
+                        "features.backups"));
         confine("picocli..", "dev.penstock.broker.cli..");
         confine("org.bouncycastle..", "dev.penstock.broker.base.tls..");
         confine("net.jpountz..", "dev.penstock.storage.codec..");

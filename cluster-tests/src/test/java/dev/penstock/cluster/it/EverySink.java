@@ -9,6 +9,8 @@ import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Sinks of each type that the node lists, with their destinations on loopback, which the node must allow. Postgres
- * and Kafka are real, so a test that uses this has the tag {@code sinks}. The others are an {@link AcceptingServer}.
+ * Sinks of each type that the node lists, with their destinations on loopback, which the node must allow. Postgres,
+ * Kafka and the queues are real, so a test that uses this has the tag {@code sinks}. The others are an {@link AcceptingServer}.
  */
 final class EverySink implements AutoCloseable {
 
@@ -69,11 +71,23 @@ final class EverySink implements AutoCloseable {
             }
             case "elasticsearch", "opensearch", "meilisearch", "typesense" ->
                 List.of(new SinkDestination.Sink(type, type, Map.of("endpoint", server.url(), "api_key", "any-key")));
+            case "sqs", "sns", "redis", "rabbitmq", "nats" -> queueSinks(type);
             case "webhook" ->
                 List.of(new SinkDestination.Sink(
                         type, type, Map.of("url", server.url() + "/hook", "format", "cloudevents", "batch_size", 10)));
             default -> throw new AssertionError("EverySink needs a destination for the type of sink " + type);
         };
+    }
+
+    private List<SinkDestination.Sink> queueSinks(String type) throws Exception {
+        Path directory = Files.createTempDirectory("penstock-queue-");
+        QueueDestination queue = QueueDestination.start(type, directory, false);
+        destinations.add(queue);
+        destinations.add(() -> Directories.delete(directory));
+        SinkDestination.Sink sink = new SinkDestination.Sink(type, type, queue.settings());
+        return queue instanceof RedisQueue redis
+                ? List.of(sink, new SinkDestination.Sink("cache", type, redis.cacheSettings()))
+                : List.of(sink);
     }
 
     private <T extends SinkDestination> T closedLater(T destination) {

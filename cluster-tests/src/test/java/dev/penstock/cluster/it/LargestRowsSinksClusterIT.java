@@ -61,6 +61,7 @@ class LargestRowsSinksClusterIT {
 
                 assertThat(sinks.deadLetters())
                         .allMatch(letter -> letter.contains("deeper than 500 levels")
+                                || letter.contains("MaximumMessageSize")
                                 || letter.contains("exceeds a limit of Postgres"));
                 await().atMost(TIMEOUT)
                         .until(() -> Long.parseLong(client.group("public").floor()) == 9

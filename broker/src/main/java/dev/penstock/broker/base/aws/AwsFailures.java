@@ -109,7 +109,8 @@ public final class AwsFailures {
                         + "); check the endpoint";
     }
 
-    private static String code(AwsServiceException refusal) {
+    /** Returns the empty text if the response has no code. */
+    public static String code(AwsServiceException refusal) {
         return refusal.awsErrorDetails() == null
                 ? ""
                 : Excerpt.of(Objects.toString(refusal.awsErrorDetails().errorCode(), ""));

@@ -2,6 +2,7 @@ package dev.penstock.broker.base.aws;
 
 import dev.penstock.broker.base.config.Secret;
 import dev.penstock.broker.base.httpclient.AddressRule;
+import dev.penstock.broker.base.httpclient.EndpointClient;
 import dev.penstock.broker.base.httpclient.EndpointProxy;
 import dev.penstock.broker.base.httpclient.EndpointRequest;
 import dev.penstock.broker.base.httpclient.EndpointResponse;
@@ -31,27 +32,49 @@ import software.amazon.awssdk.http.SdkHttpResponse;
 
 /**
  * Sends the SDK's requests with the HTTP client of webhooks, so that a node has one client for proxies, certificates and timeouts.
- * Has a network thread until it is closed. Thread-safe; blocks until the response has ended or the caller is interrupted.
+ * Thread-safe; blocks until the response has ended or the caller is interrupted.
  */
 public final class AwsTransport implements SdkHttpClient {
 
-    private final EventLoops loops;
-    private final HttpEndpointClient client;
-    private final Duration timeout;
+    private static final int MAX_SINK_RESPONSE_BYTES = 1 << 20;
 
+    private final EndpointClient client;
+    private final Duration timeout;
+    private final int maxResponseBytes;
+    private final Runnable closer;
+
+    private AwsTransport(EndpointClient client, Duration timeout) {
+        this.client = client;
+        this.timeout = timeout;
+        this.maxResponseBytes = MAX_SINK_RESPONSE_BYTES;
+        this.closer = () -> {};
+    }
+
+    /** Opens a client of its own, which has a network thread until it is closed. */
     public AwsTransport(Optional<Secret> proxy, Optional<Path> authorities, Duration timeout) throws IOException {
         EndpointProxy through =
                 EndpointProxy.parse(proxy.map(url -> url.reveal().strip()).orElse(EndpointProxy.NONE));
         // No client of the API chooses these addresses, so they may be private ones.
         AddressRule anywhere = AddressRule.allowing(List.of("0.0.0.0/0", "::/0"));
         this.timeout = timeout;
-        this.loops = new EventLoops(1);
+        this.maxResponseBytes = BackupTarget.MAX_FILE_BYTES;
+        EventLoops loops = new EventLoops(1);
         try {
-            this.client = HttpEndpointClient.open(loops, anywhere, authorities, through);
+            HttpEndpointClient own = HttpEndpointClient.open(loops, anywhere, authorities, through);
+            this.client = own;
+            this.closer = () -> {
+                own.close();
+                loops.close();
+            };
         } catch (IOException e) {
             loops.close();
             throw e;
         }
+    }
+
+    /** Returns a transport for a sink. It uses the node's client with its rule for addresses, and leaves that open. */
+    public static AwsTransport over(EndpointClient client, Duration timeout) {
+        return new AwsTransport(client, timeout);
     }
 
     EndpointResponse send(String method, URI url, Map<String, String> headers, byte[] body) throws IOException {
@@ -64,7 +87,7 @@ public final class AwsTransport implements SdkHttpClient {
                             timeout.toMillis(),
                             /* batch= */ true,
                             EndpointTransport.DEFAULT,
-                            BackupTarget.MAX_FILE_BYTES))
+                            maxResponseBytes))
                     .get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -125,7 +148,6 @@ public final class AwsTransport implements SdkHttpClient {
 
     @Override
     public void close() {
-        client.close();
-        loops.close();
+        closer.run();
     }
 }

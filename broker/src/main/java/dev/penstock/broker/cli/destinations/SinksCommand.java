@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 /** Manages sinks: groups whose messages the cluster writes to other systems. */
 @Command(
         name = "sinks",
-        description = "Manages sinks, which write to Kafka, Postgres or search.",
+        description = "Manages sinks, which write to queues, Postgres or search.",
         subcommands = {
             AddSinkCommand.class,
             SinksCommand.Ls.class,

@@ -3,8 +3,13 @@ package dev.penstock.broker.features.destinations;
 import dev.penstock.broker.engine.settings.SinkFields;
 import dev.penstock.broker.expressions.ValueExpression;
 import dev.penstock.broker.features.destinations.kafka.KafkaSinkType;
+import dev.penstock.broker.features.destinations.nats.NatsSinkType;
 import dev.penstock.broker.features.destinations.postgres.PostgresSinkType;
+import dev.penstock.broker.features.destinations.rabbitmq.RabbitSinkType;
+import dev.penstock.broker.features.destinations.redis.RedisSinkType;
 import dev.penstock.broker.features.destinations.search.SearchType;
+import dev.penstock.broker.features.destinations.sns.SnsSinkType;
+import dev.penstock.broker.features.destinations.sqs.SqsSinkType;
 import dev.penstock.broker.features.destinations.types.SinkType;
 import dev.penstock.broker.features.destinations.webhook.WebhookType;
 import dev.penstock.storage.model.GroupConfig;
@@ -24,6 +29,11 @@ public final class SinkTypes {
             SearchType.OPENSEARCH,
             SearchType.MEILISEARCH,
             SearchType.TYPESENSE,
+            new SqsSinkType(),
+            new SnsSinkType(),
+            new RedisSinkType(),
+            new RabbitSinkType(),
+            new NatsSinkType(),
             WEBHOOK);
 
     private SinkTypes() {}

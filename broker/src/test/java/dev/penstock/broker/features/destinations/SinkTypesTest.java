@@ -79,7 +79,8 @@ class SinkTypesTest {
 
         assertThat(loader.asked)
                 .contains(Setting.class.getName())
-                .noneMatch(name -> name.startsWith("org.apache.kafka.") || name.startsWith("org.postgresql."));
+                .noneMatch(name -> name.matches(
+                        "(org.apache.kafka|org.postgresql|software.amazon|redis|com.rabbitmq|io.nats)\\..*"));
     }
 
     /** Defines our own classes again, and so is asked for every class that they need. */

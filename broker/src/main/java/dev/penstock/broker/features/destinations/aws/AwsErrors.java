@@ -1,0 +1,88 @@
+package dev.penstock.broker.features.destinations.aws;
+
+import dev.penstock.broker.base.aws.AwsFailures;
+import dev.penstock.broker.base.text.Excerpt;
+import dev.penstock.sinks.Outcome;
+import java.io.IOException;
+import java.util.Set;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.core.exception.SdkException;
+
+/**
+ * Says whose fault an error of SQS or SNS is. The code decides, because throttling can have the status 400. The server's message is left
+ * out, because it may quote a token or the body. Thread-safe.
+ */
+record AwsErrors(AwsAccess access, String permissions) {
+
+    private static final Set<String> DENIED = Set.of("AccessDenied", "AuthorizationError");
+
+    static boolean isDenied(SdkException failure) {
+        return failure instanceof AwsServiceException refusal && DENIED.contains(plain(AwsFailures.code(refusal)));
+    }
+
+    Outcome of(SdkException failure) {
+        if (!(failure instanceof AwsServiceException refusal)) {
+            return Outcome.unavailable(access.target() + ": "
+                    + (failure.getCause() instanceof IOException cause
+                            ? cause.getMessage()
+                            : "the response is not valid; check the endpoint"));
+        }
+        String code = AwsFailures.code(refusal);
+        return of(code.isEmpty() ? "the status " + refusal.statusCode() : code);
+    }
+
+    Outcome of(String code) {
+        String words = access.target() + " responded with " + Excerpt.of(code);
+        if (DENIED.contains(plain(code))) {
+            return Outcome.needsRepair(words + "; give the key or role the permissions " + permissions);
+        }
+        return switch (plain(code)) {
+            case "ExpiredToken", "TokenRefreshRequired" -> expired(words);
+            case "InvalidClientTokenId",
+                    "UnrecognizedClient",
+                    "InvalidAccessKeyId",
+                    "SignatureDoesNotMatch",
+                    "InvalidSignature",
+                    "IncompleteSignature",
+                    "InvalidSecurity",
+                    "AuthFailure",
+                    "the status 403" ->
+                Outcome.misconfigured(words + "; correct "
+                        + (access.ownKeys().isPresent()
+                                ? "access_key_id and secret_access_key"
+                                : "the node's aws.credentials")
+                        + ", and check the region and the node's clock");
+            case "QueueDoesNotExist", "NonExistentQueue", "NotFound", "InvalidAddress" ->
+                Outcome.needsRepair(words + "; create the queue or topic, or correct its name, account and region");
+            case "KmsAccessDenied",
+                    "KmsDisabled",
+                    "KmsNotFound",
+                    "KmsInvalidState",
+                    "KmsInvalidKeyUsage",
+                    "KmsOptInRequired" ->
+                Outcome.needsRepair(
+                        words + "; check that the KMS key is enabled, and permits kms:GenerateDataKey and kms:Decrypt");
+            case "BatchRequestTooLong",
+                    "InvalidMessageContents",
+                    "InvalidParameterValue",
+                    "InvalidParameter",
+                    "ParameterValueInvalid" ->
+                Outcome.invalid(
+                        words + "; check that the message is within the MaximumMessageSize of the queue or topic");
+            default -> Outcome.unavailable(words);
+        };
+    }
+
+    private Outcome expired(String words) {
+        if (access.ownKeys().isPresent()) {
+            return Outcome.misconfigured(words + "; give the sink a key that is not temporary");
+        }
+        access.ports().aws().renew();
+        return Outcome.unavailable(words + "; the node asks its provider for new credentials");
+    }
+
+    /** The two services, and the two protocols of SQS, spell the same code in different ways. */
+    private static String plain(String code) {
+        return code.replaceAll("^AWS\\.SimpleQueueService\\.|Exception$", "").replaceFirst("^KMS\\.?", "Kms");
+    }
+}

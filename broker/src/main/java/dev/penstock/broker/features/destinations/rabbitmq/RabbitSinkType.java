@@ -1,0 +1,107 @@
+package dev.penstock.broker.features.destinations.rabbitmq;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.engine.settings.GroupSettings;
+import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.ValueType;
+import dev.penstock.broker.expressions.formats.Format;
+import dev.penstock.broker.features.destinations.queues.QueueMessages;
+import dev.penstock.broker.features.destinations.queues.QueueOptions;
+import dev.penstock.broker.features.destinations.queues.QueueSink;
+import dev.penstock.broker.features.destinations.queues.Routing;
+import dev.penstock.broker.features.destinations.queues.ServerSettings;
+import dev.penstock.broker.features.destinations.queues.Servers;
+import dev.penstock.broker.features.destinations.types.Destination;
+import dev.penstock.broker.features.destinations.types.SinkConfig;
+import dev.penstock.broker.features.destinations.types.SinkPorts;
+import dev.penstock.broker.features.destinations.types.SinkType;
+import dev.penstock.storage.model.TaggedFields;
+import java.util.List;
+import java.util.Optional;
+
+/** The sink that publishes to RabbitMQ. */
+public final class RabbitSinkType implements SinkType {
+
+    private static final ServerSettings SERVERS = new ServerSettings(
+            new ServerSettings.Scheme("amqp", 5672),
+            new ServerSettings.Scheme("amqps", 5671),
+            "The server as amqp://HOST:PORT/VHOST, or amqps:// for TLS. Several hosts have commas between them.");
+
+    private static final ValueType<String> NAME = ValueType.text(
+            "NAME",
+            (text, name) -> ValueType.require(
+                    !text.isEmpty() && RabbitSettings.isShort(text), "a name of 1 to 255 bytes", name));
+
+    private static final Setting<String> EXCHANGE = Setting.tagged(
+            9, QueueOptions.LEVEL, "exchange", NAME, "The exchange that gets the messages. Give this or queue.");
+    private static final Setting<String> QUEUE = Setting.tagged(
+            10, QueueOptions.LEVEL, "queue", NAME, "The queue that gets all messages, through the default exchange.");
+    private static final Setting<String> PREFIX = Setting.tagged(
+            11,
+            QueueOptions.LEVEL,
+            "prefix",
+            Routing.PREFIX,
+            "Each table has the routing key PREFIX.SCHEMA.TABLE. Without this, the prefix is the name of the sink.");
+    private static final Setting<String> ROUTING_KEY = Setting.tagged(
+            12,
+            QueueOptions.LEVEL,
+            "routing_key",
+            Routing.EXPRESSION,
+            "The routing key of all events, or an expression for that of each.");
+
+    @Override
+    public String name() {
+        return "rabbitmq";
+    }
+
+    @Override
+    public String description() {
+        return "Publishes each change to an exchange or a queue of RabbitMQ.";
+    }
+
+    @Override
+    public List<Setting<?>> settings() {
+        return SERVERS.with(EXCHANGE, QUEUE, PREFIX, ROUTING_KEY);
+    }
+
+    @Override
+    public boolean keepsEveryEvent(TaggedFields settings) {
+        return true;
+    }
+
+    @Override
+    public void normalize(ObjectNode request) {
+        SERVERS.normalize(request);
+        Routing.normalize(request, ROUTING_KEY);
+    }
+
+    @Override
+    public Destination destination(SinkConfig config, SinkPorts ports) {
+        Servers servers = SERVERS.read(config, ports);
+        ValueType.require(RabbitSettings.isShort(servers.path()), "a virtual host of at most 255 bytes", "endpoint");
+        Optional<String> queue = config.find(QUEUE);
+        if (queue.isPresent() == config.find(EXCHANGE).isPresent()) {
+            throw new IllegalArgumentException("expected either 'exchange' or 'queue'");
+        }
+        if (queue.isPresent()
+                && (config.find(PREFIX).isPresent() || config.find(ROUTING_KEY).isPresent())) {
+            throw new IllegalArgumentException(
+                    "'prefix' and 'routing_key' apply only to an exchange, and not to 'queue'");
+        }
+        Routing routing = queue.map(Routing::to).orElseGet(() -> Routing.of(config, ROUTING_KEY, PREFIX, '.'));
+        QueueOptions options = QueueOptions.of(config);
+        String contentType = GroupSettings.transformOf(config.group()).shape() == Format.CLOUDEVENTS
+                ? "application/cloudevents+json"
+                : "application/json";
+        RabbitSettings settings = new RabbitSettings(
+                config.name(), servers, config.find(EXCHANGE).orElse(""), queue, routing, contentType, options);
+        return new Destination(
+                servers.toString(),
+                QueueOptions.limits(config),
+                () -> new QueueSink(
+                        QueueMessages.of(config, routing),
+                        options,
+                        ports.confirmLeader(),
+                        () -> RabbitPublisher.connect(settings)));
+    }
+}

@@ -1,0 +1,158 @@
+package dev.penstock.broker.features.destinations.redis;
+
+import dev.penstock.broker.features.destinations.queues.QueueMessage;
+import dev.penstock.broker.features.destinations.queues.Servers;
+import dev.penstock.broker.features.destinations.queues.SinkFailure;
+import dev.penstock.broker.features.destinations.queues.SocketDeadline;
+import dev.penstock.sinks.InvalidEventException;
+import dev.penstock.sinks.Outcome;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.Protocol;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** A connection to a primary. It is for one thread; its methods block, and throw {@link SinkFailure}. */
+final class RedisConnection implements AutoCloseable {
+
+    private static final String VALUE_LIMIT = "proto-max-bulk-len";
+
+    /** A server cannot be given a lower limit. */
+    private static final int ALWAYS_LEGAL_BYTES = 1 << 20;
+
+    private final Socket socket;
+    private final Connection client;
+    private final int waitMillis;
+
+    private RedisConnection(Socket socket, Socket used, int waitMillis) {
+        this.socket = socket;
+        this.client = new Connection(() -> used);
+        this.waitMillis = waitMillis;
+    }
+
+    static RedisConnection open(Servers servers, int waitMillis) throws InterruptedException {
+        return servers.connect(waitMillis, server -> {
+            Socket socket = new Socket();
+            try {
+                socket.setTcpNoDelay(true);
+                socket.setKeepAlive(true);
+                socket.setSoTimeout(server.connectMillis());
+                socket.connect(server.address(), server.connectMillis());
+                RedisConnection redis = new RedisConnection(
+                        socket,
+                        servers.tls().isPresent() ? servers.tls().get().secure(socket, server.host()) : socket,
+                        waitMillis);
+                redis.logIn(servers);
+                socket.setSoTimeout(0);
+                return redis;
+            } catch (IOException | SinkFailure e) {
+                SocketDeadline.abort(socket);
+                if (e.getCause() instanceof JedisException lost) {
+                    throw new IOException(lost);
+                }
+                throw e;
+            }
+        });
+    }
+
+    private void logIn(Servers servers) throws IOException {
+        if (servers.password().isPresent()) {
+            call(
+                            "AUTH",
+                            Stream.concat(servers.user().stream(), servers.password().stream())
+                                    .toArray())
+                    .requireSuccess();
+        }
+        if (!servers.path().matches("0*")) {
+            call("SELECT", servers.path()).requireSuccess();
+        }
+        Map<String, String> info = info();
+        if ("1".equals(info.get("cluster_enabled")) || info.containsKey("sentinel_masters")) {
+            throw new SinkFailure(
+                    Outcome.misconfigured(
+                            "the server is a sentinel or a part of a Redis Cluster; name a primary without cluster mode in endpoint"));
+        }
+        if ("slave".equals(info.get("role"))) {
+            throw new IOException("it is a replica; name the primary in endpoint");
+        }
+    }
+
+    /** Returns what the server says of itself, or nothing if the user may not ask. */
+    Map<String, String> info() {
+        RedisReply reply = call("INFO");
+        return reply.isError()
+                ? Map.of()
+                : reply.text()
+                        .lines()
+                        .map(line -> line.split(":", 2))
+                        .filter(pair -> pair.length == 2)
+                        .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (first, second) -> first));
+    }
+
+    /** Throws {@link InvalidEventException} for a value at which the server would close the connection. */
+    void requireLegalSize(byte[] value) {
+        if (value.length > ALWAYS_LEGAL_BYTES) {
+            RedisReply reply = call("CONFIG", "GET", VALUE_LIMIT);
+            long limit = reply.isError() || reply.elements().size() < 2
+                    ? Long.MAX_VALUE
+                    : Long.parseLong(reply.elements().get(1).text());
+            if (value.length > limit) {
+                throw new InvalidEventException(QueueMessage.tooLarge(value.length, limit, VALUE_LIMIT + " of Redis")
+                        .reason());
+            }
+        }
+    }
+
+    RedisReply call(String command, Object... arguments) {
+        return pipeline(List.of(RedisCommand.of(command, arguments))).get(0);
+    }
+
+    /** Returns a reply for each command. The server goes on after one that fails. */
+    List<RedisReply> pipeline(List<RedisCommand> commands) {
+        SocketDeadline deadline = new SocketDeadline(socket, waitMillis);
+        try {
+            commands.forEach(
+                    command -> client.sendCommand(Protocol.Command.valueOf(command.name()), command.arguments()));
+            List<Object> replies = client.getMany(commands.size());
+            return IntStream.range(0, commands.size())
+                    .mapToObj(i -> new RedisReply(commands.get(i).name(), replies.get(i)))
+                    .toList();
+        } catch (JedisException e) {
+            throw new SinkFailure(
+                    Outcome.unavailable("the connection to Redis is lost, or it has not responded in time"), e);
+        } finally {
+            deadline.cancel();
+        }
+    }
+
+    /** Throws if the server refuses to queue a command, and then it runs none. Returns no replies if a watched key has changed. */
+    List<RedisReply> transaction(List<RedisCommand> commands) {
+        return queued(commands, "EXEC").elements();
+    }
+
+    /** Throws if the server would refuse one of these commands, and runs none. */
+    void rehearse(List<RedisCommand> commands) {
+        queued(commands, "DISCARD").requireSuccess();
+    }
+
+    private RedisReply queued(List<RedisCommand> commands, String end) {
+        // If this were refused within the pipeline, the commands would run at once.
+        call("MULTI").requireSuccess();
+        List<RedisCommand> all = new ArrayList<>(commands);
+        all.add(RedisCommand.of(end));
+        List<RedisReply> replies = pipeline(all);
+        replies.forEach(RedisReply::requireSuccess);
+        return replies.get(commands.size());
+    }
+
+    @Override
+    public void close() {
+        SocketDeadline.abort(socket);
+    }
+}

@@ -1,0 +1,169 @@
+package dev.penstock.broker.features.destinations.redis;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.engine.settings.GroupSettings;
+import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.ValueType;
+import dev.penstock.broker.expressions.formats.Format;
+import dev.penstock.broker.expressions.transforms.Transform;
+import dev.penstock.broker.features.destinations.queues.QueueOptions;
+import dev.penstock.broker.features.destinations.queues.Routing;
+import dev.penstock.broker.features.destinations.queues.ServerSettings;
+import dev.penstock.broker.features.destinations.queues.Servers;
+import dev.penstock.broker.features.destinations.types.Destination;
+import dev.penstock.broker.features.destinations.types.SinkConfig;
+import dev.penstock.broker.features.destinations.types.SinkPorts;
+import dev.penstock.broker.features.destinations.types.SinkType;
+import dev.penstock.storage.model.TaggedFields;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** The sink that writes to Redis. */
+public final class RedisSinkType implements SinkType {
+
+    private static final String CACHE = "cache";
+
+    private static final ServerSettings SERVERS = new ServerSettings(
+            new ServerSettings.Scheme("redis", 6379),
+            new ServerSettings.Scheme("rediss", 6379),
+            "The server as redis://HOST:PORT/DATABASE, or rediss:// for TLS. Of several hosts with commas between them, the primary is used.");
+
+    private static final Setting<String> STRUCTURE = Setting.tagged(
+                    9,
+                    QueueOptions.LEVEL,
+                    "structure",
+                    ValueType.words("stream", CACHE),
+                    "Whether each change is added to a stream, or each row is kept as JSON under a key of its own.")
+            .byDefault("stream");
+    private static final Setting<String> PREFIX = Setting.tagged(
+            10,
+            QueueOptions.LEVEL,
+            "prefix",
+            Routing.PREFIX,
+            "A table has the stream PREFIX:SCHEMA.TABLE, and a row the key PREFIX:SCHEMA.TABLE:KEY. Without this, the prefix is the name of the sink.");
+    private static final Setting<String> KEY = Setting.tagged(
+            11,
+            QueueOptions.LEVEL,
+            "key",
+            Routing.EXPRESSION,
+            "The key of one stream for all events, or an expression for the key of each event's stream or of each row.");
+    private static final Setting<Integer> MAX_LENGTH = Setting.tagged(
+                    12,
+                    QueueOptions.LEVEL,
+                    "max_length",
+                    ValueType.integer(0, Integer.MAX_VALUE),
+                    "A stream is trimmed to about this many entries. Unless allow_loss is set, it keeps those that its groups have not acknowledged.")
+            .byDefault(0, "no limit");
+    private static final Setting<Boolean> FLATTEN = Setting.tagged(
+                    13,
+                    QueueOptions.LEVEL,
+                    "flatten",
+                    ValueType.flag(),
+                    "Whether each member of a message is a field of the stream's entry, in place of the field body.")
+            .byDefault(false);
+    private static final Setting<Long> TTL = Setting.tagged(
+                    14,
+                    QueueOptions.LEVEL,
+                    "ttl",
+                    ValueType.duration(TimeUnit.DAYS.toMillis(3_650)),
+                    "A key of the cache expires this long after its last change.")
+            .byDefault(0L, "never");
+    private static final Setting<Integer> REPLICAS = Setting.tagged(
+                    15,
+                    QueueOptions.LEVEL,
+                    "replicas",
+                    ValueType.integer(0, 100),
+                    "A change counts as written when this many replicas have it.")
+            .byDefault(0);
+    private static final Setting<Boolean> FSYNC = Setting.tagged(
+                    16,
+                    QueueOptions.LEVEL,
+                    "fsync",
+                    ValueType.flag(),
+                    "Whether a change counts as written only when it is on the server's disk. It needs Redis 7.2 with appendonly.")
+            .byDefault(false);
+
+    @Override
+    public String name() {
+        return "redis";
+    }
+
+    @Override
+    public String description() {
+        return "Adds each change to a stream of Redis, or keeps a cache of rows there.";
+    }
+
+    @Override
+    public List<Setting<?>> settings() {
+        return SERVERS.with(STRUCTURE, PREFIX, KEY, MAX_LENGTH, FLATTEN, TTL, REPLICAS, FSYNC);
+    }
+
+    @Override
+    public boolean keepsEveryEvent(TaggedFields settings) {
+        return !keepsRows(settings);
+    }
+
+    @Override
+    public boolean needsWholeRows(TaggedFields settings) {
+        return keepsRows(settings);
+    }
+
+    @Override
+    public boolean keepsRows(TaggedFields settings) {
+        return STRUCTURE.in(settings).orElseThrow().equals(CACHE);
+    }
+
+    @Override
+    public boolean followsMigrations(TaggedFields settings) {
+        return keepsRows(settings);
+    }
+
+    @Override
+    public void normalize(ObjectNode request) {
+        SERVERS.normalize(request);
+        Routing.normalize(request, KEY);
+    }
+
+    @Override
+    public Destination destination(SinkConfig config, SinkPorts ports) {
+        Servers servers = SERVERS.read(config, ports);
+        ValueType.require(
+                servers.path().matches("[0-9]{0,6}"), "a URL whose path is the number of a database", "endpoint");
+        RedisSettings settings = new RedisSettings(
+                servers,
+                "penstock:" + config.cluster() + ":" + config.name(),
+                config.get(REPLICAS),
+                config.get(FSYNC),
+                QueueOptions.of(config));
+        Routing routing = Routing.of(config, KEY, PREFIX, ':');
+        Function<RedisConnection, Structure> structure =
+                config.get(STRUCTURE).equals(CACHE) ? cache(config, routing) : streams(config, routing, settings);
+        return new Destination(
+                servers.toString(), QueueOptions.limits(config), () -> new RedisSink(settings, structure));
+    }
+
+    private static Function<RedisConnection, Structure> streams(
+            SinkConfig config, Routing routing, RedisSettings settings) {
+        if (config.get(TTL) > 0) {
+            throw new IllegalArgumentException("'ttl' applies only to the structure cache; a stream has 'max_length'");
+        }
+        return redis -> new EventStreams(redis, settings, routing, config.get(MAX_LENGTH), config.get(FLATTEN));
+    }
+
+    private static Function<RedisConnection, Structure> cache(SinkConfig config, Routing routing) {
+        if (config.get(MAX_LENGTH) > 0 || config.get(FLATTEN)) {
+            throw new IllegalArgumentException("'max_length' and 'flatten' apply only to the structure stream");
+        }
+        config.find(KEY)
+                .ifPresent(text -> ValueType.require(
+                        routing.mayReadRows() && text.matches("(?s).*\\b(record|key)\\b.*"),
+                        "an expression that reads the row, such as 'user:' + record.id,",
+                        KEY.name()));
+        CacheKeys keys = new CacheKeys(
+                config.find(PREFIX).orElse(config.name()), config.find(KEY).map(given -> routing.route()));
+        Transform transform = GroupSettings.transformOf(config.group());
+        boolean storesBody = transform.isShaped() && transform.shape() != Format.ROW;
+        return redis -> new RowCache(redis, keys, storesBody, config.get(TTL));
+    }
+}

@@ -1,0 +1,60 @@
+package dev.penstock.broker.features.destinations.sqs;
+
+import dev.penstock.broker.base.aws.AwsHosts;
+import dev.penstock.broker.base.httpclient.EndpointAddress;
+import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.ValueType;
+import dev.penstock.broker.features.destinations.aws.AwsAccess;
+import dev.penstock.broker.features.destinations.queues.QueueOptions;
+import dev.penstock.broker.features.destinations.types.Destination;
+import dev.penstock.broker.features.destinations.types.SinkConfig;
+import dev.penstock.broker.features.destinations.types.SinkPorts;
+import dev.penstock.broker.features.destinations.types.SinkType;
+import dev.penstock.storage.model.TaggedFields;
+import java.net.URI;
+import java.util.List;
+
+/** The sink that sends to a queue of Amazon SQS. */
+public final class SqsSinkType implements SinkType {
+
+    private static final Setting<URI> QUEUE_URL = Setting.tagged(
+                    2,
+                    QueueOptions.LEVEL,
+                    "queue_url",
+                    ValueType.url("https", "http"),
+                    "The URL of the queue. That of a FIFO queue ends with .fifo.")
+            .required();
+
+    @Override
+    public String name() {
+        return "sqs";
+    }
+
+    @Override
+    public String description() {
+        return "Sends each change to a queue of Amazon SQS.";
+    }
+
+    @Override
+    public List<Setting<?>> settings() {
+        return AwsAccess.settingsWith(QUEUE_URL);
+    }
+
+    @Override
+    public boolean keepsEveryEvent(TaggedFields settings) {
+        return true;
+    }
+
+    @Override
+    public Destination destination(SinkConfig config, SinkPorts ports) {
+        String url = config.get(QUEUE_URL).toString();
+        EndpointAddress queue = EndpointAddress.of(config.get(QUEUE_URL));
+        // A longer path could begin like an entry of aws.sinks, and yet name another queue.
+        ValueType.require(
+                queue.path().matches("/[\\w-]+/[\\w-]+(\\.fifo)?"),
+                "a URL such as https://sqs.REGION.amazonaws.com/ACCOUNT/NAME",
+                QUEUE_URL.name());
+        AwsAccess access = AwsAccess.of(config, ports, queue, AwsHosts.region(queue.host()));
+        return access.destination(config, url, () -> new SqsQueue(access, url));
+    }
+}
