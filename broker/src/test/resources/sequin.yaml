@@ -80,4 +80,4 @@ sinks:
     destination: { type: webhook, http_endpoint: api }
   - <<: *orders
     name: bus
-    destination: { type: nats, host: 127.0.0.1, password: hunter2 }
+    destination: { type: kinesis, secret_access_key: hunter2 }

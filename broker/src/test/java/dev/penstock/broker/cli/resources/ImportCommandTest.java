@@ -53,7 +53,7 @@ class ImportCommandTest {
                         ":1: account: not converted",
                         "databases[0].pool_size: not converted",
                         "sinks[4].transform: the sink is commented out",
-                        "sinks[5]: not converted, because Penstock has no sink of the type nats");
+                        "sinks[5]: not converted, because Penstock has no sink of the type kinesis");
     }
 
     @Test
@@ -81,6 +81,35 @@ class ImportCommandTest {
                 .containsExactly("data", "", "data");
         assertThat(file.at("/webhooks/0/headers"))
                 .hasToString("{\"x-team\":\"billing\",\"x-pin\":{\"env\":\"ENDPOINT_API_X_PIN\"}}");
+    }
+
+    @Test
+    void shouldConvertEveryTypeOfQueue() throws IOException {
+        Path sequin = Files.writeString(home.resolve("sequin.yaml"), """
+                sinks:
+                  - { name: a, database: main, destination: { type: sqs, queue_url: "http://127.0.0.1:1/1/a.fifo", use_task_role: true } }
+                  - name: b
+                    database: main
+                    destination: { type: sns, topic_arn: "arn:aws:sns:eu-west-1:123456789012:b", use_emulator: true,
+                      emulator_base_url: "http://127.0.0.1:1", access_key_id: KEY, secret_access_key: hunter2 }
+                  - { name: c, database: main, destination: { type: redis_stream, host: 127.0.0.1, port: 1, database: 2, stream_key: s, tls: true } }
+                  - { name: d, database: main, destination: { type: redis_string, host: 127.0.0.1, port: 1, expire_ms: 2592000000, password: hunter2 } }
+                  - { name: e, database: main, destination: { type: rabbitmq, host: 127.0.0.1, port: 1, exchange: x, virtual_host: /a b } }
+                  - { name: f, database: main, destination: { type: nats, host: 127.0.0.1, port: 1, username: app, password: hunter2 } }
+                  - { name: g, database: main, destination: { type: kafka, hosts: "127.0.0.1:1", sasl_mechanism: AWS_MSK_IAM } }
+                """);
+
+        CliRun run = CliRun.of(home, "import", sequin.toString());
+
+        JsonNode file = new YAMLMapper().readTree(run.out());
+        assertThat(run.out() + run.err()).doesNotContain("hunter2", "not converted");
+        assertThat(file.findValuesAsText("endpoint")).contains("rediss://127.0.0.1:1/2", "amqp://127.0.0.1:1/%2Fa%20b");
+        assertThat(file.at("/sinks/5/subject").asText()).startsWith("'sequin.main.' + metadata.schema");
+        try (ResourceNode cluster = new ResourceNode(home)) {
+            file.findValuesAsText("env").forEach(name -> cluster.environment.put(name, "a-secret"));
+            CliRun plan = cluster.with(run.out(), "plan");
+            assertThat(plan.out()).as(plan.err()).contains("7 changes planned.");
+        }
     }
 
     @Test

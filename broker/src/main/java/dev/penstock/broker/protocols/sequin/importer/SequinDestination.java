@@ -22,13 +22,10 @@ record SequinDestination(Section root, Section sink, ObjectNode members) {
         String type = destination.required("type");
         return switch (type) {
             case "sequin_stream" -> Optional.of(Kind.GROUP);
-            case "sqs" -> {
-                destination.note(
-                        "", "converted to a group, which is an SQS queue itself; point the consumers at Penstock");
-                destination.skip();
-                keepMessages();
-                yield Optional.of(Kind.GROUP);
-            }
+            case "sqs" -> destination.has("queue_url") ? queue(destination, type) : ownQueue(destination);
+            case "sns" ->
+                destination.has("topic_arn") ? queue(destination, type) : skipped("a function chooses its topics");
+            case "redis", "redis_stream", "redis_string", "rabbitmq", "nats" -> queue(destination, type);
             case "webhook" -> webhook(destination);
             case "kafka" -> kafka(destination);
             case "elasticsearch", "meilisearch", "typesense" -> search(destination, type);
@@ -40,6 +37,21 @@ record SequinDestination(Section root, Section sink, ObjectNode members) {
         sink.note("", "not converted, because " + why);
         sink.skip();
         return Optional.empty();
+    }
+
+    private Optional<Kind> queue(Section destination, String type) {
+        new SequinQueue(destination, members, sink.required("database"), name -> secret(destination, name, name))
+                .convert(type);
+        batchSize(destination, MAX_SINK_BATCH);
+        keepMessages();
+        return Optional.of(Kind.SINK);
+    }
+
+    private Optional<Kind> ownQueue(Section destination) {
+        destination.note("", "converted to a group, which is an SQS queue itself; point the consumers at Penstock");
+        destination.skip();
+        keepMessages();
+        return Optional.of(Kind.GROUP);
     }
 
     private Optional<Kind> webhook(Section destination) {
@@ -101,7 +113,7 @@ record SequinDestination(Section root, Section sink, ObjectNode members) {
         Optional<String> sasl = destination
                 .text("sasl_mechanism")
                 .map(word -> word.toLowerCase(Locale.ROOT).replace('_', '-'));
-        if (!sasl.orElse("plain").matches("plain|scram-sha-(256|512)")) {
+        if (!sasl.orElse("plain").matches("plain|scram-sha-(256|512)|aws-msk-iam")) {
             return skipped("Penstock does not have its SASL mechanism");
         }
         ArrayNode brokers = members.put("type", "kafka").putArray("brokers");
@@ -111,7 +123,13 @@ record SequinDestination(Section root, Section sink, ObjectNode members) {
         destination.text("topic").ifPresent(topic -> members.put("topic", SequinSelection.quoted(topic)));
         // Sequin's consumers expect a value in every record.
         members.put("tombstones", false).put("tls", destination.flag("tls", false));
-        if (sasl.isPresent()) {
+        if (sasl.orElse("").equals("aws-msk-iam")) {
+            members.put("iam", true).put("tls", true);
+            destination.text("aws_region").ifPresent(region -> members.put("region", region));
+            destination.note(
+                    "sasl_mechanism",
+                    "it uses the node's credentials, so list its brokers in aws.sinks of each node's configuration");
+        } else if (sasl.isPresent()) {
             members.put("sasl", sasl.get()).put("user", destination.required("username"));
             secret(destination, "password", "password");
         }
