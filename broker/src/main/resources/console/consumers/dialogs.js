@@ -38,7 +38,7 @@ export const Seek = component(({group}) => {
         h('p', 'Receipts of messages in flight become invalid. Dead letters stay.'))));
 });
 
-/** @param {string} value @param {(value: string) => void} onInput @param {string} [placeholder] what applies if it is empty */
+/** @param {string} value @param {(value: string) => void} onInput */
 export const maxDeliveriesField = (value, onInput) => Field({
     label: 'Deliveries before a dead letter', value, onInput, pattern: '\\d{1,9}', placeholder: 'No limit',
 });
