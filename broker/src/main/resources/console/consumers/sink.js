@@ -97,7 +97,7 @@ const acceptGap = (name) => confirmButton({label: 'Accept the gap', about: `of $
 /** @param {string} name @param {string} at the offset @param {'event' | 'transaction'} what */
 const skip = (name, at, what) => confirmButton({label: `Skip the ${what}`, about: `of ${name}`, small: true}, {
     question: `Skip the ${what} at offset ${offset(at)}?`,
-    consequence: 'The destination never gets it, and so differs from the source. If you repair the cause instead, the sink goes on by itself.',
+    consequence: 'The destination never gets it, and so differs from the source. After a repair the sink would go on by itself.',
     action: actions.skipSinkEvent(name, at, what === 'transaction'), done: () => `The ${what} is skipped.`,
 });
 
