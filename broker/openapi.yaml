@@ -4737,6 +4737,13 @@ paths:
         schema:
           type: string
         required: true
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              maxProperties: 0
       responses:
         "200":
           description: Its settings and state.
@@ -4774,6 +4781,13 @@ paths:
         schema:
           type: string
         required: true
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              maxProperties: 0
       responses:
         "200":
           description: Its settings and state.
