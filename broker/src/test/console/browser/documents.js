@@ -13,7 +13,7 @@ async function define(tab, demo) {
         insert into artists values (9007199254740993, '<b>Nina</b>', 7);
         insert into albums values (1, 'Pastel', 9007199254740993);
         insert into tracks values (1, 1, 'Opening')`);
-    await api(demo, 'POST', `sources/${demo.stream}/tables`, {tables: ['public.artists', 'public.albums', 'public.tracks']});
+    await api(demo, 'POST', 'sources/main/tables', {tables: ['public.artists', 'public.albums', 'public.tracks']});
     await press(tab, 'Documents');
     await press(tab, 'Define documents');
     await type(tab, 'Name', 'album_docs');

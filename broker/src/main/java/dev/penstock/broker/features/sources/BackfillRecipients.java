@@ -6,14 +6,14 @@ import dev.penstock.broker.http.bind.Doc;
 import dev.penstock.broker.http.bind.Safe;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 
 /**
  * The groups and webhooks whose filters can select the rows of a backfill, each sorted by name.
@@ -28,15 +28,12 @@ public record BackfillRecipients(
 
     /** @param except name of a group to leave out; empty = none */
     static BackfillRecipients of(MachineView view, int streamId, List<String> tables, String except) {
-        List<EventShape> rows = tables.stream()
-                .map(table -> EventShape.of(Optional.of(TableName.parse(table)), Action.READ))
-                .toList();
-        Set<TableName> derived = view.documents(streamId).stream()
-                .map(one -> one.definition().table())
-                .collect(Collectors.toSet());
+        List<TableName> names = tables.stream().map(TableName::parse).toList();
+        List<DocumentState> documents = view.documents(streamId);
         List<GroupState> all = view.groups().stream()
-                .filter(group ->
-                        group.streamId() == streamId && !group.name().equals(except) && mayGet(group, rows, derived))
+                .filter(group -> group.streamId() == streamId
+                        && !group.name().equals(except)
+                        && names.stream().anyMatch(tablesOf(group, documents)))
                 .sorted(Comparator.comparing(GroupState::name))
                 .toList();
         return new BackfillRecipients(
@@ -50,15 +47,16 @@ public record BackfillRecipients(
                         .toList());
     }
 
-    /** A filter that only a newer version can read may select anything. */
-    private static boolean mayGet(GroupState group, List<EventShape> rows, Set<TableName> derived) {
-        return GroupFilter.ifReadable(group)
-                .map(filter -> rows.stream()
-                        .filter(filter::mayMatch)
-                        .flatMap(row -> row.table().stream())
-                        .anyMatch(
-                                table -> new TableFilter(group.config().filter().tables())
-                                        .wants(table, derived.contains(table))))
-                .orElse(true);
+    /** Tells the tables whose rows the group can get. A filter that only a newer version can read may select anything. */
+    static Predicate<TableName> tablesOf(GroupState group, List<DocumentState> documents) {
+        Optional<GroupFilter> filter = GroupFilter.ifReadable(group);
+        if (filter.isEmpty()) {
+            return table -> true;
+        }
+        TableFilter selected = new TableFilter(group.config().filter().tables());
+        List<TableName> derived =
+                documents.stream().map(one -> one.definition().table()).toList();
+        return table -> selected.wants(table, derived.contains(table))
+                && filter.get().mayMatch(EventShape.of(Optional.of(table), Action.READ));
     }
 }

@@ -7,7 +7,6 @@ import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.settings.MigrationField;
 import dev.penstock.broker.engine.settings.SinkFields;
-import dev.penstock.broker.expressions.EventShape;
 import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Starts backfills whose rows only one group or webhook gets. Thread-safe; reads the store. */
@@ -58,10 +58,9 @@ public final class ExclusiveBackfills {
                         ErrorCode.INVALID_REQUEST,
                         "expected a group of stream '" + source + "', but '" + name + "' reads another stream");
             }
-            Optional<GroupFilter> filter = GroupFilter.ifReadable(group);
+            Predicate<TableName> getsRows = BackfillRecipients.tablesOf(group, view.documents(group.streamId()));
             List<String> selected = tables.stream()
-                    .filter(table -> filter.isEmpty()
-                            || filter.get().mayMatch(EventShape.of(Optional.of(TableName.parse(table)), Action.READ)))
+                    .filter(table -> getsRows.test(TableName.parse(table)))
                     .toList();
             if (selected.isEmpty()) {
                 throw new Refused(

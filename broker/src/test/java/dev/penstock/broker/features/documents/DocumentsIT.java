@@ -119,8 +119,8 @@ class DocumentsIT {
     }
 
     private static String follow(String token, String query) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(cluster.uri(follower, "/v1/streams/main?offset=-1" + query))
-                .header("Authorization", "Bearer " + token)
+        HttpRequest request = HttpRequest.newBuilder(
+                        cluster.uri(follower, "/v1/streams/main?offset=-1&token=" + token + query))
                 .build();
         HttpResponse<String> response = HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
@@ -141,7 +141,7 @@ class DocumentsIT {
         assertThat(records.get(0).path("items").findValuesAsText("name")).containsExactly("pen", "ink");
         assertThat(output("history order_docs 1 --json")).contains("ada@example.com");
         assertThat(output("tables")).contains("documents.order_docs");
-        assertThat(output("types"))
+        assertThat(output("types --typescript"))
                 .contains("'documents.order_docs': {", "products: {id: number; name: string | null} | null}[];");
     }
 
@@ -167,7 +167,9 @@ class DocumentsIT {
         for (String query : List.of("", "?order=desc", "?tables=documents.*", "?actions=read,insert")) {
             assertThat(cluster.get(follower, events + query)).contains("scans").doesNotContain("order_docs");
         }
-        assertThat(follow(TOKEN, "")).contains("scans").doesNotContain("order_docs");
+        assertThat(cluster.get(follower, "/v1/streams/main?offset=-1"))
+                .contains("scans")
+                .doesNotContain("order_docs");
         assertThat(cluster.get(follower, events + "/" + offset + "/transaction"))
                 .contains("\"events\":[]");
         assertThat(cluster.get(follower, events + "/" + offset)).contains("ada@example.com");
