@@ -9,11 +9,9 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import org.postgresql.PGConnection;
-import org.postgresql.copy.CopyIn;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -136,14 +134,9 @@ public final class Session {
         }
     }
 
-    /** @param lines rows in the text format of COPY, as UTF-8 */
-    public void copy(String sql, Iterator<byte[]> lines) throws SQLException {
-        CopyIn copy = connection.unwrap(PGConnection.class).getCopyAPI().copyIn(sql);
-        while (lines.hasNext()) {
-            byte[] line = lines.next();
-            copy.writeToCopy(line, 0, line.length);
-        }
-        copy.endCopy();
+    /** Begins a {@code COPY … FROM STDIN}. */
+    public CopyRows copy(String sql) throws SQLException {
+        return new CopyRows(connection.unwrap(PGConnection.class).getCopyAPI().copyIn(sql));
     }
 
     public boolean hasRows(String sql, Object... parameters) throws SQLException {

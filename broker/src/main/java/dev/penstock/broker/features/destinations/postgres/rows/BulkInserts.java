@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.destinations.postgres.rows;
 
+import dev.penstock.broker.features.destinations.postgres.connection.CopyRows;
 import dev.penstock.broker.features.destinations.postgres.connection.Session;
 import dev.penstock.broker.features.destinations.postgres.connection.SqlFailures;
 import dev.penstock.broker.features.destinations.postgres.tables.Ddl;
@@ -7,7 +8,6 @@ import dev.penstock.broker.features.destinations.postgres.tables.TargetTable;
 import dev.penstock.broker.features.destinations.postgres.values.Value;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.storage.model.TableName;
-import java.io.ByteArrayOutputStream;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -43,9 +43,11 @@ public final class BulkInserts {
                 .toList();
         session.execute("savepoint bulk");
         try {
-            session.copy(
-                    "copy " + table.name().sql() + " (" + Ddl.names(columns) + ") from stdin",
-                    set.stream().map(change -> line(change, columns)).iterator());
+            CopyRows out = session.copy("copy " + table.name().sql() + " (" + Ddl.names(columns) + ") from stdin");
+            for (Change change : set) {
+                writeLine(change, columns, out);
+            }
+            out.end();
             session.execute("release bulk");
             return true;
         } catch (SQLException e) {
@@ -63,32 +65,10 @@ public final class BulkInserts {
         return setsToSkip.computeIfPresent(table, (name, left) -> left == 0 ? null : left - 1) != null;
     }
 
-    private static byte[] line(Change change, List<String> columns) {
-        ByteArrayOutputStream line = new ByteArrayOutputStream((int) change.bytes() + 3 * columns.size());
+    private static void writeLine(Change change, List<String> columns, CopyRows out) throws SQLException {
         for (int i = 0; i < columns.size(); i++) {
             Value value = change.row().get(columns.get(i));
-            if (value == null) {
-                line.write('\\');
-                line.write('N');
-            } else {
-                escape(value.bytes(), line);
-            }
-            line.write(i + 1 < columns.size() ? '\t' : '\n');
+            out.field(value == null ? null : value.bytes(), i + 1 == columns.size());
         }
-        return line.toByteArray();
-    }
-
-    private static void escape(byte[] value, ByteArrayOutputStream line) {
-        int from = 0;
-        for (int at = 0; at < value.length; at++) {
-            byte b = value[at];
-            if (b == '\\' || b == '\t' || b == '\n' || b == '\r') {
-                line.write(value, from, at - from);
-                line.write('\\');
-                line.write("\\tnr".charAt("\\\t\n\r".indexOf(b)));
-                from = at + 1;
-            }
-        }
-        line.write(value, from, value.length - from);
     }
 }

@@ -13,6 +13,7 @@ public record DeferrableKeys(Session session) {
 
     public void check(List<Change> changes) throws SQLException, NotWritten {
         List<Change> unchecked = changes.stream()
+                .filter(change -> !change.table().constraints().uniques().isEmpty())
                 .filter(change -> (change.kind() == Change.Kind.APPEND || change.kind() == Change.Kind.UPDATE_ONE)
                         && !change.route().key().isEmpty())
                 .filter(change -> change.table()
