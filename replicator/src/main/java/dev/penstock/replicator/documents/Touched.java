@@ -82,10 +82,13 @@ final class Touched {
         isLarge |= LogFollower.isOfLargeTransaction(event.position());
         switch (event.action()) {
             case TRUNCATE -> truncated(table);
-            case SCHEMA ->
-                versions.previous(version)
-                        .filter(was -> rewritesValues(was, version))
-                        .ifPresent(was -> widen(Reach.REBUILD));
+            case SCHEMA -> {
+                if (versions.previous(version)
+                        .map(was -> rewritesValues(was, version))
+                        .orElse(true)) {
+                    widen(Reach.REBUILD);
+                }
+            }
             default -> changed(table, new RowChange(event, version));
         }
     }

@@ -14,7 +14,7 @@ import java.util.List;
  * @param shown those of them that documents have
  * @param key empty if it has none that is published
  * @param rowFilter of the publication, as SQL; empty if there is none
- * @param membership changes when the table leaves the publication and returns
+ * @param membership changes when the table leaves the publication and returns, and with the publication's options
  */
 public record JoinedTable(
         int index,

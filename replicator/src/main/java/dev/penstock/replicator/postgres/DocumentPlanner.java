@@ -34,12 +34,13 @@ final class DocumentPlanner {
 
     private static final String TABLE = """
             select cast(c.oid as bigint),
-                   (select cast(r.oid as bigint) from pg_publication_rel r join pg_publication p on p.oid = r.prpubid
-                    where r.prrelid = c.oid and p.pubname = ?),
+                   cast(cast(p.xmin as text) as bigint)
+                       + coalesce((select cast(r.oid as bigint) from pg_publication_rel r where prrelid = c.oid and prpubid = p.oid), 0),
                    array(select cast(attname as text) from pg_index join pg_attribute on attrelid = indrelid and attnum = indkey[0]
                          where indisvalid and indpred is null
-                           and indrelid = any (c.oid || array(select cast(relid as oid) from pg_partition_tree(c.oid))))
-            from pg_class c where c.oid = cast(? as regclass)
+                           and indrelid = any (c.oid || array(select cast(relid as oid) from pg_partition_tree(c.oid)))),
+                   not (pubinsert and pubupdate and pubdelete and pubtruncate) as lacks_actions
+            from pg_class c left join pg_publication p on p.pubname = ? where c.oid = cast(? as regclass)
             """;
 
     /** Without its schema, the {@code =} between two values of citext would be that of text. */
@@ -270,12 +271,17 @@ final class DocumentPlanner {
         return new BackfillRefused(tree.table().text() + " " + fact);
     }
 
-    private Found find(TableName name) throws SQLException {
+    private Found find(TableName name) throws SQLException, BackfillRefused {
         try (PreparedStatement statement = connection.prepareStatement(TABLE)) {
             statement.setString(1, settings.publication());
             statement.setString(2, name.sql());
             try (ResultSet row = statement.executeQuery()) {
                 row.next();
+                if (row.getBoolean("lacks_actions")) {
+                    throw new BackfillRefused("the publication leaves out some changes: ALTER PUBLICATION "
+                            + TableName.quoted(settings.publication())
+                            + " SET (publish = 'insert, update, delete, truncate')");
+                }
                 return new Found((int) row.getLong(1), row.getLong(2), Set.copyOf(List.of((String[])
                         row.getArray(3).getArray())));
             }

@@ -89,6 +89,13 @@ class DocumentMigrationsIT extends DocumentsTestBase {
         await(() -> state().progress().isBroken());
         after("update products set title = 'unseen'", "alter publication penstock add table products");
         assertThat(documents()).singleElement().asString().contains("unseen");
+
+        sql("alter publication penstock set (publish = 'insert')");
+        await(() -> state().progress().isBroken());
+        after(
+                "update products set title = 'unsent'",
+                "alter publication penstock set (publish = 'insert, update, delete, truncate')");
+        assertThat(documents()).singleElement().asString().contains("unsent");
     }
 
     @ParameterizedTest
