@@ -47,11 +47,18 @@ final class EventChanges {
             case INSERT, UPDATE, READ -> written(event, new EventParts(event));
             case DELETE -> List.of(new Change.Delete(event.offset(), address(event)));
             case TRUNCATE ->
-                mapping.truncate()
+                emptiesIndex(event)
                         ? List.of(new Change.Truncate(event.offset(), new Address(index(event), "")))
                         : List.of();
             case MESSAGE, GAP, SCHEMA -> List.of();
         };
+    }
+
+    /** Joined documents rely on a truncate to remove those that are gone. An index that the user has named may hold other data too. */
+    private boolean emptiesIndex(SinkEvent truncate) {
+        return mapping.truncate()
+                || (mapping.index().isEmpty()
+                        && truncate.version().filter(TableVersion::isDerived).isPresent());
     }
 
     private List<Change> written(SinkEvent event, EventParts parts) {
