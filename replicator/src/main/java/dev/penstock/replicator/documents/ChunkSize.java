@@ -2,9 +2,10 @@ package dev.penstock.replicator.documents;
 
 import java.util.concurrent.TimeUnit;
 
-/** The number of documents for one query, so that they fill a batch and a change does not wait long for its turn. One thread. */
+/** The number of documents for one query, so that they fill a few batches and a change does not wait long for its turn. One thread. */
 final class ChunkSize {
 
+    private static final long TARGET_BYTES = 3L * Write.BATCH_BYTES;
     private static final long TARGET_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** Fewer make a slow query no faster, because it mostly scans a table without an index. */
@@ -20,9 +21,9 @@ final class ChunkSize {
     }
 
     void took(int read, long bytes, long nanos) {
-        long byBytes = Write.BATCH_BYTES * 9L / 10 * read / Math.max(1, bytes);
+        long byBytes = TARGET_BYTES * 9 / 10 * read / Math.max(1, bytes);
         long byTime = Math.max(FEWEST_FOR_TIME, TARGET_NANOS * read / Math.max(1, nanos));
-        if (read == documents || bytes > Write.BATCH_BYTES) {
+        if (read == documents || bytes > TARGET_BYTES) {
             documents = (int) Math.max(1, Math.min(Math.min(byBytes, byTime), Math.min(MOST, documents * GROWTH)));
         }
     }
