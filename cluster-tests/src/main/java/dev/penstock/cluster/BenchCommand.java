@@ -19,6 +19,7 @@ import picocli.CommandLine.Spec;
             BenchAllCommand.class,
             BenchStreamsCommand.class,
             BenchBackfillCommand.class,
+            BenchDocumentsCommand.class,
             BenchGroupsCommand.class,
             BenchSinksCommand.class,
             BenchEnduranceCommand.class

@@ -1,0 +1,24 @@
+package dev.penstock.cluster.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.penstock.cluster.process.FreePorts;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs the benchmark with small numbers: checks that it measures, not what. */
+@Tag("benchmarks")
+class DocumentsBenchIT {
+
+    /** The bench takes six ports in two rows of three. */
+    private static final int HTTP_PORT = 17_861;
+
+    @Test
+    void shouldBuildAndDeliverEachChange() throws Exception {
+        Report report = new DocumentsBench(
+                        new DocumentsBench.Options(2_000, 1, 10, HTTP_PORT, FreePorts.one()), System.err)
+                .run();
+
+        assertThat(report.members()).containsKeys("ratio_to_copy", "child_median_ms");
+    }
+}
