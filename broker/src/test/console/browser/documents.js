@@ -10,10 +10,10 @@ async function define(tab, demo) {
         create table albums (id int primary key, title text, artist_id bigint references artists);
         create table tracks (id int primary key, album_id int not null references albums, title text);
         grant select on artists, albums, tracks to public;
+        alter publication penstock add table artists, albums, tracks;
         insert into artists values (9007199254740993, '<b>Nina</b>', 7);
         insert into albums values (1, 'Pastel', 9007199254740993);
         insert into tracks values (1, 1, 'Opening')`);
-    await api(demo, 'POST', 'sources/main/tables', {tables: ['public.artists', 'public.albums', 'public.tracks']});
     await press(tab, 'Documents');
     await press(tab, 'Define documents');
     await type(tab, 'Name', 'album_docs');
