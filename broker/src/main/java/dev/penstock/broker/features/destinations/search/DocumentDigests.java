@@ -11,7 +11,10 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -29,6 +32,13 @@ final class DocumentDigests {
     /** The digest of a value that counts as absent. */
     private static final long NONE = 0;
 
+    /** Meilisearch can change the last bits of a fraction, so about 13 digits of one count. */
+    private static final long IGNORED_BITS = 0x3ff;
+
+    private static final int MAX_DRIFT_ULPS = 8;
+    private static final int MAX_FRACTIONS = 50_000;
+
+    private UnaryOperator<BigDecimal> fractions = UnaryOperator.identity();
     private final MessageDigest digest = Digests.md5();
     private final boolean coerces;
 
@@ -54,6 +64,31 @@ final class DocumentDigests {
             }
         });
         return fields;
+    }
+
+    /** Takes a fraction that is next to one of the written document for that one, because even its last bit can change all digits. */
+    Map<String, Long> near(JsonSlice written, JsonSlice stored, Set<String> floats) {
+        TreeMap<Double, BigDecimal> known = new TreeMap<>();
+        try {
+            fractions = number -> {
+                if (known.size() < MAX_FRACTIONS) {
+                    known.put(number.doubleValue(), number);
+                }
+                return number;
+            };
+            Map<String, Long> unused = of(written, floats);
+            fractions = number -> nearest(known, number);
+            return of(stored, floats);
+        } finally {
+            fractions = UnaryOperator.identity();
+        }
+    }
+
+    private static BigDecimal nearest(NavigableMap<Double, BigDecimal> known, BigDecimal number) {
+        double value = number.doubleValue();
+        double drift = MAX_DRIFT_ULPS * Math.ulp(value);
+        Map.Entry<Double, BigDecimal> next = known.ceilingEntry(value - drift);
+        return (known.containsKey(value) || next == null || next.getKey() > value + drift) ? number : next.getValue();
     }
 
     private long value(JsonCursor cursor, String path, Set<String> floats, int depth) {
@@ -87,7 +122,11 @@ final class DocumentDigests {
                 return NONE;
             }
             if (NUMBER.matcher(text).matches()) {
-                return text(number(new BigDecimal(text), isFloat));
+                BigDecimal number = new BigDecimal(text);
+                boolean isExact = number.scale() == 0
+                        && text.indexOf('.') < 0
+                        && number.toBigInteger().bitLength() <= Long.SIZE;
+                return text(number(isExact ? number : fractions.apply(number), isFloat));
             }
         }
         digest.update((byte) (value.isString() && !coerces ? '"' : ' '));
@@ -103,7 +142,9 @@ final class DocumentDigests {
         }
         boolean isWhole = number.stripTrailingZeros().scale() <= 0
                 && number.toBigInteger().bitLength() <= Long.SIZE;
-        return isWhole ? number.toBigInteger().toString() : Double.toString(number.doubleValue());
+        return isWhole
+                ? number.toBigInteger().toString()
+                : "~" + (Double.doubleToLongBits(number.doubleValue()) & ~IGNORED_BITS);
     }
 
     private long text(String text) {

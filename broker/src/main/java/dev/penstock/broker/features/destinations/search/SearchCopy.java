@@ -138,6 +138,13 @@ final class SearchCopy implements Copy {
         read(byPlace.keySet(), (place, found) -> {
             Row row = Objects.requireNonNull(byPlace.get(place));
             Map<String, Long> fields = digests(found.document().slice(), place.target(), row.event());
+            if (!fields.equals(row.digests())) {
+                digests.near(
+                                write(row.event()).document().slice(),
+                                found.document().slice(),
+                                row.event().version().map(this::floats).orElse(Set.of()))
+                        .forEach(fields::replace);
+            }
             if (layout(place.target()).addsFields()) {
                 fields.keySet().retainAll(row.digests().keySet());
             }

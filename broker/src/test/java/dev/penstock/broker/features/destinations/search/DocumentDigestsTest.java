@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.storage.json.JsonSlice;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,6 +27,17 @@ class DocumentDigestsTest {
     void shouldIgnoreOnlyWhatAServerMayChange(String one, String other, boolean equal, boolean equalIfCoerced) {
         assertThat(digests(one, false).equals(digests(other, false))).isEqualTo(equal);
         assertThat(digests(one, true).equals(digests(other, true))).isEqualTo(equalIfCoerced);
+    }
+
+    @Test
+    void shouldTakeAFractionWithAnotherLastBitForTheOneThatWasWritten() {
+        String written = "{\"a\":[0.49999999999999994]}";
+        DocumentDigests digests = new DocumentDigests(false);
+
+        assertThat(digests.near(JsonSlice.of(written), JsonSlice.of("{\"a\":[0.5]}"), Set.of()))
+                .isEqualTo(digests(written, false));
+        assertThat(digests.near(JsonSlice.of(written), JsonSlice.of("{\"a\":[0.4999999999]}"), Set.of()))
+                .isNotEqualTo(digests(written, false));
     }
 
     private static Map<String, Long> digests(String json, boolean coerces) {

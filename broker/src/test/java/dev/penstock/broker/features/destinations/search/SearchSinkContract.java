@@ -357,7 +357,8 @@ abstract class SearchSinkContract extends SinkContract {
 
     @Test
     void shouldReadListAndRepairItsCopy() throws Exception {
-        SinkEvent same = rows.insert("{'id':'a','note':'ä','tags':{'y':1.50,'x':null}}");
+        SinkEvent same = rows.insert("{'id':'a','note':'ä','tags':{'y':1.50,'x':null},'fractions':"
+                + new Random(1).doubles(5_000).boxed().toList() + "}");
         write(same, rows.insert("{'id':'b','note':'wrong'}"), rows.insert("{'id':'surplus'}"));
         try (Copy copy = engine().copy(
                         new SearchSettings(endpoint(), credentials(), Mapping.DEFAULT, TIMEOUT_MILLIS),
