@@ -5739,6 +5739,134 @@ paths:
           $ref: "#/components/responses/Problem.GROUP_CHANGED"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+  /v1/sinks/{sink}/verify:
+    post:
+      operationId: verifySink
+      tags:
+      - sinks
+      summary: Begin to compare a copy with its source.
+      description: "A running verification is joined if it does the same, and else replaced."
+      security:
+      - bearer:
+        - admin
+      parameters:
+      - name: sink
+        in: path
+        schema:
+          type: string
+        required: true
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/VerifyRequest"
+      responses:
+        "200":
+          description: The verification has begun.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SinkVerification"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.UNKNOWN_GROUP"
+        "409":
+          $ref: "#/components/responses/Problem.GROUP_CHANGED.MASTER_KEY.UPGRADE_UNFINISHED"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+  /v1/sinks/{sink}/verification:
+    get:
+      operationId: showSinkVerification
+      tags:
+      - sinks
+      summary: "Get the progress of a verification, and the result of the last one."
+      security:
+      - bearer:
+        - view
+      - bearer:
+        - admin
+      parameters:
+      - name: sink
+        in: path
+        schema:
+          type: string
+        required: true
+      responses:
+        "200":
+          description: The verifications.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SinkVerification"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.UNKNOWN_GROUP"
+        "409":
+          $ref: "#/components/responses/Problem.MASTER_KEY"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+  /v1/sinks/{sink}/verification/cancel:
+    post:
+      operationId: cancelSinkVerification
+      tags:
+      - sinks
+      summary: End the running verification.
+      description: What it has repaired stays.
+      security:
+      - bearer:
+        - admin
+      parameters:
+      - name: sink
+        in: path
+        schema:
+          type: string
+        required: true
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              maxProperties: 0
+      responses:
+        "200":
+          description: No verification is running.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SinkVerification"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.UNKNOWN_GROUP"
+        "409":
+          $ref: "#/components/responses/Problem.GROUP_CHANGED.MASTER_KEY"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
   /api/http_pull_consumers/{group}/receive:
     post:
       operationId: sequinConsumerReceive
@@ -6464,6 +6592,12 @@ components:
             $ref: "#/components/schemas/Problem"
     Problem.GROUP_EXISTS.SOURCE_CONFLICT.UPGRADE_UNFINISHED:
       description: A different group has this name (`GROUP_EXISTS`). The state of the source does not allow this (`SOURCE_CONFLICT`). The cluster's upgrade is not finished (`UPGRADE_UNFINISHED`).
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem.MASTER_KEY:
+      description: The master key is missing or not the same on all nodes (`MASTER_KEY`).
       content:
         application/problem+json:
           schema:
@@ -11600,6 +11734,37 @@ components:
           $ref: "#/components/schemas/DurationInput"
           description: "How long the old secret signs too, at most 30d. The default is `24h`."
       additionalProperties: false
+    RowDifference:
+      type: object
+      properties:
+        kind:
+          type: string
+          enum:
+          - missing
+          - different
+          - surplus
+        table:
+          type:
+          - string
+          - "null"
+          description: The table of the source. A surplus row has none.
+        target:
+          type: string
+          description: The table or the index of the destination.
+        key:
+          type: string
+          description: "The key of the row, the id of a surplus document, or the first values of a row without a key."
+        columns:
+          type: array
+          items:
+            type: string
+          description: Up to ten columns whose values differ.
+      required:
+      - kind
+      - table
+      - target
+      - key
+      - columns
     RowHistory:
       type: object
       properties:
@@ -12331,6 +12496,34 @@ components:
       required:
       - types
       - settings
+    SinkVerification:
+      type: object
+      properties:
+        obstacle:
+          type:
+          - string
+          - "null"
+          description: Why the sink cannot be verified.
+        equal_at:
+          type:
+          - string
+          - "null"
+          format: date-time
+          description: When the copy was last found equal to its source.
+        running:
+          anyOf:
+          - $ref: "#/components/schemas/VerificationRun"
+          - type: "null"
+        last:
+          anyOf:
+          - $ref: "#/components/schemas/VerificationRun"
+          - type: "null"
+          description: The verification that has ended last.
+      required:
+      - obstacle
+      - equal_at
+      - running
+      - last
     Sinks:
       type: object
       properties:
@@ -13659,6 +13852,107 @@ components:
           - $ref: "#/components/schemas/RetentionLimits"
           - type: "null"
           description: It must be given. Null keeps all events.
+      additionalProperties: false
+    VerificationRun:
+      type: object
+      properties:
+        number:
+          type: integer
+          format: int64
+        state:
+          type: string
+          enum:
+          - running
+          - equal
+          - different
+          - failed
+          - canceled
+          description: "`failed` means that no difference was found, but not everything was compared."
+        repair:
+          type: boolean
+        partial:
+          type: boolean
+          description: Whether it covers only the tables that a migration has put in doubt.
+        rate:
+          type: integer
+          format: int32
+          description: "The most rows that it reads in a second, or 0."
+        started_at:
+          type: string
+          format: date-time
+        ended_at:
+          type:
+          - string
+          - "null"
+          format: date-time
+        rows:
+          type: integer
+          format: int64
+          description: The rows that it has read from the source in this pass.
+        estimated_rows:
+          type: integer
+          format: int64
+        missing:
+          type: integer
+          format: int64
+        different:
+          type: integer
+          format: int64
+        surplus:
+          type: integer
+          format: int64
+        repaired:
+          type: integer
+          format: int64
+        activity:
+          type: string
+          description: What it is doing.
+        differences:
+          type: array
+          items:
+            $ref: "#/components/schemas/RowDifference"
+          description: "Up to 1,000 rows of each kind, when it has ended. Only the leader that has found them knows them."
+        problems:
+          type: array
+          items:
+            type: string
+          description: "What was not compared or not repaired, and why."
+        ignored_fields:
+          type: array
+          items:
+            type: string
+          description: "The fields that are not compared, because the body makes them of the event and not of the row."
+        withheld:
+          type: array
+          items:
+            type: string
+          description: The members that the key may not see. Missing if there are none.
+      required:
+      - number
+      - state
+      - repair
+      - partial
+      - rate
+      - started_at
+      - ended_at
+      - rows
+      - estimated_rows
+      - missing
+      - different
+      - surplus
+      - repaired
+    VerifyRequest:
+      type: object
+      properties:
+        repair:
+          type: boolean
+          description: "Also corrects the rows that differ, and deletes surplus ones. The default is `false`."
+        rate:
+          type: integer
+          format: int32
+          minimum: 0
+          maximum: 10000000
+          description: "The most rows to read in a second, or 0 for no limit. The default is the sink's `verify_rate`."
       additionalProperties: false
     WaitRequest:
       type: object

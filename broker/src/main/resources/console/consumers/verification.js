@@ -29,7 +29,8 @@ const found = ({missing, different, surplus}) => `${count(missing)} missing, ${c
 const buttons = (name, {running}) => (running
     ? actionButton({label: 'Stop', about: 'the verification', small: true}, actions.cancelVerification(name),
         () => 'The verification is canceled.')
-    : [actionButton({label: 'Verify', about: 'the copy', small: true}, actions.verifySink(name, false), () => 'The verification has begun.'),
+    : [actionButton({label: 'Verify', about: 'the copy', small: true}, actions.verifySink(name, false),
+        () => 'The verification has begun.'),
         confirmButton({label: 'Repair', about: 'the copy', small: true}, {
             question: `Make the copy of ${name} equal to its source?`,
             consequence: 'This writes the rows that are missing or different, and deletes all rows that the source does not have.',

@@ -47,6 +47,10 @@ import dev.penstock.broker.features.streams.FilterTrial;
 import dev.penstock.broker.features.streams.StreamRetention;
 import dev.penstock.broker.features.streams.api.LeaderWarnings;
 import dev.penstock.broker.features.tables.api.TableApi;
+import dev.penstock.broker.features.verification.Verifications;
+import dev.penstock.broker.features.verification.Verifier;
+import dev.penstock.broker.features.verification.api.VerificationApi;
+import dev.penstock.broker.features.verification.compare.Comparison;
 import dev.penstock.broker.http.audit.AuditTrail;
 import dev.penstock.broker.http.auth.ApiKey;
 import dev.penstock.broker.http.auth.Authenticator;
@@ -360,6 +364,15 @@ public final class TestNode implements AutoCloseable {
                                 ? running
                                 : new SinkApi(service, backfills, sinks.service, sinks.stored, readers, main))
                 .routes());
+        Comparison.Ports compared = new Comparison.Ports(
+                sinks.service,
+                sinks.stored,
+                source -> SourceView.Published.UNKNOWN,
+                waits,
+                counters.responseMemory().turn(),
+                Path.of("target"));
+        routes.addAll(
+                new VerificationApi(new Verifier(new Verifications(service, compared), stored), readers).routes());
         routes.addAll(SqsRoutes.of(
                 service, groupCache, readers, responses, groups.sending::send, SqsDefaults.defaults(main)));
         routes.addAll(SequinRoutes.of(service, responses, stream -> Optional.of("db.internal")));
