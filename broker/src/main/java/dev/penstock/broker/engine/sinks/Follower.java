@@ -196,6 +196,9 @@ final class Follower {
             works(now);
             refused(of, batch.portion, verdict, now);
         } else if (verdict.isDeferred()) {
+            if (verdict.written() > 0 && !batch.portion.leavesOpen()) {
+                works(now);
+            }
             batch.claim.memory.refusal.ifPresent(refusal -> reservedBytes = refusal.bytes());
             retryMillis = now.millis() + (verdict.written() == 0 ? DEFERRED_MILLIS : 0);
         } else if (outcome.fault() == Outcome.Fault.BATCH_SIZE) {

@@ -69,6 +69,10 @@ final class Api {
         return timeoutMillis * 4 / 5 - TimeUnit.NANOSECONDS.toMillis(nanoClock.getAsLong() - startNanos);
     }
 
+    boolean isNearlyOutOfTime() {
+        return remainingMillis() <= timeoutMillis / 5;
+    }
+
     Response call(String method, String path) {
         return call(method, path, "", NO_BODY, SMALL_BYTES);
     }

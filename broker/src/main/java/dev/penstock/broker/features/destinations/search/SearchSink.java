@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 final class SearchSink implements Sink {
 
     static final Outcome DEFERRED = Outcome.deferred("the event waits for an earlier one");
+    private static final Outcome UNFINISHED = Outcome.deferred("the batch needs more time than the timeout");
 
     private final Api api;
     private final SearchServer server;
@@ -77,6 +78,7 @@ final class SearchSink implements Sink {
                 events.stream().map(event -> changes(event, refused)).toList();
         List<Change> all = byEvent.stream().flatMap(List::stream).toList();
         BatchWriter writer = new BatchWriter(server, batch.memory(), confirmed, refused);
+        Map<Address, Long> confirmedBefore = Map.copyOf(confirmed);
         Outcome unconfirmed = DEFERRED;
         try {
             recall(batch.generation(), all);
@@ -87,9 +89,8 @@ final class SearchSink implements Sink {
             writer.write(server.hasVersions() ? all : all.subList(0, Rounds.repeatable(all, followsUnstored)));
             followMigrations(batch, byEvent, writer, refused);
         } catch (RequestFailed failed) {
-            // The writer has dealt with the faults of documents, so no event is to blame here.
             unconfirmed =
-                    Statuses.blamesDocuments(failed.outcome) ? api.statuses().unreadable() : failed.outcome;
+                    outcomeAfter(failed.outcome, !confirmedBefore.entrySet().containsAll(confirmed.entrySet()));
         }
         List<Outcome> outcomes = new ArrayList<>();
         for (int i = 0; i < byEvent.size(); i++) {
@@ -103,6 +104,15 @@ final class SearchSink implements Sink {
         }
         followsUnstored = outcomes.stream().allMatch(Outcome::isAccepted);
         return CompletableFuture.completedFuture(outcomes);
+    }
+
+    /** A server that is slow but makes progress is not down, and a pause would only let the sink fall further behind. */
+    private Outcome outcomeAfter(Outcome failure, boolean madeProgress) {
+        if (madeProgress && failure.fault() == Outcome.Fault.DESTINATION && api.isNearlyOutOfTime()) {
+            return UNFINISHED;
+        }
+        // The writer has dealt with the faults of documents, so no event is to blame here.
+        return Statuses.blamesDocuments(failure) ? api.statuses().unreadable() : failure;
     }
 
     /** Stops at the first event that is not written, because all after it come again. */

@@ -115,9 +115,7 @@ class TypesenseSinkTest extends SearchSinkContract {
                         nanos::get);
         List<SinkEvent> batch = List.of(rows.move("'a'", "{'id':'b'}", "large"));
 
-        assertThat(send(sink, batch))
-                .containsExactly(
-                        Outcome.unavailable("Typesense has not finished the batch within the timeout of 1000 ms"));
+        assertThat(send(sink, batch)).containsExactly(Outcome.deferred("the batch needs more time than the timeout"));
         assertThat(send(sink, batch)).containsExactly(Outcome.ACCEPTED);
 
         assertThat(documents("docs")).isEqualTo(Map.of("b", json("{'id':'b','large':'text'}")));
@@ -184,5 +182,19 @@ class TypesenseSinkTest extends SearchSinkContract {
 
         assertThat(outcomes).extracting(Outcome::fault).containsExactly(Fault.NONE, Fault.INVALID_EVENT, Fault.EVENT);
         assertDocs("{'id':'a'}");
+    }
+
+    @Test
+    void shouldBlameAServerThatConfirmsNothingWithinTheTimeout() throws Exception {
+        AtomicLong nanos = new AtomicLong();
+        Sink sink = engine().sink(
+                        new SearchSettings(endpoint(), credentials(), Mapping.DEFAULT, 1_000),
+                        server,
+                        CompletableFuture::completedFuture,
+                        () -> nanos.addAndGet(1_000_000_000));
+
+        assertThat(send(sink, List.of(rows.insert("{'id':'a'}"))))
+                .containsExactly(
+                        Outcome.unavailable("Typesense has not finished the batch within the timeout of 1000 ms"));
     }
 }
