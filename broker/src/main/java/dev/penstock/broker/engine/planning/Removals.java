@@ -99,10 +99,11 @@ public final class Removals {
         return leaves ? Optional.of(row) : Optional.empty();
     }
 
-    /** Returns whether a migration may have changed the table's values without events, since the group exists. */
+    /** Returns whether a migration or a rebuild of documents may have changed the table's values without events, since the group exists. */
     private boolean isRewritten(LogBatch batch, int i) {
         return batch.version(i)
-                .filter(table -> table.rewrites() > 0 && table.origin().micros() >= createdMicros)
+                .filter(table -> (table.isDerived() && batch.header().groupId() == 0)
+                        || (table.rewrites() > 0 && table.origin().micros() >= createdMicros))
                 .isPresent();
     }
 
