@@ -15,12 +15,13 @@ public final class StaleCopies {
 
     private StaleCopies() {}
 
-    /** Returns what the sink has reported, or else a failure of a backfill for it that no later one has made up for. */
+    /** Returns what the sink has reported, a failed backfill that no later one has made up for, or a conflict with another sink. */
     public static Optional<String> reason(MachineView view, GroupState sink) {
         return MigrationField.of(sink.config())
                 .flatMap(field -> field.stale().isEmpty()
                         ? failedBackfill(view, sink, field.acceptedWallMillis())
-                        : Optional.of(field.stale()));
+                        : Optional.of(field.stale()))
+                .or(() -> SharedRows.conflict(view, sink));
     }
 
     private static Optional<String> failedBackfill(MachineView view, GroupState sink, long sinceWallMillis) {

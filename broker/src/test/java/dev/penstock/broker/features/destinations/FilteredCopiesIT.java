@@ -156,6 +156,21 @@ class FilteredCopiesIT {
     }
 
     @Test
+    void shouldSayWhenOneSinkRemovesTheRowsOfAnother() throws Exception {
+        createTables("split", List.of("t"));
+        createCopy("low", "split", "record.n < 5");
+        createCopy("high", "split", "record.n > 5");
+        cluster.sql("insert into split.t (id, n) values (1, 1)");
+        client.waitFor("low", TIMEOUT);
+        assertThat(cluster.get(cluster.leader(), "/v1/sinks/low")).doesNotContain("same place");
+
+        send("PATCH", "/v1/sinks/high", "{'target_schema':'low'}");
+
+        assertThat(cluster.get(cluster.leader(), "/v1/sinks/low"))
+                .contains("rows of split.t", "the sink high writes them to the same place");
+    }
+
+    @Test
     void shouldLetRowsWithoutAKeyEnterAndLeave() throws Exception {
         cluster.sql(
                 "create schema loose",

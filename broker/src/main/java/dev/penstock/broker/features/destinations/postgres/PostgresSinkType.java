@@ -145,6 +145,12 @@ public final class PostgresSinkType implements SinkType {
     }
 
     @Override
+    public List<?> placeOfRows(TaggedFields settings) {
+        Optional<String> withoutLogin = DATABASE.in(settings).map(url -> url.replaceAll("^[^@?]*@|\\?.*", ""));
+        return List.of(withoutLogin, WRITE_MODE.in(settings), TARGET_SCHEMA.in(settings), TARGET_TABLE.in(settings));
+    }
+
+    @Override
     public boolean followsMigrations(TaggedFields settings) {
         return WRITE_MODE.in(settings).orElseThrow().equals("copy");
     }

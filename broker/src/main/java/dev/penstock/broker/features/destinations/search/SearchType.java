@@ -113,6 +113,11 @@ public record SearchType(String name, String product, SearchEngine engine) imple
     }
 
     @Override
+    public List<?> placeOfRows(TaggedFields settings) {
+        return List.of(ENDPOINT.in(settings), INDEX.in(settings), ID.in(settings));
+    }
+
+    @Override
     public boolean followsMigrations(TaggedFields settings) {
         return true;
     }

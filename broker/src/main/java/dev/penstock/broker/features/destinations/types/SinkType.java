@@ -90,6 +90,11 @@ public interface SinkType {
         return followsMigrations(settings);
     }
 
+    /** Returns what decides where a row is kept, so two sinks with equal results share their rows. It is empty if that is not known. */
+    default List<?> placeOfRows(TaggedFields settings) {
+        return List.of();
+    }
+
     /** Returns whether every update must have its unchanged large values, which are then read from the source. */
     default boolean needsWholeRows(TaggedFields settings) {
         return false;

@@ -1,0 +1,54 @@
+package dev.penstock.broker.features.destinations;
+
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.settings.SinkFields;
+import dev.penstock.broker.expressions.EventShape;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.TableVersion;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds a sink whose rows a filtered copy removes, because both keep the same table in the same place. Stateless. */
+final class SharedRows {
+
+    private SharedRows() {}
+
+    static Optional<String> conflict(MachineView view, GroupState sink) {
+        if (!sink.config().isSink() || GroupFilter.of(sink).removals().isEmpty()) {
+            return Optional.empty();
+        }
+        List<?> place = placeOf(sink);
+        return view.sinks().stream()
+                .filter(other -> other.streamId() == sink.streamId()
+                        && !other.config()
+                                .filter()
+                                .where()
+                                .equals(sink.config().filter().where())
+                        && !place.isEmpty()
+                        && place.equals(placeOf(other)))
+                .flatMap(
+                        other -> view.tables(sink.streamId()).latest().stream()
+                                .filter(table -> writes(sink, table) && writes(other, table))
+                                .map(
+                                        table -> "it removes the rows of "
+                                                + table.name().text()
+                                                + " that its filter does not select, although the sink " + other.name()
+                                                + " writes them to the same place; use one sink for both filters, or turn remove_unmatched off"))
+                .findFirst();
+    }
+
+    private static List<?> placeOf(GroupState sink) {
+        SinkFields fields = SinkFields.of(sink.config());
+        return SinkTypes.ALL.stream()
+                .filter(type -> type.name().equals(fields.type()))
+                .flatMap(type -> type.placeOfRows(fields.settings()).stream())
+                .toList();
+    }
+
+    private static boolean writes(GroupState sink, TableVersion table) {
+        return !table.isDropped()
+                && GroupFilter.of(sink).mayMatch(EventShape.of(Optional.of(table.name()), Action.UPDATE));
+    }
+}
