@@ -9629,7 +9629,7 @@ components:
           enum:
           - preferred
           - required
-          - false
+          - never
           description: "Whether the sink writes in transactions that hold its position. With preferred it does so as far as Kafka allows. Default: preferred."
         transactional_id:
           type: string

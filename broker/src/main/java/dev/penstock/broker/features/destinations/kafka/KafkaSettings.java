@@ -23,7 +23,7 @@ public record KafkaSettings(
     public enum ExactlyOnce {
         PREFERRED,
         REQUIRED,
-        OFF
+        NEVER
     }
 
     /** Says how the sink creates a topic. The number 0 stands for the broker's default. */

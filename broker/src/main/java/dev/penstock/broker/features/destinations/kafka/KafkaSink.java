@@ -51,7 +51,7 @@ public final class KafkaSink implements Sink {
     public KafkaSink(KafkaSettings settings, LongFunction<CompletableFuture<?>> confirmLeader) {
         this.settings = settings;
         this.confirmLeader = confirmLeader;
-        this.guarantee = settings.exactlyOnce() == ExactlyOnce.OFF ? Guarantee.AT_LEAST_ONCE : Guarantee.EXACTLY_ONCE;
+        this.guarantee = settings.exactlyOnce() == ExactlyOnce.NEVER ? Guarantee.AT_LEAST_ONCE : Guarantee.EXACTLY_ONCE;
         this.writer = new Thread(this::writeUntilClosed, "penstock-kafka-" + settings.transactionalId());
         writer.setDaemon(true);
     }
@@ -143,7 +143,7 @@ public final class KafkaSink implements Sink {
             throw refused;
         }
         warnings = List.of("events can be written twice after a failure, because " + refused.getMessage()
-                + "; correct this and restart the sink with pause and resume, or set 'exactly_once' to off");
+                + "; correct this and restart the sink with pause and resume, or set 'exactly_once' to never");
         return refused.weaker;
     }
 

@@ -121,7 +121,7 @@ public final class KafkaSinkType implements SinkType {
                     20,
                     6,
                     "exactly_once",
-                    ValueType.words("preferred", "required", "off"),
+                    ValueType.words("preferred", "required", "never"),
                     "Whether the sink writes in transactions that hold its position. With preferred it does so as far as Kafka allows.")
             .byDefault("preferred");
 

@@ -28,7 +28,7 @@ final class KnownFailure extends RuntimeException {
 
     static KnownFailure noCoordinator() {
         return unavailable("Kafka has no coordinator for transactions; check that at least as many brokers run as its"
-                + " transaction.state.log.replication.factor demands, or set 'exactly_once' to off");
+                + " transaction.state.log.replication.factor demands, or set 'exactly_once' to never");
     }
 
     Outcome outcome() {

@@ -324,7 +324,7 @@ class KafkaSinkTest {
 
     @Test
     void shouldAcceptNoRecordThatTheBrokerRefusesOutsideOfATransaction() throws Exception {
-        settings.exactlyOnce = KafkaSettings.ExactlyOnce.OFF;
+        settings.exactlyOnce = KafkaSettings.ExactlyOnce.NEVER;
         KafkaSink sink = openSink();
         assertThat(send(sink, order(1)).join()).containsExactly(ACCEPTED);
         setLimit(10_000);
