@@ -238,7 +238,8 @@ class FilteredCopiesIT {
                         "POST",
                         "/v1/sinks",
                         "{'name':'" + name + "','type':'postgres','database':'" + url
-                                + "','create_tables':true,'target_schema':'" + name + "'," + filter(schema, where)
+                                + "','create_tables':true,'truncate':true,'target_schema':'" + name + "',"
+                                + filter(schema, where)
                                 + "}"))
                 .doesNotContain("never selects");
     }

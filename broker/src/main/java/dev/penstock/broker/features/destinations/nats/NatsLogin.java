@@ -17,6 +17,9 @@ import java.util.Optional;
 /** Connects to one server. The client neither reconnects nor buffers, so that a former leader sends nothing late. Stateless. */
 final class NatsLogin {
 
+    /** The client reports a refused login only when this time is over. */
+    private static final long MAX_LOGIN_MILLIS = 10_000;
+
     private NatsLogin() {}
 
     static Connection connect(NatsSettings settings, Servers.Server server, ServerErrors errors)
@@ -33,7 +36,7 @@ final class NatsLogin {
                 .noReconnect()
                 .reconnectBufferSize(0)
                 .connectionName("penstock-" + settings.sink())
-                .connectionTimeout(Duration.ofMillis(server.connectMillis()))
+                .connectionTimeout(Duration.ofMillis(Math.min(server.connectMillis(), MAX_LOGIN_MILLIS)))
                 // A request without a timeout of its own is given up after this time.
                 .requestCleanupInterval(Duration.ofMillis(settings.options().waitMillis()))
                 .dontForceFlushOnRequest()
