@@ -116,6 +116,7 @@ public final class LargeValueReader implements AutoCloseable {
                         new Present(
                                 names,
                                 new TableLookup(settings, reader.connection())
+                                        .forScan()
                                         .find(
                                                 names.table().schema(),
                                                 names.table().table())));
