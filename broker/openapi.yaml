@@ -4553,7 +4553,7 @@ paths:
       tags:
       - webhooks
       summary: Send a sample event now.
-      description: "The changes in the body are tried, and not saved."
+      description: The test of a sink can also try changes.
       security:
       - bearer:
         - admin
@@ -4568,7 +4568,8 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/WebhookChange"
+              type: object
+              maxProperties: 0
       responses:
         "200":
           description: "The response of the endpoint, if there was one."

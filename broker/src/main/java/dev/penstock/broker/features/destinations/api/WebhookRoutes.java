@@ -8,6 +8,7 @@ import static dev.penstock.broker.base.ports.ErrorCode.UNKNOWN_STREAM;
 import static dev.penstock.broker.base.ports.ErrorCode.UPGRADE_UNFINISHED;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.base.ports.SourceView;
 import dev.penstock.broker.features.destinations.SinkService;
@@ -123,14 +124,10 @@ public final class WebhookRoutes {
     private List<Route> ofOne() {
         return List.of(
                 api.updating(at, SinkBodies.WebhookChange.class, WebhookRoutes::asChangeOfSink),
-                at.route(
-                                "POST",
-                                "/test",
-                                "test%s",
-                                "Send a sample event now. The changes in the body are tried, and not saved.")
-                        .body(SinkBodies.WebhookChange.class)
+                at.route("POST", "/test", "test%s", "Send a sample event now. The test of a sink can also try changes.")
+                        .ignoringBody()
                         .returns(200, TestResult.class, "The response of the endpoint, if there was one.")
-                        .handle(call -> test(at.sink(call), asChangeOfSink(call.body())))
+                        .handle(call -> test(at.sink(call)))
                         .onLeader(Repeat.NEVER)
                         .waiting(exchange -> service.testMillis(exchange.parameter("webhook"))),
                 at.route(
@@ -174,8 +171,11 @@ public final class WebhookRoutes {
                 .thenApply(WebhookRoutes::tested);
     }
 
-    private CompletableFuture<Reply<TestResult>> test(StoredSink webhook, ObjectNode change) {
-        return service.test(webhook, api.requests().change(change, webhook), SourceView.Published.UNKNOWN)
+    private CompletableFuture<Reply<TestResult>> test(StoredSink webhook) {
+        return service.test(
+                        webhook,
+                        api.requests().change(JsonNodeFactory.instance.objectNode(), webhook),
+                        SourceView.Published.UNKNOWN)
                 .thenApply(WebhookRoutes::tested);
     }
 

@@ -142,7 +142,7 @@ class WebhooksApiTest {
         call(200, "POST", "/hook/rotate-secret", "{}");
         JsonNode kept = call(200, "PATCH", "/hook", "{\"batch_size\":5}");
         call(200, "POST", "/hook/test", "{}");
-        call(200, "POST", "/other/test", "{}");
+        call(200, "POST", "/other/test", "{\"reason\":1}");
 
         // then
         assertThat(kept.path("proxy").asText()).isEqualTo("http://proxy:3128");
