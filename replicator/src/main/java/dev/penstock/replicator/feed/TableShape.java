@@ -25,7 +25,7 @@ public record TableShape(
         List<Partition> partitions,
         List<Attribute> attributes) {
 
-    /** @param mayHaveBroughtRows false if it was created as a partition, or attached while it was new and empty */
+    /** @param mayHaveBroughtRows true if a later transaction than its first has attached it, or if its statistics count rows */
     public record Partition(int oid, boolean mayHaveBroughtRows) {}
 
     public enum Presence {

@@ -24,6 +24,7 @@ import java.util.Set;
 final class AttributeMatch {
 
     private final List<Relation.Column> columns;
+    private final TableShape now;
     private final List<Attribute> attributes;
     private final Snapshot snapshot;
     private final int xid;
@@ -41,6 +42,7 @@ final class AttributeMatch {
     /** @param xid the transaction in which the stream has the relation */
     AttributeMatch(Optional<TableVersion> last, Relation relation, int xid, TableShape now, Snapshot snapshot) {
         this.columns = relation.columns();
+        this.now = now;
         this.attributes = now.attributes();
         this.snapshot = snapshot;
         this.xid = xid;
@@ -82,12 +84,10 @@ final class AttributeMatch {
 
     /** Both witnesses can mislead at once. So if the table has the relation's columns today, the renames that led there may have come first. */
     private void allowPresentShape(List<BitSet> found) {
-        List<Attribute> published = attributes.stream()
-                .filter(attribute -> attribute.presence() == Presence.PUBLISHED)
-                .toList();
-        if (!published.stream().map(Attribute::column).toList().equals(columns)) {
+        if (!now.relation().columns().equals(columns)) {
             return;
         }
+        List<Attribute> published = now.publishedAttributes();
         for (int i = 0; i < published.size(); i++) {
             if (wasInLastVersion(published.get(i))) {
                 found.get(i).set(published.get(i).number() - 1);
