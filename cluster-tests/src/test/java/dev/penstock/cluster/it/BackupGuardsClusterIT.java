@@ -48,6 +48,8 @@ class BackupGuardsClusterIT {
                 List.of(URI.create(node.http())), rig.plan().key().token(), ClientOptions.defaults());
         awaitCovered();
         rig.process(node.id()).kill();
+        // A prune follows each backup. The lock of a killed one keeps another history out until an operator deletes it.
+        Directories.delete(target.resolve("locks"));
     }
 
     @AfterEach

@@ -158,10 +158,12 @@ final class MigratedSchema {
 
     /** @param end an offset after the last change */
     void verify(long end) {
-        await().atMost(TIMEOUT).pollInSameThread().until(() -> {
+        // A group's floor does not pass the last events of the log if they belong to another schema.
+        await().atMost(TIMEOUT).pollInSameThread().untilAsserted(() -> {
             consume("");
-            return delivered.keySet().stream()
-                    .allMatch(group -> Long.parseLong(client.group(group).floor()) >= end);
+            assertThat(delivered.keySet())
+                    .map(client::group)
+                    .allMatch(group -> group.backlog() + group.inFlight() + group.ready() == 0);
         });
         assertThat(delivered).allSatisfy((group, count) -> {
             assertThat(count).isPositive();

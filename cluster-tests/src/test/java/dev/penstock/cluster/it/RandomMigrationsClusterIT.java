@@ -48,6 +48,8 @@ class RandomMigrationsClusterIT {
         migrate();
         schemas.forEach(MigratedSchema::resumeCopies);
         migrateWithoutTheLeader(rig);
+        schemas.forEach(schema -> schema.consume("eager"));
+        schemas.get(0).step();
 
         String written = postgres.query("select pg_current_wal_lsn()").get(0);
         await("the last change in the log")
