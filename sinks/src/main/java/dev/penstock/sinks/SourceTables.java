@@ -97,4 +97,11 @@ public interface SourceTables {
                         || !migration.before().key().equals(migration.after().key()))
                 && wasBackfilling(migration);
     }
+
+    /** Reports a truncate that the sink's settings keep it from applying. */
+    default void reportKeptRows(SinkEvent truncate) {
+        reportStale(new TableName(truncate.schema(), truncate.table()).text()
+                + " was truncated, and its rows stay in the copy; turn the sink's setting truncate on to follow later"
+                + " truncates, or leave that action out of its filter to keep such rows without an alert");
+    }
 }

@@ -2,6 +2,7 @@ package dev.penstock.broker.features.destinations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.protocols.sqs.QueueCluster;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -31,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Filtered copies and waits on real nodes, through a follower. Nothing here polls, so a wait that ends too early fails a comparison. */
+/** Filtered copies and waits on real nodes, through a follower. No comparison polls, so a wait that ends too early fails it. */
 @Tag("slow")
 class FilteredCopiesIT {
 
@@ -93,6 +95,13 @@ class FilteredCopiesIT {
         }
         send("PATCH", "/v1/sinks/" + schema, "{" + filter(schema, "record.n < 50") + "}");
         cluster.sql(Stream.generate(() -> change(schema, random)).limit(20).toArray(String[]::new));
+        // No backfill can read the table whose identity lacks its key, so the wait fails until the copy is repaired.
+        assertThatThrownBy(() -> client.waitFor(schema, TIMEOUT)).hasMessageContainingAll("WAIT_FAILED", "by_index");
+        client.sinks().verify(schema, true, OptionalInt.empty());
+        await().atMost(TIMEOUT)
+                .until(
+                        () -> client.sinks().verification(schema),
+                        found -> found.equalAt().isPresent());
         assertCopy(schema, schema, TABLES, "n < 50");
     }
 

@@ -55,7 +55,7 @@ final class EventChanges {
     }
 
     /** Joined documents rely on a truncate to remove those that are gone. An index that the user has named may hold other data too. */
-    private boolean emptiesIndex(SinkEvent truncate) {
+    boolean emptiesIndex(SinkEvent truncate) {
         return mapping.truncate()
                 || (mapping.index().isEmpty()
                         && truncate.version().filter(TableVersion::isDerived).isPresent());

@@ -94,7 +94,8 @@ final class SearchSink implements Sink {
         }
         List<Outcome> outcomes = new ArrayList<>();
         for (int i = 0; i < byEvent.size(); i++) {
-            boolean isDone = events.get(i).action() == Action.SCHEMA
+            // An event without changes may be one that is reported after the write.
+            boolean isDone = byEvent.get(i).isEmpty()
                     ? unconfirmed.equals(DEFERRED)
                     : byEvent.get(i).stream().allMatch(writer::isConfirmed);
             outcomes.add(refused.getOrDefault(events.get(i).offset(), isDone ? Outcome.ACCEPTED : unconfirmed));
@@ -125,6 +126,8 @@ final class SearchSink implements Sink {
             }
             if (event.action() == Action.SCHEMA) {
                 new Migrations(server, mapper, batch.tables()).follow(event);
+            } else if (event.action() == Action.TRUNCATE && !mapper.emptiesIndex(event)) {
+                batch.tables().reportKeptRows(event);
             }
         }
     }

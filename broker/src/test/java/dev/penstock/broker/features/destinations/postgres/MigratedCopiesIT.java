@@ -157,6 +157,23 @@ class MigratedCopiesIT {
     }
 
     @Test
+    void shouldSayThatItKeepsTheRowsOfATruncatedTable() throws Exception {
+        start("emptied", "");
+        run(
+                "emptied",
+                "create table t (id int primary key); alter publication penstock add table t; insert into t values (1)");
+        awaitEqual("emptied");
+
+        run("emptied", "truncate t; insert into t values (2)");
+
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(alerts()).contains("sink_stale", "emptied.t was truncated"));
+        post("/v1/sinks/emptied/verify", "{\"repair\":true}");
+        awaitEqual("emptied");
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(alerts()).doesNotContain("emptied.t"));
+    }
+
+    @Test
     void shouldDropWhatTheSourceHasDroppedOnRequest() throws Exception {
         // A sink that exists already begins to get the changes of tables, as it does after an upgrade.
         start("tidy", ",'apply_drops':true,'write_mode':'audit'");

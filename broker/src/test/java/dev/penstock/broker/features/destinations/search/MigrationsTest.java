@@ -89,6 +89,13 @@ class MigrationsTest {
                 .withVersion(Optional.of(Rows.version("docs", "no int4"))));
     }
 
+    @Test
+    void shouldReportATruncateThatItDoesNotApply() throws Exception {
+        send(rows.add(Action.TRUNCATE, "docs", "", "null", "{}"));
+
+        assertThat(requests).singleElement().asString().startsWith("public.docs was truncated");
+    }
+
     private void send(SinkEvent event) throws Exception {
         SinkBatch batch = new SinkBatch(List.of(event), 1, 1, SinkBatch.Origin.NONE, 0, BatchMemory.UNLIMITED, tables);
         assertThat(sink.send(batch).join()).containsExactly(Outcome.ACCEPTED);

@@ -31,13 +31,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Says what an event does to the copy of its table. */
 public final class CopyChanges {
-
-    private static final Logger LOG = LoggerFactory.getLogger(CopyChanges.class);
 
     /** The columns of an event by their names at the destination, apart from those that are unchanged. */
     private record Row(TargetTable table, Map<String, SinkColumn> columns, List<String> unchanged) {
@@ -133,7 +129,7 @@ public final class CopyChanges {
     private Optional<Change> ofTruncate(SinkEvent event, TableName from, SinkBatch batch)
             throws SQLException, NotWritten {
         if (!settings.has(Option.APPLY_TRUNCATES)) {
-            LOG.warn("Sink {} keeps the rows of {}, which was truncated at the source", settings.name(), from.text());
+            batch.tables().reportKeptRows(event);
             return Optional.empty();
         }
         Optional<Route> route = Optional.empty();
