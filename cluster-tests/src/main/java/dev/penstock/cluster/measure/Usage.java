@@ -25,6 +25,20 @@ public final class Usage {
         return cpuMicrosIn(read(ProcessHandle.current(), "stat"));
     }
 
+    /** The time of the compiler threads in those of the processes that are JVMs. */
+    public static long compilerMicros(List<ProcessHandle> processes) throws IOException {
+        long micros = 0;
+        for (ProcessHandle process : processes) {
+            try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(process.pid()), "task"))) {
+                micros += threads.map(thread -> read(process, "task/" + thread.getFileName() + "/stat"))
+                        .filter(stat -> stat.contains(" CompilerThre)"))
+                        .mapToLong(stat -> micros(stat, 2))
+                        .sum();
+            }
+        }
+        return micros;
+    }
+
     /** Returns a figure of the process's status, such as VmRSS, or zero if the system does not tell it. */
     public static long statusBytes(long pid, String name) {
         return kibibytes(ProcessHandle.of(pid).stream(), "status", name) << 10;
@@ -44,10 +58,14 @@ public final class Usage {
     }
 
     static long cpuMicrosIn(String stat) {
+        return micros(stat, 4);
+    }
+
+    private static long micros(String stat, int fields) {
         return MICROS_PER_TICK
                 * Stream.of(stat.substring(stat.lastIndexOf(')') + 1).strip().split(" "))
                         .skip(11) // to utime, stime, cutime and cstime
-                        .limit(4)
+                        .limit(fields)
                         .mapToLong(Long::parseLong)
                         .sum();
     }

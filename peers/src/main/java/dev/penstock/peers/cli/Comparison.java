@@ -1,26 +1,23 @@
 package dev.penstock.peers.cli;
 
 import dev.penstock.cluster.process.Watchdog;
-import dev.penstock.peers.process.Jvm;
 import dev.penstock.peers.report.Results;
 import dev.penstock.peers.report.Tables;
 import dev.penstock.peers.systems.Contender;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 
 /** The program behind {@code peers/run}. It prints progress to standard error and the tables to standard output. */
 public final class Comparison {
-    private static final List<String> CLIENT_JVM = List.of("-Xms1g", "-Xmx1g", "-XX:+UseParallelGC");
 
     private final RunOptions options;
     private final List<String> arguments;
@@ -61,10 +58,7 @@ public final class Comparison {
             fetch(system);
         }
         long startNanos = System.nanoTime();
-        boolean complete = true;
-        for (Contender system : options.systems) {
-            complete &= measure(system);
-        }
+        boolean complete = measure();
         tables.print(new Tables(columns()).markdown());
         tables.printf(
                 "- `%s` took %d s on %d cores with Java %s.%n",
@@ -84,46 +78,22 @@ public final class Comparison {
         }
     }
 
-    private boolean measure(Contender system) throws IOException, InterruptedException {
-        Path output = Files.createDirectories(options.output(system));
-        try (DirectoryStream<Path> earlier = Files.newDirectoryStream(output)) {
-            for (Path file : earlier) {
-                Files.delete(file);
+    private boolean measure() throws IOException, InterruptedException {
+        List<SystemProcess> waiting = new ArrayList<>();
+        for (Contender system : options.systems) {
+            waiting.add(new SystemProcess(system, options, arguments, watchdog));
+        }
+        boolean complete = true;
+        while (!waiting.isEmpty()) {
+            SystemProcess next = Collections.min(waiting, Comparator.comparingInt(SystemProcess::step));
+            // Otherwise this system would wait for the writes of the one before.
+            runTool("sync", "-f", options.dataDirectory.toString());
+            if (!next.takeTurn()) {
+                waiting.remove(next);
+                complete &= next.finish();
             }
         }
-        // Otherwise this system would wait for the writes of the one before.
-        runTool("sync", "-f", options.dataDirectory.toString());
-        Results results = options.results(system);
-        int status = runClient(system, output.resolve("client.log"));
-        if (status != 0 && status != SystemRun.PART_FAILED) {
-            results.remark("**failed**: the client crashed or ran out of time (exit status " + status + ")");
-        }
-        results.progress("ended; the logs are in " + output);
-        return status == 0;
-    }
-
-    private int runClient(Contender system, Path log) throws IOException, InterruptedException {
-        List<String> words = new ArrayList<>(List.of(SystemRun.class.getName(), system.name()));
-        words.addAll(arguments);
-        Process client = new ProcessBuilder(Jvm.command(CLIENT_JVM, words))
-                .redirectError(log.toFile())
-                .start();
-        watchdog.watchNode(client.pid());
-        CompletableFuture.delayedExecutor(timeoutSeconds(), TimeUnit.SECONDS).execute(client.toHandle()::destroy);
-        client.getInputStream().transferTo(System.err);
-        int status = client.waitFor();
-        watchdog.forgetNode(client.pid());
-        return status;
-    }
-
-    /** Far more than a system needs, so that only one that hangs is given up. */
-    private long timeoutSeconds() {
-        return 300
-                + 3L
-                        * (options.warmupSeconds
-                                + 3L * options.rounds * options.roundSeconds
-                                + options.latencySeconds
-                                + options.restartSeconds);
+        return complete;
     }
 
     private List<Tables.Column> columns() throws IOException {

@@ -22,12 +22,12 @@ import picocli.CommandLine.Parameters;
         name = "peers/run",
         sortOptions = false,
         abbreviateSynopsis = true,
-        description =
-                "Measures Penstock and its peers one after the other, and prints Markdown tables. See peers/README.md.")
+        description = "Measures Penstock and its peers in turn, and prints Markdown tables. See peers/README.md.")
 final class RunOptions {
     enum Part {
         DRAIN,
         CHANGES,
+        USES,
         RESTART,
         FAILOVER;
 
@@ -39,8 +39,10 @@ final class RunOptions {
 
     @Parameters(
             paramLabel = "SYSTEM",
-            description = "Any of ${COMPLETION-CANDIDATES}. Default: penstock, kafka, nats-fsync and rabbitmq.")
-    List<Contender> systems = List.of(Contender.PENSTOCK, Contender.KAFKA, Contender.NATS_FSYNC, Contender.RABBITMQ);
+            description =
+                    "Any of ${COMPLETION-CANDIDATES}. Default: penstock, kafka, kafka-fsync, nats-fsync and rabbitmq.")
+    List<Contender> systems = List.of(
+            Contender.PENSTOCK, Contender.KAFKA, Contender.KAFKA_FSYNC, Contender.NATS_FSYNC, Contender.RABBITMQ);
 
     @Option(
             names = "--parts",
@@ -52,26 +54,26 @@ final class RunOptions {
     @Option(
             names = "--warmup-seconds",
             paramLabel = "N",
-            description = "Length of the warm-up. Default: ${DEFAULT-VALUE}.")
-    int warmupSeconds = 90;
+            description = "Longest wait for quiet compilers, for each kind of work. Default: ${DEFAULT-VALUE}.")
+    int warmupSeconds = 240;
 
     @Option(
             names = "--rounds",
             paramLabel = "N",
-            description = "Measured rounds of each kind of backlog. Default: ${DEFAULT-VALUE}.")
+            description = "Measured rounds of each kind of work. Default: ${DEFAULT-VALUE}.")
     int rounds = 3;
 
     @Option(
             names = "--round-seconds",
             paramLabel = "N",
             description = "Time in which a backlog is meant to be drained. Default: ${DEFAULT-VALUE}.")
-    int roundSeconds = 4;
+    int roundSeconds = 3;
 
     @Option(
             names = "--latency-seconds",
             paramLabel = "N",
-            description = "Time for which latency is measured. Default: ${DEFAULT-VALUE}.")
-    int latencySeconds = 20;
+            description = "Length of a round of latency. Default: ${DEFAULT-VALUE}.")
+    int latencySeconds = 5;
 
     @Option(
             names = "--restart-seconds",

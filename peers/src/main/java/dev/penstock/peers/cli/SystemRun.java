@@ -6,8 +6,10 @@ import dev.penstock.peers.measure.Drain;
 import dev.penstock.peers.measure.Failover;
 import dev.penstock.peers.measure.Restart;
 import dev.penstock.peers.measure.Timing;
+import dev.penstock.peers.measure.Turns;
 import dev.penstock.peers.process.Testbed;
 import dev.penstock.peers.report.Results;
+import dev.penstock.peers.report.Work;
 import dev.penstock.peers.systems.Contender;
 import java.io.IOException;
 import java.util.Arrays;
@@ -42,27 +44,43 @@ public final class SystemRun {
     public static void main(String[] args) throws IOException {
         Contender system = Contender.valueOf(args[0]);
         RunOptions options = RunOptions.parse(Arrays.copyOfRange(args, 1, args.length));
-        Testbed testbed = new Testbed(options.dataDirectory, options.output(system));
+        Testbed testbed = new Testbed(options.dataDirectory, options.output(system), system.ordinal());
         Runtime.getRuntime().addShutdownHook(new Thread(testbed::end));
         SystemRun run = new SystemRun(options, options.results(system));
+        Turns.await(Turns.Stage.START, 0);
         run.results.progress("starting");
         run.attempt("start", () -> run.measure(system.start(testbed, options.cache)));
         System.exit(run.failed ? PART_FAILED : 0);
     }
 
-    /** The order matters, because a restart leaves the nodes cold and a fail-over leaves only two. */
     private void measure(Broker broker) throws Exception {
         results.remark(broker.description());
         Timing timing = options.timing();
-        part(RunOptions.Part.DRAIN, () -> warmRate = Drain.measure(broker, timing, results));
-        if (broker instanceof Broker.Capturing capturing) {
-            part(RunOptions.Part.CHANGES, () -> Changes.measure(capturing, timing, results));
+        for (Work work : Work.values()) {
+            if (broker.offers(work)) {
+                backlogs(work, broker, timing);
+            }
         }
         if (broker instanceof Broker.Restartable restartable && warmRate > 0) {
             part(RunOptions.Part.RESTART, () -> Restart.measure(restartable, warmRate, timing, results));
         }
         if (broker instanceof Broker.Replicated replicated) {
             part(RunOptions.Part.FAILOVER, () -> Failover.measure(replicated, results));
+        }
+    }
+
+    private void backlogs(Work work, Broker broker, Timing timing) throws IOException {
+        switch (work) {
+            case BY_10 -> part(RunOptions.Part.DRAIN, () -> warmRate = Drain.measure(work, broker, timing, results));
+            case BY_500 -> part(RunOptions.Part.DRAIN, () -> Drain.measure(work, broker, timing, results));
+            case BY_SDK -> part(RunOptions.Part.USES, () -> Drain.measure(work, broker, timing, results));
+            case CHANGES, BY_KEY, WEBHOOK -> {
+                if (broker instanceof Broker.Capturing capturing) {
+                    part(
+                            work == Work.CHANGES ? RunOptions.Part.CHANGES : RunOptions.Part.USES,
+                            () -> Changes.measure(work, capturing, timing, results));
+                }
+            }
         }
     }
 

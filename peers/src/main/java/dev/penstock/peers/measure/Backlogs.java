@@ -7,7 +7,6 @@ import dev.penstock.peers.report.Figure;
 import dev.penstock.peers.report.Results;
 import dev.penstock.peers.report.Work;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
@@ -39,36 +38,27 @@ final class Backlogs implements AutoCloseable {
         this.consumers = new Consumers(broker, queue, work);
     }
 
-    /**
-     * Runs unmeasured rounds of one or two kinds. Two of three are of the first kind, because small batches take longest to get
-     * warm. The first round of each kind, in which the consumers join, is not part of the time.
-     */
-    static void warmUp(List<Backlogs> kinds, double seconds) throws Exception {
-        for (Backlogs kind : kinds) {
-            kind.round("first", 0);
-        }
-        long end = System.nanoTime() + (long) (seconds * 1e9);
-        Rounds.warmUp(
-                number -> System.nanoTime() < end,
-                number -> kinds.get(number % 3 > 0 ? 0 : kinds.size() - 1).round("warm-up", Math.min(2, seconds / 4)));
-    }
-
-    /** Reports the figures, and returns the rate. */
+    /** Warms up, reports the figures of each round, and returns the median rate. */
     double measure(Timing timing) throws Exception {
-        round("run-in", 0.5);
+        round("first", 0);
+        WarmUp.run(work.id, broker, timing, results, () -> round("warm-up", 2));
         long firstId = nextId;
         OptionalLong stored = broker.storedBytes(queue);
-        Rounds<Figure> rounds = Rounds.measure(timing.rounds(), number -> round("measured", timing.roundSeconds()));
+        Rounds<Figure> rounds = Rounds.measure(timing.rounds(), number -> {
+            Turns.await(work, number);
+            round("run-in", 0);
+            return round("measured", timing.roundSeconds());
+        });
         checkAllAcknowledged();
-
         double messages = (double) (nextId - firstId);
         if (stored.isPresent()) {
             results.put(
                     Figure.STORED.of(work), (broker.storedBytes(queue).orElseThrow() - stored.getAsLong()) / messages);
         }
-        for (Figure figure : rounds.results().get(0).keySet()) {
-            Samples samples = rounds.of(figure);
-            results.put(figure.of(work), figure.equals(Figure.MEMORY) ? samples.highest() : samples.median());
+        for (Map<Figure, Double> round : rounds.results()) {
+            for (Map.Entry<Figure, Double> figure : round.entrySet()) {
+                results.put(figure.getKey().of(work), figure.getValue());
+            }
         }
         Samples rates = rounds.of(Figure.RATE);
         results.put(Figure.SPREAD.of(work), rates.spreadPercent());
@@ -103,9 +93,10 @@ final class Backlogs implements AutoCloseable {
         double tookSeconds = (consumers.consume(tally, seconds).get().lastConfirmedNanos() - startNanos) / 1e9;
 
         Map<Figure, Double> figures = new HashMap<>(costs.of(count));
-        rate = count / tookSeconds;
-        figures.put(Figure.RATE, rate);
-        results.progress("%s, %s: %s in %.2f s = %,.0f/s".formatted(work.id, purpose, tally, tookSeconds, rate));
+        double reached = count / tookSeconds;
+        rate = seconds > 0 || rate == 0 ? reached : rate;
+        figures.put(Figure.RATE, reached);
+        results.progress("%s, %s: %s in %.2f s = %,.0f/s".formatted(work.id, purpose, tally, tookSeconds, reached));
         return figures;
     }
 

@@ -1,6 +1,7 @@
 package dev.penstock.peers.measure;
 
 import dev.penstock.peers.process.Postgres;
+import dev.penstock.peers.report.Work;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -19,13 +20,8 @@ public interface Broker {
         return Optional.empty();
     }
 
-    /** Servers on a JVM get the whole warm-up. The others get a quarter of it, for the client's JVM. */
-    default boolean runsOnJvm() {
-        return false;
-    }
-
-    default int largestBatch() {
-        return Integer.MAX_VALUE;
+    default boolean offers(Work work) {
+        return work == Work.BY_10 || work == Work.BY_500 || work == Work.CHANGES;
     }
 
     /** Creates a queue whose consumers take {@code batch} messages at a time. */

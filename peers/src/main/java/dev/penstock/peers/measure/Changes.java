@@ -5,24 +5,25 @@ import dev.penstock.peers.report.Results;
 import dev.penstock.peers.report.Work;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.util.List;
 
 /** Measures the way of rows from a Postgres table to consumers: first the rate of a backlog, then the latency. Stateless. */
 public final class Changes {
-    private static final String TABLE = "orders_bench";
+
     private static final int ROWS_PER_TRANSACTION = 100;
 
     private Changes() {}
 
-    public static void measure(Broker.Capturing broker, Timing timing, Results results) throws Exception {
+    public static void measure(Work work, Broker.Capturing broker, Timing timing, Results results) throws Exception {
+        Turns.await(work, 0);
         Postgres postgres = broker.source();
-        postgres.execute("create table " + TABLE + " (id bigint primary key, body text not null)");
+        postgres.execute("create table " + work.id + " (id bigint primary key, body text not null)");
         try (Connection connection = postgres.connect();
                 Backlogs rounds = new Backlogs(
-                        Work.CHANGES, broker, broker.capture(TABLE), backlog(postgres, connection), results)) {
-            Backlogs.warmUp(List.of(rounds), timing.warmupSeconds() * 0.6);
+                        work, broker, broker.capture(work.id), backlog(work.id, postgres, connection), results)) {
             rounds.measure(timing);
-            new Latency(postgres, TABLE, rounds).measure(timing.latencySeconds(), results);
+            if (work == Work.CHANGES) {
+                new Latency(postgres, work.id, rounds).measure(broker, timing, results);
+            }
         } finally {
             broker.endCapture();
         }
@@ -32,9 +33,9 @@ public final class Changes {
      * The backlog stays in Postgres because its walsender is suspended. That is the same for all systems, and unlike their own
      * pause it neither lets them read ahead nor costs them a new connection.
      */
-    private static Supply backlog(Postgres postgres, Connection connection) throws Exception {
+    private static Supply backlog(String table, Postgres postgres, Connection connection) throws Exception {
         PreparedStatement insert = connection.prepareStatement(
-                "insert into " + TABLE + " select left(b, 12)::bigint, b from unnest(?::text[]) b");
+                "insert into " + table + " select left(b, 12)::bigint, b from unnest(?::text[]) b");
         return new Supply() {
             @Override
             public void hold() throws Exception {

@@ -36,15 +36,18 @@ final class Latency {
         this.rounds = rounds;
     }
 
-    void measure(int seconds, Results results) throws Exception {
-        results.progress("latency, warm-up: p50 %.1f ms"
-                .formatted(run(Math.max(1, seconds / 2)).millis.median()));
-        Outcome outcome = run(seconds);
-        rounds.checkAllAcknowledged();
-        results.put(Figure.LATENCY_P50, outcome.millis.median());
-        results.put(Figure.LATENCY_P99, outcome.millis.p99());
-        results.put(Figure.LATENCY_LOAD, outcome.rowsPerSecond);
-        results.progress("latency, measured: p50 %.1f ms".formatted(outcome.millis.median()));
+    void measure(Broker broker, Timing timing, Results results) throws Exception {
+        Turns.await(Turns.Stage.LATENCY, 0);
+        WarmUp.run("latency", broker, timing, results, () -> run(timing.latencySeconds()));
+        for (int round = 1; round <= timing.rounds(); round++) {
+            Turns.await(Turns.Stage.LATENCY, round);
+            Outcome outcome = run(timing.latencySeconds());
+            rounds.checkAllAcknowledged();
+            results.put(Figure.LATENCY_P50, outcome.millis.median());
+            results.put(Figure.LATENCY_P99, outcome.millis.p99());
+            results.put(Figure.LATENCY_LOAD, outcome.rowsPerSecond);
+            results.progress("latency, measured: p50 %.1f ms".formatted(outcome.millis.median()));
+        }
     }
 
     private Outcome run(int seconds) throws Exception {

@@ -22,16 +22,21 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class Testbed {
     private static final int FIRST_PORT = 26_001;
+    private static final int PORTS_OF_A_SYSTEM = 200;
     private static final Duration TOOL_TIMEOUT = Duration.ofSeconds(90);
 
     private final Path directory;
     private final Path logs;
     private final Watchdog watchdog;
     private final Map<String, ProcessHandle> servers = new ConcurrentHashMap<>();
-    private int nextPort = FIRST_PORT;
+    private int nextPort;
 
-    /** @param parent gets a temporary directory for the data */
-    public Testbed(Path parent, Path logs) throws IOException {
+    /**
+     * @param parent gets a temporary directory for the data
+     * @param number selects the ports, and differs among the systems of a run
+     */
+    public Testbed(Path parent, Path logs, int number) throws IOException {
+        this.nextPort = FIRST_PORT + number * PORTS_OF_A_SYSTEM;
         this.logs = logs;
         this.watchdog = Watchdog.start();
         this.directory = Files.createTempDirectory(parent, "penstock-peers-").toRealPath();

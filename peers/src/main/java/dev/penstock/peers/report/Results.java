@@ -22,6 +22,7 @@ public final class Results {
         this.file = directory.resolve("results.tsv");
     }
 
+    /** Adds the value of one round. */
     public void put(Figure figure, double value) throws IOException {
         put(figure, Double.toString(value));
     }
@@ -54,7 +55,7 @@ public final class Results {
             if (fields[0].equals(REMARK)) {
                 remarks.add(fields[1]);
             } else {
-                figures.put(fields[0], fields[1]);
+                figures.merge(fields[0], fields[1], (earlier, next) -> earlier + " " + next);
             }
         }
         return new Tables.Column(system, figures, remarks);

@@ -1,11 +1,13 @@
 package dev.penstock.peers.report;
 
+import dev.penstock.cluster.measure.Samples;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Renders results as Markdown. Rows, columns and tables without any figure are left out. Immutable. */
@@ -33,8 +35,11 @@ public final class Tables {
             return figures.getOrDefault(figure.key(), "-");
         }
 
-        private Optional<Double> number(Figure figure) {
-            return Optional.of(text(figure)).filter(NUMBER.asMatchPredicate()).map(Double::valueOf);
+        private List<Double> rounds(Figure figure) {
+            List<String> words = List.of(text(figure).split(" ", -1));
+            return words.stream().allMatch(NUMBER.asMatchPredicate())
+                    ? words.stream().map(Double::valueOf).toList()
+                    : List.of();
         }
     }
 
@@ -53,6 +58,9 @@ public final class Tables {
                         Figure.LATENCY_LOAD,
                         rate(Work.BY_10),
                         rate(Work.BY_500),
+                        rate(Work.BY_SDK),
+                        rate(Work.BY_KEY),
+                        rate(Work.WEBHOOK),
                         Figure.FAILOVER_GAP)));
         text.append(table(
                 "After a restart of all nodes",
@@ -62,7 +70,8 @@ public final class Tables {
                     work.title,
                     OF_EACH_WORK.stream().map(figure -> figure.of(work)).toList()));
         }
-        text.append("A ratio in brackets says how many times better `penstock` is. Below 1 the peer is better.\n\n");
+        text.append(
+                "A ratio in brackets says how many times better `penstock` is, with the range of the rounds. Below 1 the peer is better.\n\n");
         for (Column column : columns) {
             column.remarks.forEach(remark -> text.append("- `" + column.system + "`: " + remark + "\n"));
         }
@@ -96,23 +105,35 @@ public final class Tables {
     }
 
     private String cell(Column column, Figure figure) {
-        return column.number(figure)
-                .map(value -> String.format(Locale.ROOT, value < 100 ? "%.1f" : "%,.0f", value)
-                        + ratio(column, figure, value))
-                .orElse(column.text(figure));
+        List<Double> rounds = column.rounds(figure);
+        if (rounds.isEmpty()) {
+            return column.text(figure);
+        }
+        double median = new Samples(rounds.stream().mapToDouble(Double::doubleValue)).median();
+        boolean hasRatio = !column.system.equals(BASELINE) && figure.better() != Figure.Better.NEITHER;
+        return String.format(Locale.ROOT, median < 100 ? "%.1f" : "%,.0f", median)
+                + (hasRatio ? ratio(figure, rounds) : "");
     }
 
-    private String ratio(Column column, Figure figure, double value) {
-        if (column.system.equals(BASELINE) || figure.better() == Figure.Better.NEITHER) {
+    /** Compares each round with the same round of the baseline. */
+    private String ratio(Figure figure, List<Double> theirs) {
+        List<Double> ours = columns.stream()
+                .filter(column -> column.system.equals(BASELINE))
+                .flatMap(column -> column.rounds(figure).stream())
+                .toList();
+        double[] each = IntStream.range(0, Math.min(ours.size(), theirs.size()))
+                .mapToDouble(i -> figure.better() == Figure.Better.HIGHER
+                        ? ours.get(i) / theirs.get(i)
+                        : theirs.get(i) / ours.get(i))
+                .filter(Double::isFinite)
+                .toArray();
+        if (each.length == 0) {
             return "";
         }
-        return columns.stream()
-                .filter(other -> other.system.equals(BASELINE))
-                .findFirst()
-                .flatMap(baseline -> baseline.number(figure))
-                .map(ours -> figure.better() == Figure.Better.HIGHER ? ours / value : value / ours)
-                .filter(Double::isFinite)
-                .map(ratio -> String.format(Locale.ROOT, " (%.2f)", ratio))
-                .orElse("");
+        Samples ratios = new Samples(DoubleStream.of(each));
+        return each.length == 1
+                ? String.format(Locale.ROOT, " (%.2f)", ratios.median())
+                : String.format(
+                        Locale.ROOT, " (%.2f; %.2f to %.2f)", ratios.median(), ratios.lowest(), ratios.highest());
     }
 }

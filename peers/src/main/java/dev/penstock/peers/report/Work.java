@@ -1,10 +1,18 @@
 package dev.penstock.peers.report;
 
-/** The kinds of backlog that are drained. */
+import java.util.List;
+
+/** The kinds of backlog that are drained, in the order in which they are measured. */
 public enum Work {
-    CHANGES("changes", "Postgres backlog to acknowledged", 4, 500),
     BY_10("by10", "16 consumers, 10 at a time", 16, 10),
-    BY_500("by500", "4 consumers, 500 at a time", 4, 500);
+    BY_500("by500", "4 consumers, 500 at a time", 4, 500),
+    CHANGES("changes", "Postgres backlog to acknowledged", 4, 500),
+    BY_SDK("sdk", "16 consumers with the AWS SDK, 10 at a time", 16, 10),
+    BY_KEY("ordered", "Postgres backlog to acknowledged, ordered by key", 4, 500),
+    WEBHOOK("webhook", "Postgres backlog to a webhook, one row a request", 1, 1);
+
+    /** Further ways to consume from Penstock, for which no peer is measured. */
+    public static final List<Work> USES = List.of(BY_SDK, BY_KEY, WEBHOOK);
 
     /** Names its queue or table, and its figures. */
     public final String id;

@@ -81,11 +81,6 @@ final class KafkaCluster implements Broker.Replicated, Broker.Capturing {
     }
 
     @Override
-    public boolean runsOnJvm() {
-        return true;
-    }
-
-    @Override
     public List<ProcessHandle> servers() {
         List<ProcessHandle> all = new ArrayList<>(nodes.processes());
         if (connect != null) {
@@ -155,6 +150,8 @@ final class KafkaCluster implements Broker.Replicated, Broker.Capturing {
         ToLongFunction<byte[]> idOf = name.startsWith(Debezium.TOPIC_PREFIX) ? Debezium::idInChange : Bodies::id;
         Map<String, Object> settings = clientSettings(
                 Map.of("group.id", name, "max.poll.records", batch, "fetch.max.wait.ms", Receiver.WAIT_MILLIS));
+        // A consumer stays a member while the other systems have their turns.
+        settings.put("max.poll.interval.ms", Integer.MAX_VALUE);
         return variant == Variant.PLAIN_GROUP
                 ? new KafkaPlainReceiver(name, settings, idOf)
                 : new KafkaShareReceiver(name, settings, idOf);

@@ -9,6 +9,7 @@ import dev.penstock.cluster.process.NodeSpec;
 import dev.penstock.cluster.rig.ClusterRig;
 import dev.penstock.peers.measure.Bodies;
 import dev.penstock.peers.measure.Broker;
+import dev.penstock.peers.measure.Receiver;
 import dev.penstock.peers.measure.Supply;
 import dev.penstock.peers.process.Postgres;
 import dev.penstock.peers.process.Testbed;
@@ -35,6 +36,7 @@ abstract class PenstockCluster implements Broker.Replicated {
     final ClusterRig rig;
     final List<URI> urls;
     final PenstockClient client;
+    private final List<SqsClient> sdks;
 
     PenstockCluster(Testbed testbed) throws Exception {
         postgres = new Postgres(testbed, "logical");
@@ -46,7 +48,7 @@ abstract class PenstockCluster implements Broker.Replicated {
                 // The rig's publication needs a first table.
                 List.of("unused"),
                 List.of("create table unused (id bigint primary key)"),
-                List.of(),
+                List.of("webhooks: { allowed_networks: [127.0.0.1] }"),
                 false);
         rig = ClusterRig.prepare(settings, testbed.watchdog());
         for (NodeSpec node : rig.plan().nodes()) {
@@ -57,11 +59,11 @@ abstract class PenstockCluster implements Broker.Replicated {
                 .map(node -> URI.create("http://" + node.httpAddress()))
                 .toList();
         client = new PenstockClient(urls, rig.plan().key().token(), ClientOptions.defaults());
+        sdks = urls.stream().map(this::sqs).toList();
     }
 
-    @Override
-    public boolean runsOnJvm() {
-        return true;
+    final Receiver sdkReceiver(String queue, int batch) throws InterruptedException {
+        return new SdkReceiver(sdks, servers().indexOf(leaderOf(queue)), queue, batch);
     }
 
     @Override
@@ -86,9 +88,7 @@ abstract class PenstockCluster implements Broker.Replicated {
 
     @Override
     public Supply createQueue(String name, int batch) throws SQLException {
-        try (SqsClient sqs = sqs(urls.get(0))) {
-            sqs.createQueue(request -> request.queueName(name));
-        }
+        sdks.get(0).createQueue(request -> request.queueName(name));
         PreparedStatement send = postgres.connect()
                 .prepareStatement("select count(pg_logical_emit_message(true, 'penstock:q:" + name
                         + "', b)) from unnest(?::text[]) b");
@@ -126,7 +126,7 @@ abstract class PenstockCluster implements Broker.Replicated {
     }
 
     /** With key, region and endpoint given, the SDK looks for nothing elsewhere. */
-    final SqsClient sqs(URI node) {
+    private SqsClient sqs(URI node) {
         System.setProperty("aws.disableEc2Metadata", "true");
         return SqsClient.builder()
                 .endpointOverride(node)

@@ -21,6 +21,8 @@ class TablesTest {
         Results kafka = new Results("kafka", theirs);
         kafka.put(Figure.RATE.of(Work.BY_10), 20_000);
         kafka.put(Figure.LATENCY_P50, 40);
+        penstock.put(Figure.RATE.of(Work.BY_10), 30_000);
+        kafka.put(Figure.RATE.of(Work.BY_10), 15_000);
         kafka.put(Figure.FAILOVER_GAP, 9);
         kafka.remark("two\nlines");
 
@@ -30,14 +32,14 @@ class TablesTest {
                 | Work | penstock | kafka |
                 | --- | ---: | ---: |
                 | INSERT to consumer, p50, ms | 10.0 | 40.0 (4.00) |
-                | 16 consumers, 10 at a time, messages/s | 10,000 | 20,000 (0.50) |
+                | 16 consumers, 10 at a time, messages/s | 20,000 | 17,500 (1.25; 0.50 to 2.00) |
                 | Longest gap after SIGKILL of the leader, s | - | 9.0 |
 
                 | After a restart of all nodes | penstock |
                 | --- | ---: |
                 | from ready until half of the warm rate, s | not within 90 |
 
-                A ratio in brackets says how many times better `penstock` is. Below 1 the peer is better.
+                A ratio in brackets says how many times better `penstock` is, with the range of the rounds. Below 1 the peer is better.
 
                 - `kafka`: two lines
                 """);
