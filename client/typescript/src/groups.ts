@@ -122,9 +122,9 @@ export class GroupRequests {
         return this.#transport.connect(`${this.#path}/receive`);
     }
 
-    /** Acknowledges, and receives without waiting for messages. Undefined if the node refuses it or does not respond. */
-    async receiveOver<E>(socket: RequestSocket, wanted: Wanted, acks: readonly string[]): Promise<Received<E> | undefined> {
-        const response = await socket.request({...receiveBody(wanted), acks}) as Partial<Received<E>> | undefined;
+    /** Acknowledges and receives. Undefined if the node refuses it or does not respond. */
+    async receiveOver<E>(socket: RequestSocket, wanted: Wanted, acks: readonly string[], waitMillis: number): Promise<Received<E> | undefined> {
+        const response = await socket.request({...receiveBody(wanted), acks, wait: millis(waitMillis)}) as Partial<Received<E>> | undefined;
         return response?.messages && {...response, messages: response.messages};
     }
 

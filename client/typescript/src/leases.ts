@@ -53,7 +53,7 @@ export class Leases<E> {
         this.isOrdered = group.ordering === 'key';
         this.#batch = this.isOrdered ? 1 : batch;
         this.#last = new LastDeliveries(group.max_deliveries ?? 0);
-        this.#ahead = new ReadAhead(this.#batch, () => requests.connect(), (socket) => this.#receiveOver(socket));
+        this.#ahead = new ReadAhead(this.#batch, () => requests.connect(), (socket, waitMillis) => this.#receiveOver(socket, waitMillis));
         this.#options = {signal: this.#closed.signal, onRetry, retryMillis: Infinity};
         void this.#extend();
     }
@@ -123,9 +123,9 @@ export class Leases<E> {
         return {max: this.#batch, leaseMillis: this.#leaseMillis, maxDeliveryCount: this.#last.maxDeliveryCount};
     }
 
-    async #receiveOver(socket: RequestSocket): Promise<Message<E>[] | undefined> {
+    async #receiveOver(socket: RequestSocket, waitMillis: number): Promise<Message<E>[] | undefined> {
         const acks = this.#acks.take(MAX_SOCKET_RECEIPTS);
-        const received = await this.#requests.receiveOver<E>(socket, this.#wanted(), acks);
+        const received = await this.#requests.receiveOver<E>(socket, this.#wanted(), acks, waitMillis);
         if (received === undefined) {
             acks.forEach((receipt) => { this.#acks.add(receipt); });
             return undefined;

@@ -7,6 +7,9 @@ const CREDIT = 2;
 /** A consumer that takes longer for a batch gains little, and would keep messages from other consumers. */
 const QUICK_MILLIS = 100;
 
+/** The wait of a receive without a backlog. It is short, because a consumer that stops awaits the response. */
+const WAIT_MILLIS = 50;
+
 /** The pause after a socket that never worked, as with an older node or with a proxy that has no WebSockets. */
 const RECONNECT_MILLIS = 10_000;
 
@@ -14,8 +17,9 @@ const RECONNECT_MILLIS = 10_000;
 const FINISH_MILLIS = 3_000;
 
 /**
- * Streams the receives of a consumer that has a backlog and quick handlers: the next batch is asked for before this one is handled.
- * Whenever that yields nothing, the consumer makes an ordinary request, which waits, finds the leader and reports faults.
+ * Streams the receives of a busy consumer with quick handlers, together with its acknowledgements. With a backlog, the next batch
+ * is asked for before this one is handled. When messages stop coming, the consumer makes an ordinary request, which waits for long,
+ * finds the leader and reports faults.
  */
 export class ReadAhead<M> {
     readonly #pending: Promise<M[] | undefined>[] = [];
@@ -23,26 +27,36 @@ export class ReadAhead<M> {
     #hasFailed = false;
     #nextConnect = -Infinity;
     #quickUntil = -Infinity;
+    #hasBacklog = false;
+    /** Whether the last messages have filled a batch, or have come soon after those before. */
+    #isBusy = false;
     #finished: Promise<void> | undefined;
 
     /** @param receive resolves to undefined if it fails */
     constructor(
         private readonly batch: number,
         private readonly connect: () => RequestSocket,
-        private readonly receive: (socket: RequestSocket) => Promise<M[] | undefined>,
+        private readonly receive: (socket: RequestSocket, waitMillis: number) => Promise<M[] | undefined>,
     ) {}
 
     /** Reports the batch that the handlers get next, wherever it came from. */
     received(messages: number, now: number): void {
+        this.#hasBacklog = messages === this.batch;
         // Whoever asks for single messages wants none to wait.
-        this.#quickUntil = messages === this.batch && messages > 1 ? now + QUICK_MILLIS : -Infinity;
+        if (messages > 0 && this.batch > 1) {
+            this.#isBusy = this.#hasBacklog || now < this.#quickUntil;
+            this.#quickUntil = now + QUICK_MILLIS;
+        }
     }
 
-    /** Sends as many receives as the credit allows, if the last batch was full and was handled quickly. Returns whether it did. */
+    /**
+     * After a full batch, sends as many receives as the credit allows. One that waits goes alone, because a follower lets others pass it.
+     * Returns whether the socket is in use.
+     */
     ask(now: number): boolean {
-        const socket = now < this.#quickUntil ? this.#openSocket(now) : undefined;
-        while (socket !== undefined && this.#pending.length < CREDIT) {
-            this.#pending.push(this.receive(socket));
+        const socket = this.#isBusy && now < this.#quickUntil ? this.#openSocket(now) : undefined;
+        while (socket !== undefined && this.#pending.length < (this.#hasBacklog ? CREDIT : 1)) {
+            this.#pending.push(this.receive(socket, this.#hasBacklog ? 0 : WAIT_MILLIS));
         }
         return socket !== undefined;
     }

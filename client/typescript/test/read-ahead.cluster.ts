@@ -154,6 +154,20 @@ test('loses no message and no acknowledgement when the socket is cut, and connec
     assert.equal(backlog.handshakes.length, 2);
 });
 
+test('stays on the socket while batches are not full', PATIENCE, async (context) => {
+    const backlog = await Backlog.create(context);
+    let waiting = 0;
+    backlog.alter = (request) => {
+        waiting += Number(request.includes('"wait":"50ms"'));
+        return request.replace(`"max":${BATCH}`, `"max":${BATCH - 1}`);
+    };
+
+    await backlog.consume(ALL.length);
+
+    await backlog.assertAllHandledOnce();
+    assert.ok(waiting > ALL.length / BATCH / 2, `${waiting} receives have waited`);
+});
+
 test('sends the acknowledgements of a refused receive again', PATIENCE, async (context) => {
     const backlog = await Backlog.create(context);
     backlog.alter = (request) => (backlog.handled.length === 5 * BATCH ? request.replace('"max":', '"max":-') : request);

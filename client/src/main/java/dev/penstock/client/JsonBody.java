@@ -22,7 +22,7 @@ final class JsonBody {
     }
 
     /** @param messages null if the response is an error */
-    record Streamed(@Nullable List<Message> messages) {}
+    record Streamed(@Nullable List<Message> messages, int withheld) {}
 
     record Settled(@Nullable List<Result> results) {
         List<ItemResult> items() {

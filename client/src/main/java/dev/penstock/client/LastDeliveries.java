@@ -55,21 +55,17 @@ final class LastDeliveries {
         return isAlone();
     }
 
-    private boolean isAlone() {
+    synchronized boolean isAlone() {
         return attempts > 0 || maxDeliveries == 1;
     }
 
     synchronized void received(Received received, boolean alone) {
-        begin(received.messages().size());
+        busy += received.messages().size();
         if (received.withheld() > 0) {
             attempts = ATTEMPTS;
         } else if (alone) {
             attempts = received.messages().stream().anyMatch(this::isLast) ? 1 : Math.max(0, attempts - 1);
         }
-    }
-
-    synchronized void begin(int messages) {
-        busy += messages;
     }
 
     /** Notes the end of a receive or of a message. */

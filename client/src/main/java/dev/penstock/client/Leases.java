@@ -147,17 +147,17 @@ final class Leases {
     }
 
     /** Sends the oldest acknowledgements with a receive. If that fails, they are sent again, and it yields no messages. */
-    CompletableFuture<List<Message>> carry(ReceiveSocket socket, ReceiveOptions wanted) {
+    CompletableFuture<Received> carry(ReceiveSocket socket, ReceiveOptions wanted) {
         List<String> acks = takeFinished(ReceiveSocket.MAX_ACKS);
         carried.add(acks);
-        return socket.receive(wanted.acking(acks)).handle((messages, failure) -> {
+        return socket.receive(wanted.acking(acks)).handle((received, failure) -> {
             carried.remove(acks);
-            if (messages == null) {
+            if (received == null) {
                 acks.forEach(this::ack);
-                return List.of();
+                return new Received(List.of(), List.of(), 0);
             }
-            hold(messages);
-            return messages;
+            hold(received.messages());
+            return received;
         });
     }
 

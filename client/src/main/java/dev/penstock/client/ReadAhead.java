@@ -1,7 +1,9 @@
 package dev.penstock.client;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -9,9 +11,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Streams the receives of a consumer that has a backlog and quick handlers: the next batch is asked for before this one is
- * handled, and acknowledgements travel with the receives. Whenever that yields nothing, the consumer makes an ordinary request,
- * which waits, finds the leader and reports faults. One thread at a time, but any thread may close it.
+ * Streams the receives of a busy consumer with quick handlers, together with its acknowledgements. With a backlog, the next batch
+ * is asked for before this one is handled. When messages stop coming, the consumer makes an ordinary request, which waits for long,
+ * finds the leader and reports faults. One thread at a time, but any thread may close it.
  */
 final class ReadAhead {
 
@@ -20,6 +22,9 @@ final class ReadAhead {
 
     /** A consumer that takes longer for a batch gains little, and would keep messages from other consumers. */
     private static final long QUICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** The wait of a receive without a backlog. It is short, because a consumer that stops awaits the response. */
+    private static final Duration WAIT = Duration.ofMillis(50);
 
     /** Pause after a handshake has failed, as it does with an older node or with a proxy that has no WebSockets. */
     private static final long REFUSED_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -32,16 +37,17 @@ final class ReadAhead {
     private final boolean isAllowed;
     private final ReceiveOptions wanted;
     private final LastDeliveries lastDeliveries;
-    private final Queue<CompletableFuture<List<Message>>> pending = new ArrayDeque<>();
+    private final Queue<CompletableFuture<Received>> pending = new ArrayDeque<>();
     private volatile @Nullable ReceiveSocket socket;
     private long connectedNanos;
     private int lastBatch;
     private boolean isQuick;
 
-    /** Whether the leader may have withheld a message, which only the response to an ordinary request tells the consumer. */
-    private boolean needsPoll;
+    /** Whether the last messages have filled a batch, or have come soon after those before. */
+    private boolean isBusy;
 
-    private long receivedNanos;
+    /** When the last messages have come. */
+    private OptionalLong receivedNanos = OptionalLong.empty();
 
     ReadAhead(Supplier<ReceiveSocket> connect, Leases leases, int batch, LastDeliveries lastDeliveries) {
         // Whoever asks for single messages wants none to wait.
@@ -55,20 +61,27 @@ final class ReadAhead {
     /** Reports the batch that the handlers get next, wherever it came from. */
     void received(int messages, long nowNanos) {
         lastBatch = messages;
-        receivedNanos = nowNanos;
+        if (messages > 0) {
+            isBusy = messages == wanted.max() || isRecent(nowNanos);
+            receivedNanos = OptionalLong.of(nowNanos);
+        }
         if (isQuick) {
             leases.expectReceive();
         }
     }
 
-    /** Sends as many receives as the credit allows, if the last batch was full and was handled quickly. */
+    /** After a full batch, sends as many receives as the credit allows. One that waits goes alone, because a follower lets others pass it. */
     void ask(long nowNanos) {
-        isQuick = isAllowed && lastBatch > 0 && nowNanos - receivedNanos < QUICK_NANOS;
-        ReceiveSocket open = isQuick && !needsPoll && lastBatch == wanted.max() ? openSocket(nowNanos) : null;
-        while (open != null && pending.size() < CREDIT) {
-            pending.add(leases.carry(open, lastDeliveries.withholding(wanted)));
+        isQuick = isAllowed && isRecent(nowNanos);
+        ReceiveSocket open = isQuick && isBusy && !lastDeliveries.isAlone() ? openSocket(nowNanos) : null;
+        boolean hasBacklog = lastBatch == wanted.max();
+        while (open != null && pending.size() < (hasBacklog ? CREDIT : 1)) {
+            pending.add(leases.carry(open, lastDeliveries.withholding(hasBacklog ? wanted : wanted.waiting(WAIT))));
         }
-        needsPoll &= hasNext();
+    }
+
+    private boolean isRecent(long nowNanos) {
+        return receivedNanos.isPresent() && nowNanos - receivedNanos.getAsLong() < QUICK_NANOS;
     }
 
     /** Returns null while there is none, and connects in the background. */
@@ -93,10 +106,9 @@ final class ReadAhead {
 
     /** Waits for the oldest receive. Returns no messages if it has failed. */
     List<Message> next() {
-        List<Message> messages = pending.remove().join();
-        needsPoll |= messages.size() < wanted.max();
-        lastDeliveries.begin(messages.size());
-        return messages;
+        Received received = pending.remove().join();
+        lastDeliveries.received(received, false);
+        return received.messages();
     }
 
     void close() {

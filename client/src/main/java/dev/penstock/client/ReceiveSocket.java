@@ -31,7 +31,7 @@ final class ReceiveSocket implements WebSocket.Listener {
     private final Duration idle;
     private final BooleanSupplier isAtLeader;
     private final Runnable onSilence;
-    private final Queue<CompletableFuture<List<Message>>> pending = new ConcurrentLinkedQueue<>();
+    private final Queue<CompletableFuture<Received>> pending = new ConcurrentLinkedQueue<>();
     private final CompletableFuture<WebSocket> opened = new CompletableFuture<>();
     private volatile boolean closed;
 
@@ -71,9 +71,9 @@ final class ReceiveSocket implements WebSocket.Listener {
         return closed || !isAtLeader.getAsBoolean();
     }
 
-    CompletableFuture<List<Message>> receive(ReceiveOptions options) {
+    CompletableFuture<Received> receive(ReceiveOptions options) {
         String request = Json.text(options.toJson());
-        CompletableFuture<List<Message>> messages = new CompletableFuture<>();
+        CompletableFuture<Received> messages = new CompletableFuture<>();
         synchronized (this) {
             pending.add(messages);
             // If this fails, earlier responses may still be unread. The listener learns of the fault after them.
@@ -117,21 +117,21 @@ final class ReceiveSocket implements WebSocket.Listener {
         part.get(response, length, part.remaining());
         length = last ? 0 : end;
         usedNanos = System.nanoTime();
-        CompletableFuture<List<Message>> oldest = last ? pending.poll() : null;
+        CompletableFuture<Received> oldest = last ? pending.poll() : null;
         if (oldest != null) {
             complete(oldest, end);
         }
         return null;
     }
 
-    private void complete(CompletableFuture<List<Message>> receive, int bytes) {
+    private void complete(CompletableFuture<Received> receive, int bytes) {
         try {
-            List<Message> messages =
-                    Json.read(response, bytes, JsonBody.Streamed.class).messages();
+            JsonBody.Streamed body = Json.read(response, bytes, JsonBody.Streamed.class);
+            List<Message> messages = body.messages();
             if (messages == null) {
                 throw new IOException("the node has refused the receive");
             }
-            receive.complete(messages);
+            receive.complete(new Received(messages, List.of(), 0, body.withheld()));
         } catch (IOException e) {
             receive.completeExceptionally(e);
         }

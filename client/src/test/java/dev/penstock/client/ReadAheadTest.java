@@ -2,6 +2,7 @@ package dev.penstock.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,7 @@ class ReadAheadTest {
 
     @ParameterizedTest
     @CsvSource({"10, 10, 99, 1", "10, 10, 100, 0", "10, 9, 1, 0", "1, 1, 1, 0"})
-    void shouldConnectOnlyAfterAFullBatchOfSeveralMessagesWasHandledQuickly(
+    void shouldConnectAfterTheFirstBatchOnlyIfItIsFullAndWasHandledQuickly(
             int batch, int received, long millis, int connections) {
         ReadAhead ahead = new ReadAhead(this::connect, leases, batch, new LastDeliveries(0));
 
@@ -42,6 +43,30 @@ class ReadAheadTest {
         ahead.ask(Duration.ofMillis(millis).toNanos());
 
         assertThat(sockets).hasSize(connections);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 99, true", "0, 100, false", "1, 1, false"})
+    void shouldKeepOneReceiveWaitingUntilMessagesStopOrOneIsWithheld(int withheld, long millis, boolean goesOn) {
+        // given
+        ReadAhead ahead = new ReadAhead(this::connect, leases, 10, new LastDeliveries(5));
+        InMemorySocket connection = new InMemorySocket();
+        ahead.received(3, 0);
+        ahead.received(3, 0);
+        ahead.ask(0);
+        sockets.get(0).onOpen(connection);
+        ahead.ask(0);
+        assertThat(connection.sent).singleElement().asString().contains("\"wait\":\"PT0.05S\"");
+
+        // when
+        String response = "{\"messages\":[],\"withheld\":" + withheld + "}";
+        var unused = sockets.get(0).onBinary(connection, StandardCharsets.UTF_8.encode(response), true);
+        long nowNanos = Duration.ofMillis(millis).toNanos();
+        ahead.received(ahead.next().size(), nowNanos);
+        ahead.ask(nowNanos);
+
+        // then
+        assertThat(ahead.hasNext()).isEqualTo(goesOn);
     }
 
     @Test
@@ -70,7 +95,7 @@ class ReadAheadTest {
         Leases brief = new Leases(
                 new PenstockClient(node.url(), "id.secret"), "work", Duration.ofMillis(90), fault -> {}, lost -> {});
         ReceiveSocket silent = connect();
-        CompletableFuture<List<Message>> received;
+        CompletableFuture<Received> received;
         // The lock keeps the acknowledgement from leaving in a request of its own.
         synchronized (brief) {
             brief.ack("r1");
@@ -81,7 +106,7 @@ class ReadAheadTest {
         silent.close();
         brief.close();
 
-        assertThat(received.join()).isEmpty();
+        assertThat(received.join().messages()).isEmpty();
         assertThat(requests).contains("POST /v1/groups/work/ack {\"receipts\":[\"r1\"]}");
     }
 
@@ -90,7 +115,8 @@ class ReadAheadTest {
         AtomicBoolean left = new AtomicBoolean();
         ReceiveSocket silent = new ReceiveSocket(Duration.ofMillis(1), () -> true, () -> left.set(true));
 
-        assertThat(leases.carry(silent, ReceiveOptions.upTo(10)).join()).isEmpty();
+        assertThat(leases.carry(silent, ReceiveOptions.upTo(10)).join().messages())
+                .isEmpty();
 
         assertThat(left).isTrue();
         assertThat(silent.isOver()).isTrue();
