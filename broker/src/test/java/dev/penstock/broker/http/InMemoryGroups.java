@@ -11,7 +11,6 @@ import dev.penstock.broker.features.destinations.types.SinkType;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.ServedGroups;
 import dev.penstock.broker.features.groups.inspect.GroupInspection;
-import dev.penstock.broker.http.TestNode.MovedClock;
 import dev.penstock.broker.protocols.sqs.send.LogArrivals;
 import dev.penstock.broker.protocols.sqs.send.MessageWriter;
 import dev.penstock.broker.protocols.sqs.send.RepeatedMessages;

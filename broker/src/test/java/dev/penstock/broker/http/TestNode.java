@@ -102,10 +102,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -493,31 +489,6 @@ public final class TestNode implements AutoCloseable {
             files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    /** A clock that is moved on as a test wants. */
-    public static final class MovedClock extends Clock {
-        public volatile Duration by = Duration.ZERO;
-        private final Clock clock;
-
-        MovedClock(Clock clock) {
-            this.clock = clock;
-        }
-
-        @Override
-        public ZoneId getZone() {
-            return ZoneOffset.UTC;
-        }
-
-        @Override
-        public Clock withZone(ZoneId zone) {
-            throw new UnsupportedOperationException("expected nobody to ask for a zone");
-        }
-
-        @Override
-        public Instant instant() {
-            return clock.instant().plus(by);
         }
     }
 }

@@ -113,11 +113,6 @@ final class FakeWalsender {
         return new Lsn(wal.end());
     }
 
-    /** Line of an event, as in {@link #expected()}. */
-    static String line(dev.penstock.storage.model.ChangeEvent event) {
-        return event.position() + " " + EventText.line(event);
-    }
-
     void commitSomething() {
         wal.commitSomething();
     }

@@ -51,7 +51,7 @@ public final class SimulatedSource {
     }
 
     public static String line(ChangeEvent event) {
-        return FakeWalsender.line(event);
+        return event.position() + " " + EventText.line(event);
     }
 
     public Lsn confirmed() {

@@ -92,7 +92,7 @@ final class Simulation {
         while (!pending.isEmpty()) {
             pending.remove(0).apply();
         }
-        assertThat(log.events().stream().map(FakeWalsender::line)).isEqualTo(walsender.expected());
+        assertThat(log.events().stream().map(SimulatedSource::line)).isEqualTo(walsender.expected());
         checkVersions();
         totals.reconnects += walsender.reconnects;
         totals.idleBounds += log.bounds();

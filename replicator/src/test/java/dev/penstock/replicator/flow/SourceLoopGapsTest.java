@@ -216,6 +216,6 @@ class SourceLoopGapsTest extends SourceLoopFixture {
         pass(5);
 
         // then
-        assertThat(log.events()).extracting(FakeWalsender::line).isEqualTo(walsender.expected());
+        assertThat(log.events()).extracting(SimulatedSource::line).isEqualTo(walsender.expected());
     }
 }
