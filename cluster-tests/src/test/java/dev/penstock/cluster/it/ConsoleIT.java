@@ -1,5 +1,6 @@
 package dev.penstock.cluster.it;
 
+import org.junit.jupiter.api.Order;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -8,6 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the checks and tests of the console, which are in {@code broker/src/test/console}. */
 @Tag("browser")
+@Order(1)
 class ConsoleIT {
     private static final Path PROJECT = Path.of("../broker");
 

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * heap. A request may get 503, but must succeed in the end.
  */
 @Tag("sinks")
+@Tag("nightly")
 @Isolated
 @SuppressWarnings("FutureReturnValueIgnored") // the completion service has each future
 class LargestEventsClusterIT {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Inserts, updates, moves and backfills rows of nearly 16 MiB for all sinks at once, on one node with the default heap. */
 @Tag("sinks")
+@Tag("nightly")
 @Isolated
 class LargestRowsSinksClusterIT {
 
