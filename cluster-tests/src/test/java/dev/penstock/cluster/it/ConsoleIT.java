@@ -1,9 +1,9 @@
 package dev.penstock.cluster.it;
 
-import org.junit.jupiter.api.Order;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -9,9 +9,6 @@ import java.util.concurrent.TimeUnit;
  */
 final class BatchPace {
 
-    /** Length of the pause, in commits: the time of a response, and of the consumer's next request. */
-    private static final int COMMITS = 2;
-
     /** A commit that takes longer holds the next batch back no further. */
     private static final long LONGEST_COMMIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -45,7 +42,8 @@ final class BatchPace {
         if (measuring) {
             measuring = false;
             long commitNanos = nowNanos - closedNanos;
-            gapNanos = commitNanos + Math.min(COMMITS * commitNanos, longestPauseNanos);
+            // A response and the next request take about as long as a commit.
+            gapNanos = commitNanos + Math.min(commitNanos, longestPauseNanos);
         }
     }
 

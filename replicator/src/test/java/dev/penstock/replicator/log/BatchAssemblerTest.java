@@ -54,8 +54,8 @@ class BatchAssemblerTest {
     }
 
     @Test
-    void shouldPauseForTwoCommitsAfterSeveralTransactions() {
-        store(Action.INSERT, 2, 2);
+    void shouldPauseAsLongAsTheCommitAfterSeveralTransactions() {
+        store(Action.INSERT, 2, 4);
 
         assertThat(closedAfter(3)).isOne();
         assertThat(batches.restNanos(nanos)).isEqualTo(TimeUnit.MILLISECONDS.toNanos(1));
