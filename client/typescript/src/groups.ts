@@ -1,3 +1,4 @@
+import {completed, ranges, type Abbreviated, type Whole} from './compact.js';
 import {PenstockError} from './errors.js';
 import type {AnyAction, ChangeEvent} from './events.js';
 import type {RequestSocket} from './socket.js';
@@ -10,7 +11,7 @@ const ERROR_REFUSED = ['INVALID_REQUEST', 'UPGRADE_UNFINISHED'];
 /** The most receipts that a request takes. */
 export const MAX_RECEIPTS = 10_000;
 
-/** This many receipts fit into the 64 KiB that a node takes in one message of a socket. */
+/** This many receipts fit into one message of a socket. */
 export const MAX_SOCKET_RECEIPTS = 1_000;
 
 /** A duration such as `30s`, `5m` or `250ms`, or a number of seconds. */
@@ -124,8 +125,9 @@ export class GroupRequests {
 
     /** Acknowledges and receives. Undefined if the node refuses it or does not respond. */
     async receiveOver<E>(socket: RequestSocket, wanted: Wanted, acks: readonly string[], waitMillis: number): Promise<Received<E> | undefined> {
-        const response = await socket.request({...receiveBody(wanted), acks, wait: millis(waitMillis)}) as Partial<Received<E>> | undefined;
-        return response?.messages && {...response, messages: response.messages};
+        const request = {...receiveBody(wanted), acks: ranges(acks), wait: millis(waitMillis)};
+        const response = await socket.request(request) as {messages?: ((Leased<E> & Whole) | Abbreviated)[]; withheld?: number} | undefined;
+        return response?.messages && {...response, messages: completed(response.messages)};
     }
 
     ack(receipts: readonly string[], options: RequestOptions): Promise<Outcome[]> {

@@ -40,7 +40,7 @@ export class RequestSocket {
     }
 
     async #connect(): Promise<void> {
-        const headers = {authorization: `Bearer ${await this.#endpoint.token()}`};
+        const headers = {authorization: `Bearer ${await this.#endpoint.token()}`, prefer: 'compact'};
         if (this.#isClosed) {
             return;
         }

@@ -20,6 +20,11 @@ const LEASE_MILLIS = 7_200_000;
 
 const {fetch: realFetch, setTimeout: realSetTimeout, WebSocket: RealWebSocket} = globalThis;
 
+function receiptsOf(range: string): string[] {
+    const [, run, first, last] = /^(.*\.)(\d+)-(\d+)$/.exec(range) ?? [];
+    return run === undefined ? [range] : Array.from({length: Number(last) - Number(first) + 1}, (_, i) => `${run}${Number(first) + i}`);
+}
+
 /** A group with a backlog, and a record of what its consumers send. Their clock moves only if the test moves it. */
 class Backlog {
     readonly client = new PenstockClient();
@@ -65,7 +70,7 @@ class Backlog {
             }
 
             override send(request: string): void {
-                backlog.socketAcks.push(...(JSON.parse(request) as {acks: string[]}).acks);
+                backlog.socketAcks.push(...(JSON.parse(request) as {acks: string[]}).acks.flatMap(receiptsOf));
                 backlog.responded = new Promise((resolve) => { this.#waiting.push(resolve); });
                 super.send(backlog.alter(request));
             }
@@ -152,6 +157,18 @@ test('loses no message and no acknowledgement when the socket is cut, and connec
     await backlog.assertAllHandledOnce();
     assert.ok(backlog.socketAcks.some((receipt) => backlog.httpAcks.includes(receipt)));
     assert.equal(backlog.handshakes.length, 2);
+});
+
+test('completes compact messages to the events of an ordinary receive', PATIENCE, async (context) => {
+    const backlog = await Backlog.create(context);
+    const ordinary = await backlog.ask('receive', {max: ALL.length});
+    await backlog.ask('release', {receipts: ordinary.map(({receipt}) => receipt)});
+    const events: string[] = [];
+
+    await backlog.consume(ALL.length, ({event}) => events.push(JSON.stringify(event)));
+
+    assert.deepEqual(events, ordinary.map(({event}) => JSON.stringify(event)));
+    assert.ok(backlog.socketAcks.some((receipt) => receipt.endsWith('.1')));
 });
 
 test('stays on the socket while batches are not full', PATIENCE, async (context) => {

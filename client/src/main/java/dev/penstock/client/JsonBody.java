@@ -1,5 +1,6 @@
 package dev.penstock.client;
 
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +23,11 @@ final class JsonBody {
     }
 
     /** @param messages null if the response is an error */
-    record Streamed(@Nullable List<Message> messages, int withheld) {}
+    record Streamed(
+            @JsonDeserialize(using = CompactForm.class) @Nullable
+            List<Message> messages,
+
+            int withheld) {}
 
     record Settled(@Nullable List<Result> results) {
         List<ItemResult> items() {

@@ -150,7 +150,7 @@ final class Leases {
     CompletableFuture<Received> carry(ReceiveSocket socket, ReceiveOptions wanted) {
         List<String> acks = takeFinished(ReceiveSocket.MAX_ACKS);
         carried.add(acks);
-        return socket.receive(wanted.acking(acks)).handle((received, failure) -> {
+        return socket.receive(wanted.acking(CompactForm.ranges(acks))).handle((received, failure) -> {
             carried.remove(acks);
             if (received == null) {
                 acks.forEach(this::ack);

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReceiveSocket implements WebSocket.Listener {
 
-    /** This many receipts fit into the 64 KiB that a node takes in one message. */
+    /** This many receipts fit into one message. */
     static final int MAX_ACKS = 1_000;
 
     /** A node limits the connections from one address, and a consumer without a backlog needs no socket. */

@@ -116,6 +116,7 @@ final class Transport {
                 new ReceiveSocket(options.answerTimeout(), () -> nodes.leader() == url, () -> nodes.failed(url));
         CompletableFuture<?> unused = http.newWebSocketBuilder()
                 .header("Authorization", "Bearer " + token)
+                .header("Prefer", "compact")
                 .connectTimeout(options.answerTimeout())
                 .buildAsync(URI.create(urls.get(url).toString().replaceFirst("^http", "ws") + path), socket)
                 .whenComplete((open, failure) -> {

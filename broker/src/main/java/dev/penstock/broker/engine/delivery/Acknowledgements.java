@@ -32,6 +32,9 @@ import java.util.function.Predicate;
  */
 final class Acknowledgements {
 
+    /** A range that would make a request longer than this is invalid. */
+    private static final int MAX_LEASES_WITH_RANGES = 1_000;
+
     /**
      * One kind of request.
      *
@@ -73,6 +76,28 @@ final class Acknowledgements {
     }
 
     CompletableFuture<ReceiptResults> ack(String name, List<String> receipts) {
+        return ackOpened(name, opened(receipts));
+    }
+
+    /** Also takes ranges of receipts, and has a result for each of their messages. */
+    CompletableFuture<ReceiptResults> ackWithRanges(String name, List<String> receipts) {
+        List<Optional<ReceiptHandles.Opened>> all = new ArrayList<>();
+        for (String receipt : receipts) {
+            List<ReceiptHandles.Opened> leases =
+                    receiptHandles.open(receipt, Math.max(1, MAX_LEASES_WITH_RANGES - all.size()));
+            leases.forEach(lease -> all.add(Optional.of(lease)));
+            if (leases.isEmpty()) {
+                all.add(Optional.empty());
+            }
+        }
+        return ackOpened(name, all);
+    }
+
+    private List<Optional<ReceiptHandles.Opened>> opened(List<String> receipts) {
+        return receipts.stream().map(receiptHandles::open).toList();
+    }
+
+    private CompletableFuture<ReceiptResults> ackOpened(String name, List<Optional<ReceiptHandles.Opened>> receipts) {
         Operation ack = new Operation(
                 true, Optional.empty(), (group, leases) -> new Command.Ack(group.id(), group.generation(), leases));
         return decideAll(name, receipts, ack, false);
@@ -80,7 +105,7 @@ final class Acknowledgements {
 
     CompletableFuture<ReceiptResults> nack(
             String name, List<String> receipts, BiFunction<GroupState, List<LeaseRef>, Command> command) {
-        return decideAll(name, receipts, new Operation(false, Optional.empty(), command), false);
+        return decideAll(name, opened(receipts), new Operation(false, Optional.empty(), command), false);
     }
 
     /** @param tooLong messages that are not to be extended by so much */
@@ -89,12 +114,12 @@ final class Acknowledgements {
             List<String> receipts,
             Optional<Predicate<UnsettledMessage>> tooLong,
             BiFunction<GroupState, List<LeaseRef>, Command> command) {
-        return decideAll(name, receipts, new Operation(false, tooLong, command), false);
+        return decideAll(name, opened(receipts), new Operation(false, tooLong, command), false);
     }
 
     /** @param fresh the view is as new as this request */
     private CompletableFuture<ReceiptResults> decideAll(
-            String name, List<String> receipts, Operation operation, boolean fresh) {
+            String name, List<Optional<ReceiptHandles.Opened>> receipts, Operation operation, boolean fresh) {
         return commands.withGroup(name, (view, group) -> {
             Sorted sorted = sort(view, group, receipts, operation);
             if (sorted.later && !fresh) {
@@ -120,10 +145,11 @@ final class Acknowledgements {
         }
     }
 
-    private Sorted sort(MachineView view, GroupState group, List<String> receipts, Operation operation) {
+    private Sorted sort(
+            MachineView view, GroupState group, List<Optional<ReceiptHandles.Opened>> receipts, Operation operation) {
         Sorted sorted = new Sorted(receipts.size());
         for (int i = 0; i < receipts.size(); i++) {
-            Optional<ReceiptHandles.Opened> opened = receiptHandles.open(receipts.get(i));
+            Optional<ReceiptHandles.Opened> opened = receipts.get(i);
             if (opened.isEmpty()) {
                 sorted.outcomes[i] = ItemOutcome.INVALID;
                 continue;

@@ -1,5 +1,7 @@
 package dev.penstock.broker.engine.delivery;
 
+import static dev.penstock.broker.engine.delivery.GrantRuns.leaseAt;
+
 import dev.penstock.broker.base.ports.CommandSubmitter;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
@@ -143,15 +145,16 @@ final class GrantResponder {
      * a change of the transform, when later changes of its row have been delivered.
      */
     private void respond(Grant grant, Reading reading) {
+        GrantRuns runs = new GrantRuns(grant.granted, reading.request.compact());
         List<MessageReader.Read> events = reader.readAll(
                 grant.group,
-                grant.granted.offsets(),
+                runs,
                 grant.filter,
                 reading.request.followerIndex(),
                 reading.request.maxTransformedBytes(grant.group));
         List<Command> rejections = rejections(grant, events);
         if (rejections.isEmpty()) {
-            deliver(grant, events, reading.response);
+            deliver(grant, runs, events, reading.response);
             return;
         }
         long bytes = events.stream()
@@ -166,7 +169,7 @@ final class GrantResponder {
                 fail(grant, reading, "the node could not store a dead letter; repeat the receive");
             } else if (!events.stream().allMatch(MessageReader.Failed.class::isInstance)
                     || !reading.again.getAsBoolean()) {
-                onReader(grant, reading, () -> deliver(grant, events, reading.response));
+                onReader(grant, reading, () -> deliver(grant, runs, events, reading.response));
             }
         });
     }
@@ -185,9 +188,11 @@ final class GrantResponder {
         return commands;
     }
 
-    private void deliver(Grant grant, List<MessageReader.Read> events, CompletableFuture<ReceiveResult> response) {
+    private void deliver(
+            Grant grant, GrantRuns runs, List<MessageReader.Read> events, CompletableFuture<ReceiveResult> response) {
         GroupState group = grant.group;
         Reply.Granted granted = grant.granted;
+        List<String> receipts = runs.receipts(receiptHandles, group);
         List<DeliveredMessage> deliveries = new ArrayList<>(events.size());
         for (int i = 0; i < events.size(); i++) {
             if (!(events.get(i) instanceof MessageReader.Evaluated evaluated)) {
@@ -199,7 +204,7 @@ final class GrantResponder {
                 failures.count(group.id());
             }
             deliveries.add(new DeliveredMessage(
-                    receiptHandles.seal(group.id(), group.generation(), lease.lease()),
+                    receipts.get(i),
                     lease,
                     granted.deliveries()[i],
                     granted.firstDeliveredWallMillis()[i],
@@ -225,10 +230,6 @@ final class GrantResponder {
         if (!unread.isEmpty()) {
             release(new Command.Release(group.id(), group.generation(), unread), granted.deadlineMillis());
         }
-    }
-
-    private static LeaseRef leaseAt(Reply.Granted granted, int i) {
-        return new LeaseRef(granted.offsets()[i], granted.leaseIndex(), granted.firstOrdinal() + i);
     }
 
     /** Completes when the release has an outcome. */

@@ -138,7 +138,8 @@ public final class MessageDelivery implements AutoCloseable {
      */
     public CompletableFuture<ReceiveResult> receive(ReceiveRequest request, List<String> receipts) {
         HeldCommands held = HeldCommands.ofReceive(submitter);
-        CompletableFuture<ReceiptResults> acks = acknowledgementsBy.apply(held).ack(request.group(), receipts);
+        CompletableFuture<ReceiptResults> acks =
+                acknowledgementsBy.apply(held).ackWithRanges(request.group(), receipts);
         CompletableFuture<ReceiveResult> received =
                 activities.observe(request.group(), receives.receive(request, held));
         CompletableFuture<?> unused = acks.whenComplete((decided, failure) -> {

@@ -3,6 +3,7 @@ package dev.penstock.broker.engine.delivery;
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.engine.events.EventRenderer;
 import dev.penstock.broker.engine.events.RenderedEvent;
+import dev.penstock.broker.engine.events.SharedMetadata;
 import dev.penstock.broker.engine.events.StoredTransforms;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.GroupEvent;
@@ -18,7 +19,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the events of granted messages. Thread-safe; blocks on the store. */
 final class MessageReader {
@@ -30,6 +31,10 @@ final class MessageReader {
     MessageReader(AppliedState state, BatchCache batches) {
         this.state = state;
         this.batches = batches;
+    }
+
+    private interface Renderer {
+        RenderedEvent render(GroupEvent event, @Nullable SharedMetadata shared);
     }
 
     /** What became of one granted message. */
@@ -54,22 +59,27 @@ final class MessageReader {
     record Failed(String reason) implements Read {}
 
     /**
-     * The events of the group's messages at {@code offsets}, which must all be stored unless they are {@link Missing}. A
+     * The events of the granted messages, which must all be stored unless they are {@link Missing}. A
      * grant does not store the filter's result: the filter is evaluated again, so that an event is marked at each
      * delivery, by any leader.
      *
      * @param followerIndex see {@link ReceiveRequest}
      * @param maxBytes of the messages together; one always fits
      */
-    List<Read> readAll(GroupState group, long[] offsets, GroupFilter filter, long followerIndex, long maxBytes) {
+    List<Read> readAll(GroupState group, GrantRuns runs, GroupFilter filter, long followerIndex, long maxBytes) {
+        long[] offsets = runs.granted().offsets();
         try (MachineView view = state.openView()) {
             StreamState stream = view.stream(group.streamId())
                     .orElseThrow(
                             () -> new IllegalStateException("expected stream " + group.streamId() + " of a grant"));
             List<Read> events = new ArrayList<>(offsets.length);
-            Function<GroupEvent, RenderedEvent> renderer = renderer(view, group, followerIndex);
+            Renderer renderer = renderer(view, group, followerIndex);
             long bytes = 0;
+            SharedMetadata shared = null;
             for (long offset : offsets) {
+                if (runs.compact() && !runs.continuesAt(events.size())) {
+                    shared = new SharedMetadata();
+                }
                 Optional<GroupEvent> event =
                         offset < stream.earliest() ? Optional.empty() : batches.event(view, group, offset);
                 if (event.isEmpty() && offset >= stream.earliest() && !RedrivenOffset.isRedriven(offset)) {
@@ -78,7 +88,7 @@ final class MessageReader {
                 }
                 Read read = event.isEmpty()
                         ? new Missing()
-                        : evaluated(renderer, event.get(), filter, origin(view, group, event.get()));
+                        : evaluated(renderer, event.get(), shared, filter, origin(view, group, event.get()));
                 long more = read instanceof Evaluated message ? message.event().body().length : 0;
                 if (bytes > 0 && bytes + more > maxBytes) {
                     events.addAll(Collections.nCopies(offsets.length - events.size(), new Surplus()));
@@ -92,14 +102,14 @@ final class MessageReader {
     }
 
     /** Leaves to the follower the events that it has, if no transform applies: only the leader can act on a failing one. */
-    private Function<GroupEvent, RenderedEvent> renderer(MachineView view, GroupState group, long followerIndex) {
+    private Renderer renderer(MachineView view, GroupState group, long followerIndex) {
         EventRenderer renderer = EventRenderer.forGroup(view, group, transforms);
         if (followerIndex < group.generation()
                 || !transforms.of(group).isNone()
                 || transforms.removals(group).isPresent()) {
             return renderer::render;
         }
-        return event -> event.deadLetter().isEmpty() && event.batch().logIndex() <= followerIndex
+        return (event, shared) -> event.deadLetter().isEmpty() && event.batch().logIndex() <= followerIndex
                 ? EventRenderer.metadata(event)
                 : renderer.render(event);
     }
@@ -131,22 +141,18 @@ final class MessageReader {
     }
 
     private static Read evaluated(
-            Function<GroupEvent, RenderedEvent> renderer,
+            Renderer renderer,
             GroupEvent event,
+            @Nullable SharedMetadata shared,
             GroupFilter filter,
             Optional<DeliveredMessage.DeadLetterOrigin> origin) {
-        RenderedEvent rendered;
+        FilterResult result = filter.evaluate(event.batch(), event.index());
+        Optional<String> error =
+                result.verdict() == FilterResult.Verdict.FAILED ? Optional.of(result.reason()) : Optional.empty();
         try {
-            rendered = renderer.apply(event);
+            return new Evaluated(renderer.render(event, error.isEmpty() ? shared : null), error, origin);
         } catch (TransformFailed failed) {
             return new Failed(failed.reason());
         }
-        FilterResult filterResult = filter.evaluate(event.batch(), event.index());
-        return new Evaluated(
-                rendered,
-                filterResult.verdict() == FilterResult.Verdict.FAILED
-                        ? Optional.of(filterResult.reason())
-                        : Optional.empty(),
-                origin);
     }
 }

@@ -7,7 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes and opens receipt handles: opaque text that names one lease and cannot be made by anyone else. Thread-safe.
@@ -15,12 +21,21 @@ import java.util.Optional;
  * <p>45 bytes in base64url: version 1, group id (4), generation (8), lease index (8), lease ordinal (4), offset (8),
  * and the first 12 bytes of HMAC-SHA256 over all of these. 96 bits leave a forger one chance in 2^96 a try (RFC 2104 §5
  * asks for at least 80). The key is derived from the cluster's secret, so every node opens every node's receipts.
+ *
+ * <p>Version 2 signs a run of consecutive offsets and ordinals at once: it has the first lease, and the length of the run (2) before
+ * the code. The text goes on with {@code .I} for the lease at that place in the run, or with {@code .I-J} for several.
  */
 public final class ReceiptHandles {
 
+    /** From this level on, every node opens the receipts of runs. */
+    public static final int RUNS_FEATURE_LEVEL = 6;
+
     private static final byte VERSION = 1;
+    private static final byte RUN_VERSION = 2;
     private static final int CONTENT_BYTES = 1 + 4 + 8 + 8 + 4 + 8;
+    private static final int RUN_BYTES = CONTENT_BYTES + 2;
     private static final int MAC_BYTES = 12;
+    private static final Pattern PLACES = Pattern.compile("\\.([0-9]{1,6})(?:-([0-9]{1,6}))?");
 
     /** A receipt that proved authentic. */
     public record Opened(int groupId, long generation, LeaseRef lease) {}
@@ -34,40 +49,83 @@ public final class ReceiptHandles {
 
     /** The first bytes of HMAC-SHA256 over a receipt's content. */
     private byte[] code(byte[] receipt) {
-        return Arrays.copyOf(hmac.of(receipt, CONTENT_BYTES), MAC_BYTES);
+        return Arrays.copyOf(hmac.of(receipt, receipt.length - MAC_BYTES), MAC_BYTES);
     }
 
     public String seal(int groupId, long generation, LeaseRef lease) {
-        ByteBuffer bytes = ByteBuffer.allocate(CONTENT_BYTES + MAC_BYTES)
-                .put(VERSION)
+        return signed(content(VERSION, CONTENT_BYTES, groupId, generation, lease));
+    }
+
+    /** Returns the beginning of the run's receipts, to which each adds its place. */
+    String sealRun(int groupId, long generation, LeaseRef first, int length) {
+        return signed(content(RUN_VERSION, RUN_BYTES, groupId, generation, first)
+                        .putChar((char) length)) + ".";
+    }
+
+    private static ByteBuffer content(byte version, int bytes, int groupId, long generation, LeaseRef lease) {
+        return ByteBuffer.allocate(bytes + MAC_BYTES)
+                .put(version)
                 .putInt(groupId)
                 .putLong(generation)
                 .putLong(lease.leaseIndex())
                 .putInt(lease.leaseOrdinal())
                 .putLong(lease.offset());
-        bytes.put(code(bytes.array()));
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.array());
     }
 
-    /** Empty if the text is not a receipt of this cluster. */
+    private String signed(ByteBuffer content) {
+        return Base64.getUrlEncoder()
+                .withoutPadding()
+                .encodeToString(content.put(code(content.array())).array());
+    }
+
+    /** Empty if the text is not a receipt of this cluster for a single lease. */
     public Optional<Opened> open(String receipt) {
-        byte[] bytes;
-        try {
-            bytes = Base64.getUrlDecoder().decode(receipt);
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
+        List<Opened> leases = open(receipt, 1);
+        return leases.isEmpty() ? Optional.empty() : Optional.of(leases.get(0));
+    }
+
+    /** Returns no leases if the text is not a receipt of this cluster, or names more than {@code max}. */
+    List<Opened> open(String receipt, int max) {
+        int dot = receipt.indexOf('.');
+        ByteBuffer in = dot < 0
+                ? authentic(receipt, VERSION, CONTENT_BYTES)
+                : authentic(receipt.substring(0, dot), RUN_VERSION, RUN_BYTES);
+        if (in == null) {
+            return List.of();
         }
-        if (bytes.length != CONTENT_BYTES + MAC_BYTES || bytes[0] != VERSION) {
-            return Optional.empty();
-        }
-        if (!MessageDigest.isEqual(code(bytes), Arrays.copyOfRange(bytes, CONTENT_BYTES, bytes.length))) {
-            return Optional.empty();
-        }
-        ByteBuffer in = ByteBuffer.wrap(bytes, 1, CONTENT_BYTES - 1);
         int groupId = in.getInt();
         long generation = in.getLong();
         long leaseIndex = in.getLong();
-        int leaseOrdinal = in.getInt();
-        return Optional.of(new Opened(groupId, generation, new LeaseRef(in.getLong(), leaseIndex, leaseOrdinal)));
+        int ordinal = in.getInt();
+        long offset = in.getLong();
+        IntFunction<Opened> at =
+                i -> new Opened(groupId, generation, new LeaseRef(offset + i, leaseIndex, ordinal + i));
+        return dot < 0
+                ? List.of(at.apply(0))
+                : places(receipt.substring(dot), in.getChar(), max).mapToObj(at).toList();
+    }
+
+    private static IntStream places(String text, int length, int max) {
+        Matcher places = PLACES.matcher(text);
+        if (!places.matches()) {
+            return IntStream.empty();
+        }
+        int first = Integer.parseInt(places.group(1));
+        int last = places.group(2) == null ? first : Integer.parseInt(places.group(2));
+        return last < length && last - first < max ? IntStream.rangeClosed(first, last) : IntStream.empty();
+    }
+
+    /** Returns the content after its version. */
+    private @Nullable ByteBuffer authentic(String text, byte version, int contentBytes) {
+        byte[] bytes;
+        try {
+            bytes = Base64.getUrlDecoder().decode(text);
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
+        boolean isAuthentic = bytes.length == contentBytes + MAC_BYTES
+                && bytes[0] == version
+                && MessageDigest.isEqual(code(bytes), Arrays.copyOfRange(bytes, contentBytes, bytes.length));
+        return isAuthentic ? ByteBuffer.wrap(bytes, 1, contentBytes - 1) : null;
     }
 }

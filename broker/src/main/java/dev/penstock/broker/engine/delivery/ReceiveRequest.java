@@ -23,6 +23,7 @@ import java.util.OptionalLong;
  * @param gate for a receiver with a budget of its own
  * @param followerIndex Raft index up to which the node that forwards the request reads events itself, or 0. Messages may
  *     then come without the JSON of their event
+ * @param compact whether the receiver takes the receipts of runs, and events that leave out what they share with the one before
  */
 public record ReceiveRequest(
         String group,
@@ -33,7 +34,8 @@ public record ReceiveRequest(
         boolean waitsAtLimit,
         Optional<String> attempt,
         Optional<ReadGate> gate,
-        long followerIndex) {
+        long followerIndex,
+        boolean compact) {
 
     /** Longest visibility timeout of a request or a group, as in SQS, and longest delay of a group or a nack. */
     public static final long MAX_VISIBILITY_MILLIS = 12 * 3_600_000L;
@@ -52,7 +54,7 @@ public record ReceiveRequest(
             long maxBytes,
             boolean waitsAtLimit,
             Optional<String> attempt) {
-        this(group, max, waitMillis, visibilityMillis, maxBytes, waitsAtLimit, attempt, Optional.empty(), 0);
+        this(group, max, waitMillis, visibilityMillis, maxBytes, waitsAtLimit, attempt, Optional.empty(), 0, false);
     }
 
     /** A request that is refused at the in-flight limit, and cannot be repeated. */
@@ -70,12 +72,18 @@ public record ReceiveRequest(
                 waitsAtLimit,
                 attempt,
                 Optional.of(own),
-                followerIndex);
+                followerIndex,
+                compact);
     }
 
     public ReceiveRequest withFollowerIndex(long index) {
         return new ReceiveRequest(
-                group, max, waitMillis, visibilityMillis, maxBytes, waitsAtLimit, attempt, gate, index);
+                group, max, waitMillis, visibilityMillis, maxBytes, waitsAtLimit, attempt, gate, index, compact);
+    }
+
+    public ReceiveRequest inCompactForm() {
+        return new ReceiveRequest(
+                group, max, waitMillis, visibilityMillis, maxBytes, waitsAtLimit, attempt, gate, 0, true);
     }
 
     /** The request's visibility timeout, else the group's. */

@@ -59,6 +59,7 @@ public final class EventRenderer {
     private static final byte[] UNPARSED = utf8(",\"unparsed\":");
     private static final byte[] CONTEXT = utf8(",\"context\":");
     private static final byte[] CONTEXT_ERROR = utf8(",\"context_error\":");
+    private static final byte[] COMMA = utf8(",");
     private static final byte[] END = utf8("}}");
 
     /** From the end of the offset to the record, by action. */
@@ -159,6 +160,11 @@ public final class EventRenderer {
 
     /** Throws {@link TransformFailed}. */
     public RenderedEvent render(GroupEvent selected) {
+        return render(selected, null);
+    }
+
+    /** @param shared what the reader knows from the events before, if it takes {@linkplain RenderedEvent#isAbbreviated abbreviated} ones */
+    public RenderedEvent render(GroupEvent selected, @Nullable SharedMetadata shared) {
         GroupEvent event = delivered.apply(selected);
         EventSubject subject = subject(event);
         List<BoundTransform> earlier = event.deadLetter().map(ofEarlierGroups).orElse(List.of());
@@ -168,14 +174,31 @@ public final class EventRenderer {
                 ? columns.rewriteSchemaChange(subject, stored)
                 : columns.rewrite(subject, stored);
         ContextRule ofContext = earlier.isEmpty() ? contextRule : contextRule.and(written(earlier));
-        byte[] key = write(event, ofContext.rewrite(subject, body), Objects.requireNonNull(ACTIONS.get(action(event))));
-        writeContext(ofContext.shown(storedContext(event.batch(), event.index())));
+        EventBody shown = ofContext.rewrite(subject, body);
+        byte[] context = ofContext.shown(storedContext(event.batch(), event.index()));
+        if (shared != null && !shaping.isShaped() && shared.advance(event, shown, context)) {
+            return abbreviated(event, shown);
+        }
+        byte[] key = write(event, shown, Objects.requireNonNull(ACTIONS.get(action(event))));
+        writeContext(context);
         byte[] json = out.raw(END).take();
         Optional<TableVersion> version = columns.shown(subject, event.version());
         // SQS delivers a message to a queue as it was sent.
         boolean isSent = subject.kind() == EventSubject.Type.MESSAGE && QueueConfig.isPrefix(subject.name());
         byte[] message = isSent || !shaping.isShaped() ? json : shaping.message(json, context(event, version));
         return rendered(event, json, body.hidesKey() ? NOTHING : key, message, columns.rules(subject), version);
+    }
+
+    private RenderedEvent abbreviated(GroupEvent event, EventBody body) {
+        out.ensure(body.to() - body.from() + ENVELOPE_BYTES);
+        out.u8('[').u8('"').raw(EventId.ulid(EventId.of(event))).u8('"');
+        Json fragments = new Json(body.bytes(), body.from());
+        fragments.fragment(COMMA, NULL);
+        fragments.fragment(COMMA, EMPTY_OBJECT);
+        fragments.fragment(COMMA, EMPTY_ARRAY);
+        fragments.fragment(COMMA, NULL);
+        byte[] json = out.u8(']').take();
+        return rendered(event, json, NOTHING, json, List.of(), Optional.empty());
     }
 
     private MessageContext context(GroupEvent event, Optional<TableVersion> version) {

@@ -86,6 +86,11 @@ public record RenderedEvent(
         return body != json;
     }
 
+    /** Returns whether the JSON is only an array of the id, the record, the changes, the unchanged columns and the key. */
+    public boolean isAbbreviated() {
+        return json.length > 0 && json[0] == '[';
+    }
+
     /** Returns the memory that the event object and the body take together. */
     public long bytes() {
         return (long) json.length + (isShaped() ? body.length : 0);

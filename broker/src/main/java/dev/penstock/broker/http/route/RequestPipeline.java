@@ -60,10 +60,11 @@ public final class RequestPipeline implements Response.Feed, Response.Listener {
     private boolean draining;
 
     RequestPipeline(Exchange handshake, Router router, HttpLimits limits, HttpCounters counters) {
-        List<Headers.Header> key = handshake.request().headers().all("Authorization").stream()
-                .map(value -> new Headers.Header("Authorization", value))
+        List<Headers.Header> kept = handshake.request().headers().fields().stream()
+                .filter(field -> field.name().equalsIgnoreCase("Authorization")
+                        || field.name().equalsIgnoreCase("Prefer"))
                 .toList();
-        this.head = new RequestHead("POST", handshake.request().head().rawPath(), true, new Headers(key));
+        this.head = new RequestHead("POST", handshake.request().head().rawPath(), true, new Headers(kept));
         this.handshake = handshake;
         this.router = router;
         this.limits = limits;

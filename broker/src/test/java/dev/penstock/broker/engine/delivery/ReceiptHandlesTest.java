@@ -3,6 +3,7 @@ package dev.penstock.broker.engine.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.model.LeaseRef;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ReceiptHandlesTest {
@@ -29,5 +30,19 @@ class ReceiptHandlesTest {
         // then
         assertThat(receiptHandles.open(changed)).isEmpty();
         assertThat(new ReceiptHandles("another secret").open(RECEIPT)).isEmpty();
+    }
+
+    @Test
+    void shouldOpenOnlyThePlacesOfARun() {
+        String run = receiptHandles.sealRun(3, 2, new LeaseRef(4711, 99, 5), 4);
+
+        assertThat(receiptHandles.open(run + "3")).contains(new ReceiptHandles.Opened(3, 2, new LeaseRef(4714, 99, 8)));
+        assertThat(receiptHandles.open(run + "1-3", 3))
+                .map(opened -> opened.lease().offset())
+                .containsExactly(4712L, 4713L, 4714L);
+        assertThat(List.of("", "4", "-1", "2-4", "2-1", "0-3", "1-", "x", "0.0", "99999999999"))
+                .allMatch(places -> receiptHandles.open(run + places, 3).isEmpty());
+        assertThat(List.of(run + "0-1", run.replace(".", ""), RECEIPT + ".0", "AgB" + run.substring(3) + "0"))
+                .allMatch(text -> receiptHandles.open(text).isEmpty());
     }
 }

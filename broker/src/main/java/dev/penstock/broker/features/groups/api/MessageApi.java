@@ -8,6 +8,8 @@ import static dev.penstock.broker.engine.delivery.ReceiveRequest.MAX_VISIBILITY_
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.engine.delivery.ExtensionRule;
+import dev.penstock.broker.engine.delivery.ItemOutcome;
+import dev.penstock.broker.engine.delivery.ReceiptHandles;
 import dev.penstock.broker.engine.delivery.ReceiptResults;
 import dev.penstock.broker.engine.delivery.ReceiveRequest;
 import dev.penstock.broker.engine.delivery.ReceiveResult;
@@ -191,9 +193,12 @@ record MessageApi(GroupService groups, ReceiveResponses responses, WebhookGuard 
             throw HttpFailure.invalid("expected a 'visibility_timeout' above 0 with 'max_delivery_count'");
         }
         long waitMillis = exchange.leftOf(body.maxWait().orElse(Duration.ZERO).toMillis());
-        ReceiveRequest request = new ReceiveRequest(
+        ReceiveRequest plain = new ReceiveRequest(
                         group, body.max(), waitMillis, visibility, ResponseMemory.MAX_EVENT_BYTES)
                 .withFollowerIndex(exchange.followerIndex());
+        boolean isCompact = exchange.request().headers().hasToken("Prefer", "compact")
+                && groups.appliedState().hasFeatureLevel(ReceiptHandles.RUNS_FEATURE_LEVEL);
+        ReceiveRequest request = isCompact ? plain.inCompactForm() : plain;
         boolean withAcks = body.acks().isPresent();
         List<String> acks = body.acks().orElse(List.of());
         CompletableFuture<ReceiveResult> received =
@@ -201,6 +206,14 @@ record MessageApi(GroupService groups, ReceiveResponses responses, WebhookGuard 
         if (maxDeliveryCount.isPresent()) {
             received = received.thenCompose(all -> responses.withhold(group, all, maxDeliveryCount.get()));
         }
-        return responses.respond(exchange, request, received, messages -> MessageJson.received(messages, withAcks));
+        return responses.respond(
+                exchange,
+                request,
+                received,
+                messages -> MessageJson.received(messages, withAcks && !(isCompact && areAllOk(messages))));
+    }
+
+    private static boolean areAllOk(ReceiveResult received) {
+        return received.ackResults().stream().allMatch(ItemOutcome.OK::equals);
     }
 }

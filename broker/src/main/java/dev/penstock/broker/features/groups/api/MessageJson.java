@@ -61,6 +61,13 @@ final class MessageJson {
         long firstMillis = 0;
         String firstText = Instant.EPOCH.toString();
         for (DeliveredMessage delivery : received.deliveries()) {
+            if (delivery.event().isAbbreviated()) {
+                body.add(text.toString().getBytes(StandardCharsets.UTF_8));
+                body.add(delivery.event().body());
+                text.setLength(0);
+                text.append(',');
+                continue;
+            }
             if (delivery.firstDeliveredWallMillis() != firstMillis) {
                 firstMillis = delivery.firstDeliveredWallMillis();
                 firstText = Instant.ofEpochMilli(firstMillis).toString();
@@ -84,7 +91,7 @@ final class MessageJson {
             text.append("},");
         }
         if (!received.deliveries().isEmpty()) {
-            text.setLength(1);
+            text.setLength(text.length() - 1);
         }
         text.append(']');
         if (received.withheld() > 0) {
