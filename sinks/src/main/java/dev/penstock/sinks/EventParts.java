@@ -2,14 +2,7 @@ package dev.penstock.sinks;
 
 import dev.penstock.storage.json.JsonDocument;
 import dev.penstock.storage.json.JsonSlice;
-import dev.penstock.storage.model.ColumnType;
-import dev.penstock.storage.model.TableColumn;
-import dev.penstock.storage.model.TableVersion;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.BiConsumer;
 
 /** The members of an event's JSON. They refer to its bytes, so they take little memory however large the values are. */
 public final class EventParts {
@@ -25,41 +18,6 @@ public final class EventParts {
     /** Returns a member such as {@code record}, or {@link JsonSlice#ABSENT}. */
     public JsonSlice get(String name) {
         return members.getOrDefault(name, JsonSlice.ABSENT);
-    }
-
-    List<SinkColumn> columns() {
-        // Only the metadata's lists of columns are needed, which few events have.
-        JsonSlice metadata = get("metadata").contains("[") ? get("metadata") : JsonSlice.ABSENT;
-        List<String> unparsed = names(metadata.member("unparsed"));
-        List<String> omitted = names(metadata.member("changes_omitted"));
-        Map<String, JsonSlice> changes = get("changes").members();
-        List<SinkColumn> columns = new ArrayList<>();
-        BiConsumer<String, JsonSlice> add = (name, value) -> columns.add(new SinkColumn(
-                name,
-                typeOf(name, columns.size()),
-                value,
-                Optional.ofNullable(changes.get(name)),
-                omitted.contains(name),
-                unparsed.contains(name)));
-        get("record").forEachMember(add);
-        get("unchanged").forEachElement(name -> add.accept(name.text(), JsonSlice.ABSENT));
-        return columns;
-    }
-
-    private static List<String> names(JsonSlice array) {
-        return array.isArray() ? array.texts() : List.of();
-    }
-
-    /** A row has its columns in the order of its version, so the search begins at the same index. */
-    private Optional<ColumnType> typeOf(String name, int index) {
-        List<TableColumn> all = event.version().map(TableVersion::columns).orElse(List.of());
-        for (int i = 0; i < all.size(); i++) {
-            TableColumn column = all.get((index + i) % all.size());
-            if (column.name().equals(name)) {
-                return Optional.of(column.type());
-            }
-        }
-        return Optional.empty();
     }
 
     public boolean hasOldValues() {

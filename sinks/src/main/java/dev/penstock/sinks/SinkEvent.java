@@ -47,7 +47,7 @@ public record SinkEvent(
     /** Returns the columns of the event's row, with the unchanged ones last. Each call reads the JSON. An event without a row has none. */
     public List<SinkColumn> columns() {
         return switch (action) {
-            case INSERT, UPDATE, DELETE, READ -> new EventParts(this).columns();
+            case INSERT, UPDATE, DELETE, READ -> EventColumns.of(this);
             case TRUNCATE, MESSAGE, GAP, SCHEMA -> List.of();
         };
     }

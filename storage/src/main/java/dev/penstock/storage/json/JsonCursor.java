@@ -80,4 +80,20 @@ public final class JsonCursor {
     private static boolean isSpace(byte b) {
         return (b & 0xff) <= ' ';
     }
+
+    /** Moves to the value of the next member if its name is written like this one, which it is only in ASCII without escapes. */
+    public boolean skipName(String name) {
+        int start = position() + 1;
+        int end = start + name.length();
+        if (end + 1 >= to || bytes[end] != '"' || bytes[end + 1] != ':') {
+            return false;
+        }
+        for (int i = start; i < end; i++) {
+            if (bytes[i] != name.charAt(i - start) || bytes[i] == '\\' || bytes[i] == '"') {
+                return false;
+            }
+        }
+        at = end + 2;
+        return true;
+    }
 }

@@ -3,6 +3,8 @@ package dev.penstock.broker.expressions.formats;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.Map;
 
@@ -39,7 +41,18 @@ final class NativeEvent {
         return metadata(part).isNull() ? "" : metadata(part).text();
     }
 
+    /** Reads the usual form by its places, because {@link Instant#parse} would be a sixth of the work on a message. */
     Instant committed() {
-        return Instant.parse(metadata("commit_timestamp").text());
+        String text = metadata("commit_timestamp").text();
+        if (text.length() != "2026-01-01T00:00:00.000000Z".length()) {
+            return Instant.parse(text);
+        }
+        return LocalDate.of(digits(text, 0, 4), digits(text, 5, 2), digits(text, 8, 2))
+                .atTime(digits(text, 11, 2), digits(text, 14, 2), digits(text, 17, 2), digits(text, 20, 6) * 1_000)
+                .toInstant(ZoneOffset.UTC);
+    }
+
+    private static int digits(String text, int from, int count) {
+        return Integer.parseInt(text, from, from + count, 10);
     }
 }

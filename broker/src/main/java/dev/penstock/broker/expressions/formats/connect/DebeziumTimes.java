@@ -24,6 +24,7 @@ final class DebeziumTimes {
             "(?=.)(?:(?<years>[-+]?\\d+) years? ?)?(?:(?<months>[-+]?\\d+) mons? ?)?(?:(?<days>[-+]?\\d+) days? ?)?"
                     + "(?:(?<sign>[-+])?(?<hours>\\d+):(?<minutes>\\d\\d):(?<seconds>\\d\\d(?:\\.\\d{1,6})?))?");
 
+    private static final String UTC = "+00:00";
     private static final long DAY_MICROS = TimeUnit.DAYS.toMicros(1);
 
     /** Debezium counts 365.25 days for a year, and a twelfth of that for a month. */
@@ -83,7 +84,10 @@ final class DebeziumTimes {
         if (timestamp.equals("infinity") || timestamp.equals("-infinity")) {
             return timestamp;
         }
-        String shortest = DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(parse(timestamp));
+        boolean isIso = timestamp.indexOf('T') == "2026-01-01".length() && timestamp.endsWith(UTC);
+        String shortest = isIso
+                ? timestamp.substring(0, timestamp.length() - UTC.length())
+                : DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(parse(timestamp));
         int point = shortest.indexOf('.');
         int zeros = (precision < 0 ? 6 : precision) - (point < 0 ? 0 : shortest.length() - point - 1);
         return shortest + (point < 0 && zeros > 0 ? "." : "") + "0".repeat(Math.max(0, zeros)) + "Z";
