@@ -196,7 +196,9 @@ record MessageApi(GroupService groups, ReceiveResponses responses, WebhookGuard 
         ReceiveRequest plain = new ReceiveRequest(
                         group, body.max(), waitMillis, visibility, ResponseMemory.MAX_EVENT_BYTES)
                 .withFollowerIndex(exchange.followerIndex());
-        boolean isCompact = exchange.request().headers().hasToken("Prefer", "compact")
+        // A follower that reads the events itself saves the leader more.
+        boolean isCompact = plain.followerIndex() == 0
+                && exchange.request().headers().hasToken("Prefer", "compact")
                 && groups.appliedState().hasFeatureLevel(ReceiptHandles.RUNS_FEATURE_LEVEL);
         ReceiveRequest request = isCompact ? plain.inCompactForm() : plain;
         boolean withAcks = body.acks().isPresent();
