@@ -46,7 +46,7 @@ final class Backlogs implements AutoCloseable {
         OptionalLong stored = broker.storedBytes(queue);
         Rounds<Figure> rounds = Rounds.measure(timing.rounds(), number -> {
             Turns.await(work, number);
-            round("run-in", 0);
+            round("run-in", 1);
             return round("measured", timing.roundSeconds());
         });
         checkAllAcknowledged();
@@ -93,10 +93,9 @@ final class Backlogs implements AutoCloseable {
         double tookSeconds = (consumers.consume(tally, seconds).get().lastConfirmedNanos() - startNanos) / 1e9;
 
         Map<Figure, Double> figures = new HashMap<>(costs.of(count));
-        double reached = count / tookSeconds;
-        rate = seconds > 0 || rate == 0 ? reached : rate;
-        figures.put(Figure.RATE, reached);
-        results.progress("%s, %s: %s in %.2f s = %,.0f/s".formatted(work.id, purpose, tally, tookSeconds, reached));
+        rate = count / tookSeconds;
+        figures.put(Figure.RATE, rate);
+        results.progress("%s, %s: %s in %.2f s = %,.0f/s".formatted(work.id, purpose, tally, tookSeconds, rate));
         return figures;
     }
 

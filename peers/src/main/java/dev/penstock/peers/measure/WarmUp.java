@@ -13,7 +13,8 @@ final class WarmUp {
     /** The share of the machine's processor time that all compilers together may still use. */
     private static final double QUIET = 0.05;
 
-    private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(5);
+    /** Compilers work in bursts, between which a shorter window would fall. */
+    private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private WarmUp() {}
 
@@ -27,7 +28,7 @@ final class WarmUp {
             long before = Usage.compilerMicros(processes);
             do {
                 work.call();
-            } while (System.nanoTime() < Math.min(endNanos, startNanos + WINDOW_NANOS));
+            } while (timing.warmupSeconds() > 0 && System.nanoTime() - startNanos < WINDOW_NANOS);
             share = (Usage.compilerMicros(processes) - before)
                     * 1e3
                     / (System.nanoTime() - startNanos)
