@@ -73,9 +73,10 @@ public final class ReceiptHandles {
     }
 
     private String signed(ByteBuffer content) {
-        return Base64.getUrlEncoder()
-                .withoutPadding()
-                .encodeToString(content.put(code(content.array())).array());
+        byte[] receipt = new byte[content.capacity()];
+        content.get(0, receipt);
+        System.arraycopy(code(receipt), 0, receipt, content.position(), MAC_BYTES);
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(receipt);
     }
 
     /** Empty if the text is not a receipt of this cluster for a single lease. */
