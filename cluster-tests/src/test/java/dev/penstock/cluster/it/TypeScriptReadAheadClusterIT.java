@@ -30,7 +30,8 @@ class TypeScriptReadAheadClusterIT {
 
         NpmProject.TYPESCRIPT_CLIENT.run(
                 "env",
-                "PENSTOCK_URL=" + rig.nodes().get(0).url(),
+                // Only the leader responds in the compact form.
+                "PENSTOCK_URL=" + rig.node(rig.leader()).url(),
                 "PENSTOCK_TOKEN=" + rig.plan().key().token(),
                 "PENSTOCK_FROM=" + from,
                 "PENSTOCK_ROWS=" + ROWS,
