@@ -22,6 +22,7 @@ public final class Comparison {
     private final RunOptions options;
     private final List<String> arguments;
     private final Watchdog watchdog;
+    private final IdleLoad idleLoad = new IdleLoad();
 
     private Comparison(RunOptions options, List<String> arguments, Watchdog watchdog) {
         this.options = options;
@@ -60,6 +61,7 @@ public final class Comparison {
         long startNanos = System.nanoTime();
         boolean complete = measure();
         tables.print(new Tables(columns()).markdown());
+        tables.printf("- Between the turns the machine was %.0f %% busy, at the median.%n", idleLoad.medianPercent());
         tables.printf(
                 "- `%s` took %d s on %d cores with Java %s.%n",
                 ("peers/run " + String.join(" ", arguments)).strip(),
@@ -88,6 +90,7 @@ public final class Comparison {
             SystemProcess next = Collections.min(waiting, Comparator.comparingInt(SystemProcess::step));
             // Otherwise this system would wait for the writes of the one before.
             runTool("sync", "-f", options.dataDirectory.toString());
+            idleLoad.awaitQuiet();
             if (!next.takeTurn()) {
                 waiting.remove(next);
                 complete &= next.finish();

@@ -61,7 +61,7 @@ final class RunOptions {
             names = "--rounds",
             paramLabel = "N",
             description = "Measured rounds of each kind of work. Default: ${DEFAULT-VALUE}.")
-    int rounds = 3;
+    int rounds = 5;
 
     @Option(
             names = "--round-seconds",

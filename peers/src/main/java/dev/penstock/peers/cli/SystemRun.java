@@ -47,7 +47,7 @@ public final class SystemRun {
         Testbed testbed = new Testbed(options.dataDirectory, options.output(system), system.ordinal());
         Runtime.getRuntime().addShutdownHook(new Thread(testbed::end));
         SystemRun run = new SystemRun(options, options.results(system));
-        Turns.await(Turns.Stage.START, 0);
+        Turns.await(Turns.step(Turns.Stage.START, 0));
         run.results.progress("starting");
         run.attempt("start", () -> run.measure(system.start(testbed, options.cache)));
         System.exit(run.failed ? PART_FAILED : 0);

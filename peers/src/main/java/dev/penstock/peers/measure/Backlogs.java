@@ -25,7 +25,7 @@ final class Backlogs implements AutoCloseable {
     private final String queue;
     private final Supply supply;
     private final Results results;
-    private final Consumers consumers;
+    private Consumers consumers;
     private long nextId;
     private double rate;
 
@@ -45,7 +45,7 @@ final class Backlogs implements AutoCloseable {
         long firstId = nextId;
         OptionalLong stored = broker.storedBytes(queue);
         Rounds<Figure> rounds = Rounds.measure(timing.rounds(), number -> {
-            Turns.await(work, number);
+            awaitTurn(Turns.step(work, number));
             round("run-in", 1);
             return round("measured", timing.roundSeconds());
         });
@@ -63,6 +63,18 @@ final class Backlogs implements AutoCloseable {
         Samples rates = rounds.of(Figure.RATE);
         results.put(Figure.SPREAD.of(work), rates.spreadPercent());
         return rates.median();
+    }
+
+    /** The consumers leave meanwhile, because those of Kafka keep fetching. The new ones have joined when this returns. */
+    void awaitTurn(int step) throws Exception {
+        consumers.close();
+        broker.suspend();
+        Turns.await(step);
+        broker.resume();
+        consumers = new Consumers(broker, queue, work);
+        double warmRate = rate;
+        round("joining", 0);
+        rate = warmRate;
     }
 
     void checkAllAcknowledged() throws InterruptedException {

@@ -43,6 +43,11 @@ public interface Broker {
         return OptionalLong.empty();
     }
 
+    /** Suspends the processes that would keep busy while other systems have their turns. */
+    default void suspend() throws Exception {}
+
+    default void resume() throws Exception {}
+
     /** A system that can lose a node. */
     interface Replicated extends Broker {
         ProcessHandle leaderOf(String queue) throws Exception;

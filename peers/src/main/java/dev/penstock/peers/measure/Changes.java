@@ -14,9 +14,11 @@ public final class Changes {
     private Changes() {}
 
     public static void measure(Work work, Broker.Capturing broker, Timing timing, Results results) throws Exception {
-        Turns.await(work, 0);
+        Turns.await(Turns.step(work, 0));
         Postgres postgres = broker.source();
-        postgres.execute("create table " + work.id + " (id bigint primary key, body text not null)");
+        // A vacuum would fall into the turn of any system.
+        postgres.execute("create table " + work.id
+                + " (id bigint primary key, body text not null) with (autovacuum_enabled = off)");
         try (Connection connection = postgres.connect();
                 Backlogs rounds = new Backlogs(
                         work, broker, broker.capture(work.id), backlog(work.id, postgres, connection), results)) {

@@ -55,6 +55,7 @@ final class Consumers implements AutoCloseable {
                         .toArray(CompletableFuture[]::new))
                 .completeOnTimeout(null, 5, TimeUnit.SECONDS)
                 .join();
+        receivers.clear();
         threads.shutdownNow();
     }
 

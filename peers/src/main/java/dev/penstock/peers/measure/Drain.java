@@ -9,7 +9,7 @@ public final class Drain {
 
     /** Returns the rate. */
     public static double measure(Work work, Broker broker, Timing timing, Results results) throws Exception {
-        Turns.await(work, 0);
+        Turns.await(Turns.step(work, 0));
         try (Backlogs rounds = new Backlogs(work, broker, work.id, broker.createQueue(work.id, work.batch), results)) {
             return rounds.measure(timing);
         }

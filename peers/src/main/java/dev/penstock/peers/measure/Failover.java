@@ -27,7 +27,7 @@ public final class Failover implements Receiver.Listener {
     private Failover() {}
 
     public static void measure(Broker.Replicated broker, Results results) throws Exception {
-        Turns.await(Turns.Stage.FAILOVER, 0);
+        Turns.await(Turns.step(Turns.Stage.FAILOVER, 0));
         Supply supply = broker.createQueue(QUEUE, BATCH);
         supply.fill(0, BACKLOG);
         supply.awaitFilled();

@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 final class Latency {
     private static final int ROWS_PER_SECOND = 1000;
     private static final int WRITERS = 8;
+    private static final int RUN_IN_SECONDS = 2;
 
     /** Time for the writers to connect before the first row is due. */
     private static final long CONNECT_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
@@ -37,10 +38,11 @@ final class Latency {
     }
 
     void measure(Broker broker, Timing timing, Results results) throws Exception {
-        Turns.await(Turns.Stage.LATENCY, 0);
+        rounds.awaitTurn(Turns.step(Turns.Stage.LATENCY, 0));
         WarmUp.run("latency", broker, timing, results, () -> run(timing.latencySeconds()));
         for (int round = 1; round <= timing.rounds(); round++) {
-            Turns.await(Turns.Stage.LATENCY, round);
+            rounds.awaitTurn(Turns.step(Turns.Stage.LATENCY, round));
+            run(RUN_IN_SECONDS);
             Outcome outcome = run(timing.latencySeconds());
             rounds.checkAllAcknowledged();
             results.put(Figure.LATENCY_P50, outcome.millis.median());

@@ -18,7 +18,7 @@ public final class Restart {
     /** @param warmRate the result of {@link Drain#measure} */
     public static void measure(Broker.Restartable broker, double warmRate, Timing timing, Results results)
             throws Exception {
-        Turns.await(Turns.Stage.RESTART, 0);
+        Turns.await(Turns.step(Turns.Stage.RESTART, 0));
         Supply supply = broker.createQueue(QUEUE, Work.BY_10.batch);
         int count = 0;
         for (; count < warmRate * timing.restartSeconds(); count += Supply.CHUNK) {

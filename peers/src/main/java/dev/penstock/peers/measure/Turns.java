@@ -23,15 +23,19 @@ public final class Turns {
 
     private Turns() {}
 
-    public static void await(Stage stage, int round) throws IOException {
-        System.out.println(PREFIX + (stage.ordinal() * 1_000_000 + round));
+    /** @param round 0 for the warm-up */
+    public static int step(Stage stage, int round) {
+        return stage.ordinal() * 1_000_000 + round;
+    }
+
+    static int step(Work work, int round) {
+        return step(Work.USES.contains(work) ? Stage.USES : Stage.BACKLOGS, work.ordinal() * 1_000 + round);
+    }
+
+    public static void await(int step) throws IOException {
+        System.out.println(PREFIX + step);
         if (System.in.read() < 0) {
             throw new IOException("the comparison has ended");
         }
-    }
-
-    /** @param round 0 for the warm-up */
-    static void await(Work work, int round) throws IOException {
-        await(Work.USES.contains(work) ? Stage.USES : Stage.BACKLOGS, work.ordinal() * 1_000 + round);
     }
 }

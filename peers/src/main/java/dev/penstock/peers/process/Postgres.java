@@ -10,7 +10,6 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -39,7 +38,7 @@ public final class Postgres {
                         "max_wal_size",
                         "16GB",
                         "checkpoint_timeout",
-                        "30min"));
+                        "1d"));
         testbed.keepLog("postgres", server.log());
         testbed.watchdog().watchPostgres(server.dataDirectory());
         server.start();
@@ -86,21 +85,21 @@ public final class Postgres {
     /** Stops the walsender while it waits, because then it holds no lock. Penstock would reconnect after 15 seconds of this. */
     public void suspendWalsender() throws InterruptedException {
         Await.until("a walsender waits for WAL", 60, () -> {
-            String pid = value(WAITING_WALSENDER).orElseThrow();
-            signal("STOP", pid);
+            long pid = waitingWalsender();
+            testbed.signal("STOP", pid);
             boolean stillWaits = value(WAITING_WALSENDER).isPresent();
             if (!stillWaits) {
-                signal("CONT", pid);
+                testbed.signal("CONT", pid);
             }
             return stillWaits;
         });
     }
 
     public void resumeWalsender() throws IOException, SQLException, InterruptedException {
-        signal("CONT", value(WAITING_WALSENDER).orElseThrow());
+        testbed.signal("CONT", waitingWalsender());
     }
 
-    private void signal(String signal, String pid) throws IOException, InterruptedException {
-        testbed.run("kill", List.of("sh", "-c", "kill -s " + signal + " " + pid));
+    private long waitingWalsender() throws SQLException {
+        return Long.parseLong(value(WAITING_WALSENDER).orElseThrow());
     }
 }

@@ -89,6 +89,11 @@ public final class Testbed {
         return Files.readString(log(name));
     }
 
+    /** @param name such as {@code STOP} */
+    public void signal(String name, long pid) throws IOException, InterruptedException {
+        run("kill", List.of("sh", "-c", "kill -s " + name + " " + pid));
+    }
+
     /** Like {@link Await#until}, but fails as soon as a server has ended. */
     public void awaitReady(String what, int timeoutSeconds, Callable<Boolean> condition) throws InterruptedException {
         Await.until(

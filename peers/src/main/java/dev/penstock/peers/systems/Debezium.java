@@ -61,6 +61,8 @@ final class Debezium {
     }
 
     static ProcessHandle start(Testbed testbed, KafkaNodes kafka, Postgres postgres, String table) throws Exception {
+        // Its connection has to outlast the turns of the other systems, in which it is suspended.
+        postgres.execute("alter role postgres set wal_sender_timeout = 0");
         postgres.execute("create publication debezium for table " + table);
         postgres.execute("select pg_create_logical_replication_slot('debezium', 'pgoutput')");
         String worker = testbed.file(

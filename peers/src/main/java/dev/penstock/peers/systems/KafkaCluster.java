@@ -137,6 +137,21 @@ final class KafkaCluster implements Broker.Replicated, Broker.Capturing {
         return topic;
     }
 
+    /** An idle Debezium polls so often that it takes a fifth of a core. */
+    @Override
+    public void suspend() throws IOException, InterruptedException {
+        if (connect != null) {
+            testbed.signal("STOP", connect.pid());
+        }
+    }
+
+    @Override
+    public void resume() throws IOException, InterruptedException {
+        if (connect != null) {
+            testbed.signal("CONT", connect.pid());
+        }
+    }
+
     @Override
     public void endCapture() {
         if (connect != null) {
@@ -150,8 +165,6 @@ final class KafkaCluster implements Broker.Replicated, Broker.Capturing {
         ToLongFunction<byte[]> idOf = name.startsWith(Debezium.TOPIC_PREFIX) ? Debezium::idInChange : Bodies::id;
         Map<String, Object> settings = clientSettings(
                 Map.of("group.id", name, "max.poll.records", batch, "fetch.max.wait.ms", Receiver.WAIT_MILLIS));
-        // A consumer stays a member while the other systems have their turns.
-        settings.put("max.poll.interval.ms", Integer.MAX_VALUE);
         return variant == Variant.PLAIN_GROUP
                 ? new KafkaPlainReceiver(name, settings, idOf)
                 : new KafkaShareReceiver(name, settings, idOf);

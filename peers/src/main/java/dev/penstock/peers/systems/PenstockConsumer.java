@@ -31,7 +31,8 @@ final class PenstockConsumer implements Receiver {
         if (running == null) {
             GroupConsumer consumer = client.consumer(
                     group,
-                    message -> listener.received(Bodies.id(message.event().row().path(member).asText())),
+                    message -> listener.received(
+                            Bodies.id(message.event().row().path(member).asText())),
                     ConsumeOptions.defaults().batch(batch));
             running = new Running(consumer, new FutureTask<>(consumer, null));
             new Thread(running.outcome).start();

@@ -13,7 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** The endpoint of a webhook. It accepts each request at once, and a step reports what has come. */
+/** The endpoint of a webhook, which lasts as long as its JVM. It accepts each request at once, and a step reports what has come. */
 final class WebhookEndpoint implements Receiver {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -52,10 +52,5 @@ final class WebhookEndpoint implements Receiver {
     public void settle(Listener listener) throws InterruptedException {
         Await.until("the webhook has stored its acknowledgements", 20, isSettled);
         listener.confirmed();
-    }
-
-    @Override
-    public void close() {
-        server.stop(0);
     }
 }
