@@ -84,7 +84,7 @@ public interface SourceTables {
         if (before.removals() != after.removals()) {
             reportStale(
                     "a partition of " + migration.after().name().text()
-                            + " was detached or dropped, and its rows stay in the copy; unless you want to keep them, delete them with penstock sinks verify --repair");
+                            + " was detached, dropped, truncated or rewritten, and any rows that it lost stay in the copy; unless you want to keep them, delete them with penstock sinks verify --repair");
         }
         if (before.attachments() != after.attachments()) {
             backfill(migration.after().tableId());

@@ -25,8 +25,12 @@ public record TableShape(
         List<Partition> partitions,
         List<Attribute> attributes) {
 
-    /** @param mayHaveBroughtRows true if a later transaction than its first has attached it, or if its statistics count rows */
-    public record Partition(int oid, boolean mayHaveBroughtRows) {}
+    /**
+     * @param mayHaveBroughtRows true if a later transaction than its first has attached it, or if its statistics count rows
+     * @param isLeaf false if it has partitions instead of a file
+     * @param newFileBy 0 while it has its first file; then the transaction that gave it the present one, or that altered it later
+     */
+    public record Partition(int oid, boolean mayHaveBroughtRows, boolean isLeaf, int newFileBy) {}
 
     public enum Presence {
         PUBLISHED,

@@ -112,9 +112,15 @@ final class PgTableShapes {
 
     private static List<TableShape.Partition> partitions(ResultSet row) throws SQLException {
         Set<Integer> attached = Set.copyOf(numbers(row, "attached"));
-        return numbers(row, "partitions").stream()
-                .map(oid -> new TableShape.Partition(oid, attached.contains(oid)))
-                .toList();
+        List<Integer> oids = numbers(row, "partitions");
+        Long[] xids = (Long[]) row.getArray("new_file_xids").getArray();
+        List<TableShape.Partition> partitions = new ArrayList<>();
+        for (int i = 0; i < oids.size(); i++) {
+            boolean isLeaf = xids[i] != null;
+            partitions.add(new TableShape.Partition(
+                    oids.get(i), attached.contains(oids.get(i)), isLeaf, isLeaf ? xids[i].intValue() : 0));
+        }
+        return partitions;
     }
 
     private static List<TableVersion.Ancestor> ancestors(ResultSet row) throws SQLException {

@@ -70,7 +70,7 @@ final class TableShapeSql {
                    (select cast(oid as bigint) from pg_database where datname = current_database()) as database, shape.*
             from (select) once left join wanted on true left join lateral (
                 select cast(c.oid as bigint) as oid, wanted.published, c.relreplident, c.relkind = 'p' as partitioned,
-                       leaves.files, leaves.partitions, leaves.attached,
+                       leaves.files, leaves.partitions, leaves.attached, leaves.new_file_xids,
                        (select bytes{nspname} from pg_namespace where oid = c.relnamespace) as schema, bytes{c.relname} as name,
                        array(select cast(unnest((cast(indkey as int2[]))[0 : indnkeyatts - 1]) as bigint)
                              from pg_index where indrelid = c.oid and indisprimary) as primary_key,
@@ -91,6 +91,10 @@ final class TableShapeSql {
                         select unnest(array(select inhrelid from pg_inherits where inhparent = down.oid)) from down where c.relkind = 'p')
                     select array_agg(oid) as oids, cast(sum(cast(file as bigint) - cast(oid as bigint)) as bigint) as files,
                            array(select cast(oid as bigint) from down where oid <> c.oid order by 1) as partitions,
+                           array(select (select case when relfilenode = oid then 0
+                                                     when relfilenode <> 0 then cast(cast(xmin as text) as bigint) end
+                                         from pg_class where oid = down.oid)
+                                 from down where oid <> c.oid order by down.oid) as new_file_xids,
                            array(select cast(oid as bigint) from down where oid <> c.oid and (
                                (select xmin from pg_inherits where inhrelid = down.oid)
                                    <> (select xmin from pg_attribute where attrelid = down.oid and attname = 'tableoid')

@@ -6,6 +6,7 @@ import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.TableChange;
+import dev.penstock.storage.model.TableOrigin;
 import dev.penstock.storage.model.TableVersion;
 import java.util.Optional;
 
@@ -22,9 +23,15 @@ record Migration(Optional<TableVersion> before, TableVersion after) {
     boolean needsVersion() {
         return before.filter(was -> was.origin().catalog() == after.origin().catalog()
                         && was.origin().attributes().equals(after.origin().attributes())
-                        && was.origin().partitions().equals(after.origin().partitions())
+                        && hasSamePartitions(was.origin(), after.origin())
                         && was.equals(NextVersion.copy(after, was.number(), after.state(), was.origin())))
                 .isEmpty();
+    }
+
+    /** Their files count too, because the next leader tells a truncated partition by them. */
+    private static boolean hasSamePartitions(TableOrigin was, TableOrigin now) {
+        return was.partitions().equals(now.partitions())
+                && (now.partitions().oids().isEmpty() || was.files() == now.files());
     }
 
     ChangeEvent event(SourcePosition at, long commitMicros, int xid) {

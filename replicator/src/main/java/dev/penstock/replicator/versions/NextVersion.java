@@ -247,10 +247,10 @@ final class NextVersion {
                 idBase,
                 settled.map(TableShape::files).orElse(lastOrigin.files()),
                 settled.map(shape -> shape.alterations(lastAttribute)).orElse(lastOrigin.alterations()),
-                partitions());
+                partitions(settled));
     }
 
-    private Partitions partitions() {
+    private Partitions partitions(Optional<TableShape> settled) {
         Partitions was = last.map(version -> version.origin().partitions()).orElse(Partitions.NONE);
         List<TableShape.Partition> now = seen.catalog()
                 .table(seen.relation().oid())
@@ -263,7 +263,24 @@ final class NextVersion {
         List<Integer> oids = now.stream().map(TableShape.Partition::oid).toList();
         boolean attached = comparable.isPresent()
                 && now.stream().anyMatch(one -> one.mayHaveBroughtRows() && !known.contains(one.oid()));
-        boolean removed = !Set.copyOf(oids).containsAll(known);
+        boolean removed = !Set.copyOf(oids).containsAll(known)
+                || settled.filter(shape -> mayHaveTruncatedPartition(shape, known))
+                        .isPresent();
         return new Partitions(oids, was.attachments() + (attached ? 1 : 0), was.removals() + (removed ? 1 : 0));
+    }
+
+    /**
+     * Postgres sends nothing for the TRUNCATE of a partition, which shows only by its new file. A TRUNCATE or a rewrite of the root gives
+     * all leaves their new files in one transaction. With a single leaf the two truncates look the same.
+     */
+    private boolean mayHaveTruncatedPartition(TableShape shape, Set<Integer> known) {
+        if (comparable.isEmpty() || shape.partitions().isEmpty() || shape.files() == lastOrigin.files()) {
+            return false;
+        }
+        List<Integer> xids = shape.partitions().stream()
+                .filter(one -> one.isLeaf() && (known.contains(one.oid()) || one.newFileBy() != 0))
+                .map(TableShape.Partition::newFileBy)
+                .toList();
+        return xids.size() == 1 ? !isRewritten(shape) : Set.copyOf(xids).size() > 1;
     }
 }

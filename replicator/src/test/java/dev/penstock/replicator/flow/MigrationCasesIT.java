@@ -202,6 +202,45 @@ class MigrationCasesIT extends PostgresTestBase {
     }
 
     @Test
+    void shouldTellOfATruncatedPartitionBecausePostgresDoesNot() throws SQLException {
+        publishPartitions();
+        String removed = "r: partition_removed";
+
+        source.sql("truncate one");
+        expect(removed);
+        source.sql("begin", "truncate two", "insert into r values (2)", "analyze two", "commit");
+        expect(removed, removed, "insert");
+        whileAway("truncate others");
+        expect(removed, removed, "insert", removed);
+    }
+
+    @Test
+    void shouldNotTakeATruncateOrARewriteOfTheRootForALostPartition() throws SQLException {
+        publishPartitions();
+
+        source.sql("truncate r", "insert into r values (1)");
+        expect("truncate", "insert");
+        whileAway("grant select on one to public", "insert into r values (2)");
+        expect("truncate", "insert", "insert");
+        whileAway("truncate r", "create table four partition of r for values in (4)", "insert into r values (4)");
+        expect("truncate", "insert", "insert", "truncate", "insert");
+        source.sql("alter table r alter v type text using upper(v)");
+        expect("truncate", "insert", "insert", "truncate", "insert", "r: table_rewritten");
+    }
+
+    private void publishPartitions() throws SQLException {
+        source.sql(
+                "create table r (id int primary key, v text) partition by list (id)",
+                "create table one partition of r for values in (1)",
+                "create table others partition of r for values in (2, 3) partition by list (id)",
+                "create table two partition of others for values in (2)",
+                "create table three partition of others for values in (3)",
+                "insert into r values (1), (2), (3)");
+        replicator = source.publish("for table r with (publish_via_partition_root)");
+        awaitCatalog(() -> !source.log.tables().latest().isEmpty());
+    }
+
+    @Test
     void shouldFollowTheColumnListOfThePublication() throws SQLException {
         source.needs(15, "column lists");
         source.sql("create table t (id int primary key, a text, b text)");

@@ -23,7 +23,7 @@ public record TableChange(Kind kind, String column, String from, String to) {
         TABLE_REWRITTEN,
         /** Rows may have come without events. */
         PARTITION_ATTACHED,
-        /** A partition was detached or dropped, so rows may have gone without events. */
+        /** A partition was detached, dropped, truncated or rewritten, so rows may have gone without events. */
         PARTITION_REMOVED,
         ANCESTORS_CHANGED,
         /** Its type is in {@code from}. */

@@ -39,7 +39,7 @@ public record TableOrigin(
      *
      * @param oids those of all levels
      * @param attachments rises whenever a table that may have rows becomes a partition
-     * @param removals rises whenever a partition is detached or dropped
+     * @param removals rises whenever a partition is detached or dropped, or may have been truncated
      */
     public record Partitions(List<Integer> oids, int attachments, int removals) {
 

@@ -112,7 +112,8 @@ record TableDescription(
             case TABLE_DROPPED ->
                 hasSuccessor ? "An earlier table with this name was dropped." : "The table was dropped.";
             case PARTITION_ATTACHED -> "A partition was attached, so rows may have come without events.";
-            case PARTITION_REMOVED -> "A partition was detached or dropped, so rows may have gone without events.";
+            case PARTITION_REMOVED ->
+                "A partition was detached, dropped, truncated or rewritten, so rows may have gone without events.";
             case TABLE_REWRITTEN -> "The table was rewritten, so values may have changed without events.";
             case ANCESTORS_CHANGED -> "Its parent tables changed" + fromTo;
             case COLUMN_DROPPED -> "The column " + column + " was dropped.";

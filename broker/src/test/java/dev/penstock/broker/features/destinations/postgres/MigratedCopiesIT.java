@@ -157,6 +157,27 @@ class MigratedCopiesIT {
     }
 
     @Test
+    void shouldSayThatItKeepsTheRowsOfATruncatedPartition() throws Exception {
+        start("halves", "");
+        run("halves", """
+                create table t (id int primary key) partition by list (id);
+                create table public.first_half partition of t for values in (1);
+                create table public.second_half partition of t default;
+                alter publication penstock set (publish_via_partition_root);
+                alter publication penstock add table t;
+                insert into t values (1), (2)""");
+        awaitEqual("halves");
+
+        run("halves", "truncate public.first_half");
+
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(alerts()).contains("sink_stale", "a partition of halves.t"));
+        post("/v1/sinks/halves/verify", "{\"repair\":true}");
+        awaitEqual("halves");
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(alerts()).doesNotContain("halves.t"));
+    }
+
+    @Test
     void shouldSayThatItKeepsTheRowsOfATruncatedTable() throws Exception {
         start("emptied", "");
         run(
