@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.model.Lsn;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.sql.Connection;
@@ -29,7 +30,7 @@ class RecoveryIT {
     private static final class Switchable implements FakeReplicatedLog.Transport {
         enum Mode {
             DIRECT,
-            /** Applies commands, and loses the replies. */
+            /** Applies commands, and loses the reply to the next append. */
             SILENT,
             /** Neither applies nor replies. */
             STUCK
@@ -42,8 +43,12 @@ class RecoveryIT {
             return switch (mode) {
                 case DIRECT -> CompletableFuture.completedFuture(command.get());
                 case SILENT -> {
+                    T answer = command.get();
+                    if (!(answer instanceof ReplicatedLog.AppendOutcome)) {
+                        yield CompletableFuture.completedFuture(answer);
+                    }
                     mode = Mode.DIRECT;
-                    yield CompletableFuture.failedFuture(new TimeoutException("the answer was lost: " + command.get()));
+                    yield CompletableFuture.failedFuture(new TimeoutException("the answer was lost: " + answer));
                 }
                 case STUCK -> new CompletableFuture<>();
             };

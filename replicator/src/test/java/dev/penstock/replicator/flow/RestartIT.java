@@ -21,7 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -191,10 +191,8 @@ class RestartIT {
      */
     @Test
     void shouldGoOnWithinATransactionAfterAPromotion() throws Exception {
-        // given: half of a transaction is stored, and nothing else is pending
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> !log.publishedTables().isEmpty());
-        transport.left.set(1);
+        // given: half of a transaction is stored
+        transport.isHalted = () -> log.eventCount() > 0;
         sql("insert into t select g from generate_series(1, 60000) g");
         awaitEvents(1);
         SourceState half = log.state().orElseThrow();
@@ -204,7 +202,7 @@ class RestartIT {
         replicator.close();
         postgres.close();
         postgres = promoted();
-        transport.left.set(Integer.MAX_VALUE);
+        transport.isHalted = () -> false;
         lead(2);
 
         // then: each once, in order
@@ -219,15 +217,15 @@ class RestartIT {
         assertThat(log.state().orElseThrow().endsTransaction()).isTrue();
     }
 
-    /** Applies a number of commands, and then never replies again. */
+    /** While it is halted, it neither applies a command nor replies. */
     private static final class Halting implements FakeReplicatedLog.Transport {
-        private final AtomicInteger left = new AtomicInteger(Integer.MAX_VALUE);
+        private volatile BooleanSupplier isHalted = () -> false;
 
         @Override
         public <T> CompletableFuture<T> carry(Supplier<T> command) {
-            return left.getAndUpdate(n -> Math.max(0, n - 1)) > 0
-                    ? CompletableFuture.completedFuture(command.get())
-                    : new CompletableFuture<>();
+            return isHalted.getAsBoolean()
+                    ? new CompletableFuture<>()
+                    : CompletableFuture.completedFuture(command.get());
         }
     }
 
