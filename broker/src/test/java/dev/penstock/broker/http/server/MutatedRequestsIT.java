@@ -118,7 +118,9 @@ class MutatedRequestsIT {
 
     private static Stream<String> withoutWaits(Example example) {
         ApiDocument.Operation operation = example.operation();
-        String path = operation.path().replace("{group}", "orders").replace("{stream}", "main");
+        // A wait for a group blocks even without parameters, unless the group does not exist.
+        String group = operation.path().endsWith("/wait") ? "absent" : "orders";
+        String path = operation.path().replace("{group}", group).replace("{stream}", "main");
         String query = Stream.of(example.target().split("[?&]", -1))
                 .skip(1)
                 .filter(parameter -> !WAITS.contains(parameter.split("=", 2)[0]))
