@@ -24,6 +24,9 @@ final class BuilderThread {
     private final ChunkSize chunkSize = new ChunkSize();
     private volatile boolean closed;
 
+    /** The revision of the last turn. A failure says nothing about a later one, which may be its repair. */
+    private long triedRevision;
+
     BuilderThread(DocumentState state, Ports ports) {
         this.name = state.name();
         this.id = state.id();
@@ -77,6 +80,7 @@ final class BuilderThread {
     private void build() throws SourceFault, BackfillRefused, InterruptedException {
         Builder builder = null;
         for (Optional<DocumentState> state = stored(); state.isPresent(); state = stored()) {
+            triedRevision = state.get().revision();
             long restNanos;
             try {
                 if (builder == null) {
@@ -103,7 +107,8 @@ final class BuilderThread {
         try {
             ports.source().end();
             outbox().reset();
-            Optional<Progress> progress = stored().map(state -> new Progress(state, ports));
+            Optional<Progress> progress = stored().filter(state -> state.revision() == triedRevision)
+                    .map(state -> new Progress(state, ports));
             if (progress.isPresent() && progress.get().report(isBroken, text)) {
                 LOG.warn(
                         "The documents {} are not being built: {}",

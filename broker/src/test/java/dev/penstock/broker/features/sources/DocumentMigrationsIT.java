@@ -6,6 +6,9 @@ import dev.penstock.storage.command.DocumentCommand;
 import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.TableName;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.Statement;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +53,28 @@ class DocumentMigrationsIT extends DocumentsTestBase {
                 "alter table items rename purchase_id to order_id");
         assertEqualTo(ORDERS_IN_SQL);
         assertThat(state().progress().problem()).isEmpty();
+    }
+
+    @Test
+    void shouldNotBlameADefinitionForTheFailureOfTheOneThatItReplaces() throws Exception {
+        build(ORDERS);
+        sql("begin", "alter table items rename order_id to purchase_id");
+        try (Connection observer = connect();
+                Statement statement = observer.createStatement()) {
+            await(() -> {
+                try (ResultSet blockedBuilder = statement.executeQuery(
+                        "select from pg_stat_activity where wait_event_type = 'Lock' and query like '%limit 0%'")) {
+                    return blockedBuilder.next();
+                }
+            });
+        }
+
+        define(root("orders"), 0);
+        sql("commit");
+
+        await(() -> state().progress().isBroken() || !state().isBuilding());
+        assertThat(state().progress().isBroken()).isFalse();
+        assertEqualTo("select to_jsonb(o) from orders o");
     }
 
     @Test
