@@ -11,13 +11,22 @@ const changes = (tab) => tab.getByRole('list', {name: 'Changes of the cluster'})
 const samples = ({times, series}) =>
     times.map((time, index) => ({time, events: series.events?.[index]})).filter(({events}) => events !== null);
 
+/** The demo chooses the node of its link when it starts, and a busy machine may have caused elections since. @param {World} world */
+async function atAFollower(world) {
+    const demo = world.demo();
+    const leader = await until('a leader', async () => (await api(demo, 'GET', 'cluster')).leader);
+    const follower = demo.nodes.find(({id}) => id !== leader);
+    assert.ok(follower);
+    return {...world, demo: () => ({...demo, console_url: `${follower.http}/console/#key=${demo.token}`})};
+}
+
 /** @type {Scene} */
 async function replaceTheLeader(tab, demo) {
     await sees(tab, 'All 3 nodes are in step');
     const {leader, term} = await api(demo, 'GET', 'cluster');
     const before = await until('a sample', async () => samples(await api(demo, 'GET', 'stats')).at(-3));
     const victim = demo.nodes.find(({id}) => id === leader);
-    assert.ok(victim && !demo.console_url.startsWith(victim.http), 'the link leads to a follower');
+    assert.ok(victim && !demo.console_url.startsWith(victim.http), 'a follower serves the page');
 
     process.kill(victim.pid, 'SIGKILL');
 
@@ -62,7 +71,7 @@ async function loseTheOwnNode(tab, demo) {
 
 /** @param {World} world */
 export function clusterSuite(world) {
-    it('should show a killed leader being replaced', () => play(world, replaceTheLeader));
+    it('should show a killed leader being replaced', async () => play(await atAFollower(world), replaceTheLeader));
     it('should show that the logs agree, and transfer the leadership', () => play(world, transfer));
     it('should continue when its own node is back', () => play(world, loseTheOwnNode));
 }

@@ -1,15 +1,16 @@
 // The console in Chromium, on real nodes and a real Postgres. All suites share one demo, because starting it takes longest.
+import assert from 'node:assert/strict';
 import {mkdtempSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
-import {after, before, describe} from 'node:test';
+import {after, before, describe, it} from 'node:test';
 import {accessSuite} from './access.js';
 import {backupsSuite} from './backups.js';
 import {clusterSuite} from './cluster.js';
 import {consumersSuite} from './consumers.js';
 import {documentsSuite} from './documents.js';
 import {eventsSuite} from './events.js';
-import {freePorts, startDemo} from './programs.js';
+import {api, freePorts, startDemo} from './programs.js';
 import {snippetsSuite} from './snippets.js';
 import {launch} from './tab.js';
 import {tutorialsSuite} from './tutorials.js';
@@ -32,6 +33,12 @@ describe('the console', () => {
     after(async () => {
         await Promise.all([world.browser?.close(), demo?.stop()]);
         rmSync(world.directory, {recursive: true, force: true});
+    });
+
+    it('should get a link to a follower from the demo', async () => {
+        const {nodes, console_url: link} = world.demo();
+        const {leader} = await api(world.demo(), 'GET', 'cluster');
+        assert.ok(nodes.some(({id, http}) => id !== leader && link.startsWith(http)));
     });
 
     describe('on a node without a source', () => walkSuite(world));
