@@ -13,8 +13,9 @@ export const PATIENCE_MILLIS = 120_000;
 
 const LAUNCHER = fileURLToPath(new URL('../../../../../penstock', import.meta.url));
 
-/** With -Xshare the launcher does not record the classes of a node, which takes longer than it saves here. */
-const ENVIRONMENT = {...process.env, PENSTOCK_NO_BUILD: '1', PENSTOCK_JAVA_OPTS: '-XX:TieredStopAtLevel=1 -Xshare:auto'};
+/** Nodes use a record of their classes if there is one. To make it takes longer than it saves here. */
+const ENVIRONMENT = {...process.env, PENSTOCK_NO_BUILD: '1', PENSTOCK_NO_RECORDING: '1',
+    PENSTOCK_JAVA_OPTS: '-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m'};
 
 /** @typedef {{postgres: string, token: string, console_url: string, nodes: {id: string, http: string, pid: number}[]}} DemoInfo */
 
@@ -37,9 +38,12 @@ export async function listen(server, port = 0) {
     return /** @type {import('node:net').AddressInfo} */ (server.address()).port;
 }
 
-/** A port with all the neighbours that the demo, a single node and an endpoint take. It is below those of outgoing connections. */
+/**
+ * A port with all the neighbours that the demo, a single node and an endpoint take. Some are bound minutes later, so they lie above
+ * those that FreePorts.java gives to the tests beside these, and below those of outgoing connections.
+ */
 export async function freePorts() {
-    for (let first = 28_400; ; first += 200) {
+    for (let first = 30_400; ; first += 200) {
         const probes = [0, 1, 2, 10, 20, 50, 100, 101, 102, 110].map((distance) => ({server: createServer(), port: first + distance}));
         const results = await Promise.allSettled(probes.map(({server, port}) => listen(server, port)));
         await Promise.all(probes.map(({server}) => new Promise((closed) => server.close(closed))));
