@@ -32,7 +32,7 @@ enum Sabotage {
     /** The machine does not compare the generation and the read position of a plan with the group's. */
     APPLY_STALE_PLANS(" grant"),
     /** The machine does not compare the plan version: what was planned under another filter, or before a pause, is done. */
-    APPLY_OLD_PLAN_VERSIONS("[plan version of a grant", 1),
+    APPLY_OLD_PLAN_VERSIONS("[plan version of a grant", 52),
     /** The planner evaluates that the last event of a grant does not match. */
     SKIP_A_MATCH("is skipped for ever, but it matches", 3),
     /** Messages go out as soon as their grant is proposed. */
@@ -46,11 +46,11 @@ enum Sabotage {
     /** A client is told that it is done as soon as its ack is proposed: a change of leaders forgets it. */
     ACK_EARLY("but a client had been told", 3),
     /** A client whose ack has an unknown outcome is told that it is done. */
-    ACK_UNKNOWN_IS_OK("but a client had been told", 23),
+    ACK_UNKNOWN_IS_OK("but a client had been told", 26),
     /** A lease that is extended ends at once. */
     CUT_EXTENDS("before the lease on it ends", 2),
     /** A release counts as a delivery. */
-    COUNT_RELEASES("[deliveries of", 1),
+    COUNT_RELEASES("[deliveries of", 2),
 
     // ---- dead letters ----
     /** The machine lets no message die. */
