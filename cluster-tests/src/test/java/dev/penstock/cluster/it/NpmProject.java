@@ -32,8 +32,8 @@ final class NpmProject {
     private static final Set<String> NOT_SOURCES = Set.of("node_modules", "build", "dist");
     private static final String LOCK = "package-lock.json";
 
-    /** A suite's whole time depends on the machine and on the tests beside it, so only a silent command counts as stuck. */
-    private static final Duration LONGEST_SILENCE = Duration.ofMinutes(10);
+    /** Twice what the console's suites need beside other tests on a slow machine. */
+    private static final Duration PATIENCE = Duration.ofMinutes(40);
 
     private final Path sources;
     private final Path directory;
@@ -140,29 +140,16 @@ final class NpmProject {
                 .redirectOutput(log.toFile())
                 .start();
         String what = String.join(" ", command) + " in " + directory;
-        if (!awaitExitWhilePrinting(process, log)) {
+        if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly().waitFor();
-            throw new IOException(what + " was killed, because it printed nothing for " + LONGEST_SILENCE.toMinutes()
-                    + " minutes: " + Files.readString(log));
+            throw new IOException(
+                    what + " was killed after " + PATIENCE.toMinutes() + " minutes: " + Files.readString(log));
         }
         if (process.exitValue() != 0) {
             throw new IOException(what + " exited with " + process.exitValue() + ": " + Files.readString(log));
         }
         Files.delete(log);
-    }
-
-    /** Returns false if the process still runs, and its log has stopped growing. */
-    private static boolean awaitExitWhilePrinting(Process process, Path log) throws IOException, InterruptedException {
-        long printed = 0;
-        while (!process.waitFor(LONGEST_SILENCE.toSeconds(), TimeUnit.SECONDS)) {
-            long size = Files.size(log);
-            if (size == printed) {
-                return false;
-            }
-            printed = size;
-        }
-        return true;
     }
 
     /** Runs the command and wraps its exceptions, for use in a future. */
