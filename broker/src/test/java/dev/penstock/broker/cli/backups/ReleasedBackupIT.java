@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.broker.cli.CliRun;
 import dev.penstock.broker.cli.common.CliEnvironment;
+import dev.penstock.client.ClusterInfo;
 import dev.penstock.client.Event;
 import dev.penstock.client.Message;
 import dev.penstock.client.PenstockClient;
@@ -18,42 +19,73 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** This version restores a backup that the program of a release wrote. The README beside the files describes what it has. */
+/** This version restores the backups that the programs of releases wrote. The README beside the files describes what they have. */
 @Tag("slow")
 class ReleasedBackupIT {
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Path RELEASE =
-            Path.of("src/test/resources/released/56aa7724").toAbsolutePath();
+    private static final Path RELEASES = Path.of("src/test/resources/released").toAbsolutePath();
     private static final Map<String, String> SECRETS = Map.of(
-            "HOOK_SECRET", "whsec_" + "h".repeat(32), "COPY_PASSWORD", "c".repeat(16), "VIEWER_SECRET", "v".repeat(16));
+            "HOOK_SECRET", "whsec_" + "h".repeat(32),
+            "COPY_PASSWORD", "c".repeat(16),
+            "SINK_SECRET", "k".repeat(16),
+            "VIEWER_SECRET", "v".repeat(16));
 
     @TempDir
     Path directory;
 
     @Test
-    void shouldRestoreAllThatTheReleaseHad() throws Exception {
+    void shouldRestoreABackupWithoutAHistory() throws Exception {
+        assertRestored(
+                "56aa7724",
+                client -> assertThat(client.cluster().history().ancestors())
+                        .singleElement()
+                        .matches(parent -> parent.id() == null));
+    }
+
+    @Test
+    void shouldRestoreABackupWithAHistoryTableVersionsAndDocuments() throws Exception {
+        assertRestored("ecf96aaf", client -> {
+            assertThat(client.cluster().history().ancestors())
+                    .extracting(ClusterInfo.Ancestor::id)
+                    .containsExactly("2369e045-849a-4b91-bc40-421bcb8d4a03");
+            assertThat(receive(client, "documents"))
+                    .as("the documents from before and after the migration")
+                    .extracting(Event::action)
+                    .containsExactly("insert", "insert", "insert", "insert", "read", "read", "read", "delete");
+            assertThat(receive(client, "masked"))
+                    .filteredOn(event -> event.action().equals("update"))
+                    .as("the masked column under the name that the migration gave it")
+                    .extracting(event -> event.row().path("remark").asText())
+                    .containsExactly("***");
+        });
+    }
+
+    /** Restores the backup of a release and starts one node. Checks what all these backups have, and then {@code further}. */
+    private void assertRestored(String release, Consumer<PenstockClient> further) throws Exception {
         // given
+        Path files = RELEASES.resolve(release);
         BackupNodes nodes = new BackupNodes(directory);
         String config = nodes.configure("new", "new", BackupNodes.MASTER_KEY);
         JsonNode responses =
-                JSON.readTree(RELEASE.resolve("backup-responses.json").toFile());
+                JSON.readTree(files.resolve("backup-responses.json").toFile());
 
         // when
         succeed(CliRun.of(
-                directory, "backup", "restore", RELEASE.resolve("backup").toString(), "--config", config));
+                directory, "backup", "restore", files.resolve("backup").toString(), "--config", config));
 
         // then
         nodes.withNode(config, cli -> {
             PenstockClient client =
                     new PenstockClient(URI.create(cli.environment().get("PENSTOCK_URL")), BackupNodes.TOKEN);
             responses.forEachEntry((path, released) -> assertKept(path, released, get(client, path)));
-            assertSameSettingsAndSecrets(cli);
-            assertThat(client.cluster().history().ancestors()).singleElement().matches(parent -> parent.id() == null);
+            assertSameSettingsAndSecrets(
+                    cli, files.resolve("backup-resources.yaml").toString());
             assertThat(receive(client, "workers"))
                     .as("the events that are neither acknowledged nor leased")
                     .extracting(Event::action)
@@ -62,13 +94,13 @@ class ReleasedBackupIT {
                     .as("the dead letter of the group with a mask")
                     .extracting(event -> event.row().path("note").asText())
                     .containsExactly("***");
+            further.accept(client);
         });
     }
 
-    private void assertSameSettingsAndSecrets(CliEnvironment cli) {
+    private void assertSameSettingsAndSecrets(CliEnvironment cli, String file) {
         Map<String, String> variables = new HashMap<>(cli.environment());
         variables.putAll(SECRETS);
-        String file = RELEASE.resolve("backup-resources.yaml").toString();
 
         CliRun plan = CliRun.of(
                 new CliEnvironment(variables, directory), "plan", "-f", file, "--prune", "--detailed-exitcode");

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 class ReceiptHandlesTest {
 
     private static final String RECEIPT = "AQAAAAMAAAAAAAAAAgAAAAAAAABjAAAABQAAAAAAABJn75MnHO7M3YktUkdC";
+    private static final String RUN = "AgAAAAMAAAAAAAAAAgAAAAAAAABjAAAABQAAAAAAABJnAASs8PyFULqT4JxedZ4.";
 
     private final ReceiptHandles receiptHandles = new ReceiptHandles("a secret of the cluster");
 
@@ -20,6 +21,13 @@ class ReceiptHandlesTest {
         // then
         assertThat(receipt).isEqualTo(RECEIPT);
         assertThat(receiptHandles.open(receipt)).contains(new ReceiptHandles.Opened(3, 2, new LeaseRef(4711, 99, 5)));
+    }
+
+    /** During an upgrade a node of one version opens the receipts that a node of another has made. */
+    @Test
+    void shouldMakeTheReleasedReceiptsOfARun() {
+        assertThat(receiptHandles.sealRun(3, 2, new LeaseRef(4711, 99, 5), 4)).isEqualTo(RUN);
+        assertThat(receiptHandles.open(RUN + "0")).contains(new ReceiptHandles.Opened(3, 2, new LeaseRef(4711, 99, 5)));
     }
 
     @Test

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** During an upgrade nodes of two versions tell each other who they are and what they hold: in the released lines. */
 class ReleasedTextsTest {
@@ -70,10 +72,11 @@ class ReleasedTextsTest {
         assertThat(SourceLine.decode(released)).isEqualTo(line);
     }
 
-    @Test
-    void shouldReadTheReleasedStatusAndAlertsOfALeaderAndWriteThemUnchanged() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"status-56aa7724.txt", "status-ecf96aaf.txt"})
+    void shouldReadTheReleasedStatusAndAlertsOfALeaderAndWriteThemUnchanged(String file) throws IOException {
         Map<String, String> released =
-                KeyValueLines.decode(Files.readAllBytes(Path.of("src/test/resources/golden/status-56aa7724.txt")));
+                KeyValueLines.decode(Files.readAllBytes(Path.of("src/test/resources/golden", file)));
 
         Map<String, String> written = new HashMap<>(StatusLines.write(StatusLines.read(released)));
         LeaderAlerts.read(released, 0).orElseThrow().write(written, 0);
