@@ -1,7 +1,7 @@
 # A Penstock node, built from the archive:
-#   mvn -DskipTests package && docker build -t penstock:0.3.0 deploy
+#   mvn -DskipTests package && docker build -t penstock:0.4.0 deploy
 FROM eclipse-temurin:25-jre-noble
-ARG VERSION=0.3.0
+ARG VERSION=0.4.0
 ARG TARGETARCH
 LABEL org.opencontainers.image.title=Penstock \
       org.opencontainers.image.version=$VERSION \
