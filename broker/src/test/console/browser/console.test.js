@@ -1,53 +1,65 @@
-// The console in Chromium, on real nodes and a real Postgres. All suites share one demo, because starting it takes longest.
+// The console in Chromium, on real nodes and a real Postgres. The suites share nodes and tabs, because starting them costs most.
+// Those of the demo's cluster run beside those of single nodes, which share only Postgres with them.
 import assert from 'node:assert/strict';
-import {mkdtempSync, rmSync} from 'node:fs';
-import {tmpdir} from 'node:os';
-import {join} from 'node:path';
+import {rmSync} from 'node:fs';
 import {after, before, describe, it} from 'node:test';
-import {accessSuite} from './access.js';
-import {backupsSuite} from './backups.js';
-import {clusterSuite} from './cluster.js';
-import {consumersSuite} from './consumers.js';
-import {documentsSuite} from './documents.js';
-import {eventsSuite} from './events.js';
-import {api, freePorts, startDemo} from './programs.js';
-import {snippetsSuite} from './snippets.js';
-import {launch} from './tab.js';
-import {tutorialsSuite} from './tutorials.js';
-import {walkSuite} from './walk.js';
+import {access} from './access.js';
+import {BACKUP_SETTINGS, backups, noBackups} from './backups.js';
+import {cluster} from './cluster.js';
+import {consumers} from './consumers.js';
+import {documents} from './documents.js';
+import {events} from './events.js';
+import {api, demoInfo, DIRECTORY, PORT, startDemo, startNode, stopDemo} from './programs.js';
+import {snippets} from './snippets.js';
+import {launch, signIn, stage} from './tab.js';
+import {tutorials} from './tutorials.js';
+import {walk} from './walk.js';
 
-describe('the console', () => {
-    const world = /** @type {World} */ ({});
-    /** @type {ReturnType<typeof startDemo> | undefined} */
+const browser = await launch();
+
+/** Declares suites that run in this order in one tab. @param {() => Promise<Target>} find @param {Record<string, Suite>} suites */
+function inOneTab(find, suites) {
+    const play = stage(browser);
+    for (const [name, suite] of Object.entries(suites)) {
+        describe(name, () => Object.entries(suite).forEach(([title, scene]) => it(title, (context) => play(async (tab) => {
+            const target = await find();
+            await signIn(tab, target);
+            await scene(tab, target, context);
+        }))));
+    }
+}
+
+/** The first test that runs starts the node. @param {number} port @param {string} settings @param {Record<string, Suite>} suites */
+function onANode(port, settings, suites) {
+    /** @type {ReturnType<typeof startNode> | undefined} */
+    let node;
+    after(async () => (await node)?.stop());
+    inOneTab(async () => (await (node ??= startNode(port, settings))).target(), suites);
+}
+
+describe('the console', {concurrency: 2}, () => {
+    /** @type {Target} */
     let demo;
-
-    before(async () => {
-        world.directory = mkdtempSync(join(tmpdir(), 'penstock-console-'));
-        world.port = await freePorts();
-        demo = startDemo(world.directory, world.port);
-        world.demo = demo.info;
-        world.browser = await launch();
-        await demo.ready();
-    });
-
+    before(async () => (demo = await startDemo()));
     after(async () => {
-        await Promise.all([world.browser?.close(), demo?.stop()]);
-        rmSync(world.directory, {recursive: true, force: true});
+        await Promise.all([browser.close(), stopDemo()]);
+        rmSync(DIRECTORY, {recursive: true, force: true});
     });
 
-    it('should get a link to a follower from the demo', async () => {
-        const {nodes, console_url: link} = world.demo();
-        const {leader} = await api(world.demo(), 'GET', 'cluster');
-        assert.ok(nodes.some(({id, http}) => id !== leader && link.startsWith(http)));
+    describe('on a cluster', {concurrency: 1}, () => {
+        it('should get a link to a follower from the demo', async () => {
+            const {leader} = await api(demo, 'GET', 'cluster');
+            assert.ok(demoInfo().nodes.some(({id, http}) => id !== leader && demo.console_url.startsWith(http)));
+        });
+        // The events come late, because every later search would read the one of 16 MiB. The last suite kills nodes.
+        inOneTab(async () => demo, {
+            'with other keys': access, 'with groups': consumers, 'with programs to copy': snippets, 'with documents': documents,
+            'without backups': noBackups, 'with events': events, 'with a cluster that changes': cluster,
+        });
     });
 
-    describe('on a node without a source', () => walkSuite(world));
-    describe('with the tutorials of others', () => tutorialsSuite(world));
-    describe('with events', () => eventsSuite(world));
-    describe('with groups', () => consumersSuite(world));
-    describe('with programs to copy', () => snippetsSuite(world));
-    describe('with other keys', () => accessSuite(world));
-    describe('with documents', () => documentsSuite(world));
-    describe('with backups', () => backupsSuite(world));
-    describe('with a cluster that changes', () => clusterSuite(world));
+    describe('on a single node', {concurrency: 1}, () => {
+        describe('that is new', () => onANode(PORT + 10, '', {'without a source': walk, 'with the tutorials of others': tutorials}));
+        describe('that has a schedule', () => onANode(PORT + 11, BACKUP_SETTINGS, {'with backups': backups}));
+    });
 });

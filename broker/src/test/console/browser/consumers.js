@@ -1,18 +1,15 @@
 // What an operator does to a group.
 import assert from 'node:assert/strict';
-import {it} from 'node:test';
 import {api, sql} from './programs.js';
-import {assertAccessible, play, press, sees, tick, type, visit} from './tab.js';
+import {assertAccessible, confirm, press, pressAndConfirm, sees, tick, type, visit} from './tab.js';
 
-/** @typedef {import('./programs.js').DemoInfo} DemoInfo */
-
-/** A group that has three rows of its own. @param {DemoInfo} demo @param {string} name @param {object} [settings] */
+/** A group that has three rows of its own. @param {Target} demo @param {string} name @param {object} [settings] */
 async function groupWithRows(demo, name, settings) {
     await api(demo, 'POST', 'groups', {name, filter: {where: `record.status == '${name}'`}, visibility_timeout: '1h', ...settings});
     await sql(demo.postgres, `insert into orders (status, note) values ('${name}', 'one'), ('${name}', 'two'), ('${name}', 'three')`);
 }
 
-/** @param {DemoInfo} demo @param {string} name @param {number} count */
+/** @param {Target} demo @param {string} name @param {number} count */
 async function receive(demo, name, count) {
     /** @type {{receipt: string, event: {record?: {note: string}, note?: string}}[]} */
     const messages = [];
@@ -24,105 +21,94 @@ async function receive(demo, name, count) {
     return {receipts: messages.map(({receipt}) => receipt), notes: messages.map(({event}) => (event.record ?? event).note).sort()};
 }
 
-/** @type {Scene} */
-async function seek(tab, demo) {
-    await groupWithRows(demo, 'replayed');
-    await api(demo, 'POST', 'groups/replayed/ack', {receipts: (await receive(demo, 'replayed', 3)).receipts});
-    await press(tab, 'Groups');
-    await type(tab, 'Name', 'PLAY');
-    await sees(tab, '1 to 1 of 1');
-    await assertAccessible(tab);
-    await press(tab, 'replayed');
-    await press(tab, 'Seek');
-    await tick(tab, /^The beginning/);
-    await sees(tab, '3 events will be delivered again.');
-    await sees(tab, 'penstock groups seek replayed --to earliest');
-    await press(tab.getByRole('dialog'), 'Seek');
-    await sees(tab, 'replayed continues at offset 0.');
-    assert.deepEqual((await receive(demo, 'replayed', 3)).notes, ['one', 'three', 'two']);
-    await assertAccessible(tab);
-}
+/** @type {Suite} */
+export const consumers = {
+    async 'should seek a group after a preview'(tab, demo) {
+        await groupWithRows(demo, 'replayed');
+        await api(demo, 'POST', 'groups/replayed/ack', {receipts: (await receive(demo, 'replayed', 3)).receipts});
+        await press(tab, 'Groups');
+        await type(tab, 'Name', 'PLAY');
+        await sees(tab, '1 to 1 of 1');
+        await assertAccessible(tab);
+        await press(tab, 'replayed');
+        await press(tab, 'Seek');
+        await tick(tab, /^The beginning/);
+        await sees(tab, '3 events will be delivered again.');
+        await sees(tab, 'penstock groups seek replayed --to earliest');
+        await confirm(tab, 'Seek');
+        await sees(tab, 'replayed continues at offset 0.');
+        assert.deepEqual((await receive(demo, 'replayed', 3)).notes, ['one', 'three', 'two']);
+        await assertAccessible(tab);
+    },
 
-/** @type {Scene} */
-async function redrive(tab, demo) {
-    await groupWithRows(demo, 'failing', {max_deliveries: 1});
-    await api(demo, 'POST', 'groups/failing/nack', {receipts: (await receive(demo, 'failing', 3)).receipts, error: '<b>no card</b>'});
-    await visit(tab, '#/consumers/failing?tab=dead-letters');
-    await sees(tab.getByRole('row').nth(3), '<b>no card</b>');
-    await assertAccessible(tab);
-    await press(tab.getByRole('row', {name: /two/}), /^Show/);
-    await sees(tab, /^Dead letter \d/);
-    const back = await tab.getByRole('link', {name: 'All dead letters'}).elementHandle();
-    await press(tab, /^Redrive event/);
-    await sees(tab, 'This dead letter is gone');
-    assert.ok(await back?.evaluate((link) => link.isConnected), 'the link stays, so that it can keep the focus');
-    assert.deepEqual((await receive(demo, 'failing', 1)).notes, ['two']);
-    await press(tab, 'All dead letters');
-    await sees(tab.getByRole('link', {name: /^Dead letters/}), '2');
-    await press(tab, 'Delete all');
-    await sees(tab, 'Delete 2 dead letters of failing?');
-    await press(tab.getByRole('dialog'), 'Delete all');
-    await sees(tab, 'There are no dead letters');
-}
+    async 'should show a dead letter with its error, and redrive it'(tab, demo) {
+        await groupWithRows(demo, 'failing', {max_deliveries: 1});
+        await api(demo, 'POST', 'groups/failing/nack', {receipts: (await receive(demo, 'failing', 3)).receipts, error: '<b>no card</b>'});
+        await visit(tab, '#/consumers/failing?tab=dead-letters');
+        await sees(tab.getByRole('row').nth(3), '<b>no card</b>');
+        await assertAccessible(tab);
+        await press(tab.getByRole('row', {name: /two/}), /^Show/);
+        await sees(tab, /^Dead letter \d/);
+        const back = await tab.getByRole('link', {name: 'All dead letters'}).elementHandle();
+        await press(tab, /^Redrive event/);
+        await sees(tab, 'This dead letter is gone');
+        assert.ok(await back?.evaluate((link) => link.isConnected), 'the link stays, so that it can keep the focus');
+        assert.deepEqual((await receive(demo, 'failing', 1)).notes, ['two']);
+        await press(tab, 'All dead letters');
+        await sees(tab.getByRole('link', {name: /^Dead letters/}), '2');
+        await press(tab, 'Delete all');
+        await sees(tab, 'Delete 2 dead letters of failing?');
+        await confirm(tab, 'Delete all');
+        await sees(tab, 'There are no dead letters');
+    },
 
-/** The messages of this group are bare rows. @type {Scene} */
-async function searchAndSelect(tab, demo) {
-    await groupWithRows(demo, 'sorted', {max_deliveries: 1, transform: {format: 'row'}});
-    await api(demo, 'POST', 'groups/sorted/nack', {receipts: (await receive(demo, 'sorted', 3)).receipts, error: 'Card declined'});
-    await visit(tab, '#/consumers/sorted?tab=dead-letters');
-    await sees(tab.getByRole('row').nth(3), 'Card declined');
-    await type(tab, 'Search the dead letters', 'THREE');
-    await sees(tab, 'Select the matches');
-    await press(tab, /^Show/);
-    await sees(tab, '"note": "three"');
-    await press(tab, 'All dead letters');
-    await tick(tab, /^Select event/);
-    await assertAccessible(tab);
-    await press(tab, 'Redrive selected');
-    await press(tab.getByRole('dialog'), 'Redrive selected');
-    await sees(tab, 'No dead letter matches');
-    assert.deepEqual((await receive(demo, 'sorted', 1)).notes, ['three']);
+    async 'should search dead letters, and redrive or delete the selected ones'(tab, demo) {
+        // The messages of this group are bare rows.
+        await groupWithRows(demo, 'sorted', {max_deliveries: 1, transform: {format: 'row'}});
+        await api(demo, 'POST', 'groups/sorted/nack', {receipts: (await receive(demo, 'sorted', 3)).receipts, error: 'Card declined'});
+        await visit(tab, '#/consumers/sorted?tab=dead-letters');
+        await sees(tab.getByRole('row').nth(3), 'Card declined');
+        await type(tab, 'Search the dead letters', 'THREE');
+        await sees(tab, 'Select the matches');
+        await press(tab, /^Show/);
+        await sees(tab, '"note": "three"');
+        await press(tab, 'All dead letters');
+        await tick(tab, /^Select event/);
+        await assertAccessible(tab);
+        await pressAndConfirm(tab, 'Redrive selected');
+        await sees(tab, 'No dead letter matches');
+        assert.deepEqual((await receive(demo, 'sorted', 1)).notes, ['three']);
 
-    const {token} = await api(demo, 'POST', 'keys', {scopes: ['view']});
-    await assert.rejects(api({...demo, token}, 'GET', 'groups/sorted/dead-letters?search=one'), /lacks the scope consume:sorted/);
+        const {token} = await api(demo, 'POST', 'keys', {scopes: ['view']});
+        await assert.rejects(api({...demo, token}, 'GET', 'groups/sorted/dead-letters?search=one'), /lacks the scope consume:sorted/);
 
-    await type(tab, 'Search the dead letters', 'declined');
-    await press(tab, 'Select the matches');
-    await press(tab, 'Delete selected');
-    await press(tab.getByRole('dialog'), 'Delete selected');
-    await sees(tab, '2 dead letters of sorted are deleted.');
-}
+        await type(tab, 'Search the dead letters', 'declined');
+        await press(tab, 'Select the matches');
+        await pressAndConfirm(tab, 'Delete selected');
+        await sees(tab, '2 dead letters of sorted are deleted.');
+    },
 
-/** @type {Scene} */
-async function repair(tab, demo) {
-    await groupWithRows(demo, 'stuck');
-    await api(demo, 'POST', 'groups/stuck/nack', {receipts: (await receive(demo, 'stuck', 3)).receipts, delay: '1h'});
-    await visit(tab, '#/consumers/stuck?tab=messages');
-    await press(tab.getByRole('row', {name: /one/}), /^Discard/);
-    await press(tab.getByRole('dialog'), 'Discard');
-    await sees(tab, /^Event \d+ is discarded/);
-    await assertAccessible(tab);
-    await press(tab, 'Retry all now');
-    await sees(tab, '2 messages can be delivered again.');
-    assert.deepEqual((await receive(demo, 'stuck', 2)).notes, ['three', 'two']);
-    await press(tab, 'Pause');
-    await sees(tab, 'penstock groups pause stuck');
-    assert.equal((await api(demo, 'GET', 'groups/stuck')).state, 'paused');
+    async 'should discard, retry and pause, and ask before it deletes'(tab, demo) {
+        await groupWithRows(demo, 'stuck');
+        await api(demo, 'POST', 'groups/stuck/nack', {receipts: (await receive(demo, 'stuck', 3)).receipts, delay: '1h'});
+        await visit(tab, '#/consumers/stuck?tab=messages');
+        await press(tab.getByRole('row', {name: /one/}), /^Discard/);
+        await confirm(tab, 'Discard');
+        await sees(tab, /^Event \d+ is discarded/);
+        await assertAccessible(tab);
+        await press(tab, 'Retry all now');
+        await sees(tab, '2 messages can be delivered again.');
+        assert.deepEqual((await receive(demo, 'stuck', 2)).notes, ['three', 'two']);
+        await press(tab, 'Pause');
+        await sees(tab, 'penstock groups pause stuck');
+        assert.equal((await api(demo, 'GET', 'groups/stuck')).state, 'paused');
 
-    await press(tab, 'Delete');
-    await sees(tab, 'Delete the group stuck?');
-    await tab.keyboard.press('Escape');
-    assert.equal(await tab.locator(':focus').innerText(), 'Delete');
-    await press(tab, 'Delete');
-    await press(tab.getByRole('dialog'), 'Delete');
-    await sees(tab, 'stuck is deleted.');
-    await assert.rejects(api(demo, 'GET', 'groups/stuck'), /UNKNOWN_GROUP/);
-}
-
-/** @param {World} world */
-export function consumersSuite(world) {
-    it('should seek a group after a preview', () => play(world, seek));
-    it('should show a dead letter with its error, and redrive it', () => play(world, redrive));
-    it('should search dead letters, and redrive or delete the selected ones', () => play(world, searchAndSelect));
-    it('should discard, retry and pause, and ask before it deletes', () => play(world, repair));
-}
+        await press(tab, 'Delete');
+        await sees(tab, 'Delete the group stuck?');
+        await tab.keyboard.press('Escape');
+        assert.equal(await tab.locator(':focus').innerText(), 'Delete');
+        await pressAndConfirm(tab, 'Delete');
+        await sees(tab, 'stuck is deleted.');
+        await assert.rejects(api(demo, 'GET', 'groups/stuck'), /UNKNOWN_GROUP/);
+    },
+};

@@ -1,10 +1,9 @@
 // From ticked tables to a definition that is built, changed and deleted.
 import assert from 'node:assert/strict';
-import {it} from 'node:test';
 import {api, sql} from './programs.js';
-import {assertAccessible, play, press, sees, tick, type} from './tab.js';
+import {assertAccessible, press, pressAndConfirm, sees, tick, type, unfold} from './tab.js';
 
-/** @type {Scene} */
+/** @param {Tab} tab @param {Target} demo */
 async function define(tab, demo) {
     await sql(demo.postgres, `create table artists (id bigint primary key, name text, fee int);
         create table albums (id int primary key, title text, artist_id bigint references artists);
@@ -22,7 +21,7 @@ async function define(tab, demo) {
     await tick(tab, /^tracks/);
     await sees(tab.getByRole('complementary'), /9007199254740993[^]*<b>Nina<\/b>[^]*Opening/);
     await sees(tab, 'CREATE INDEX CONCURRENTLY ON "public"."tracks" ("album_id");');
-    await tab.getByText('Columns of artists').press('Enter');
+    await unfold(tab, 'Columns of artists');
     await tick(tab, /^name$/);
     await assertAccessible(tab);
     await press(tab, 'Build the documents');
@@ -31,14 +30,14 @@ async function define(tab, demo) {
     await assertAccessible(tab);
 }
 
-/** @param {World} world */
-export function documentsSuite(world) {
-    it('should show a real document of the ticked tables, build it, change it and delete it', () => play(world, async (tab, demo) => {
+/** @type {Suite} */
+export const documents = {
+    async 'should show a real document of the ticked tables, build it, change it and delete it'(tab, demo) {
         await define(tab, demo);
 
         await press(tab, 'Edit');
         await tick(tab, /^tracks/);
-        await tab.getByText('Join a table without a foreign key').press('Enter');
+        await unfold(tab, 'Join a table without a foreign key');
         await type(tab, 'Join', 'tracks on title = title as namesakes');
         await press(tab, 'Add the join');
         await sees(tab.getByRole('complementary'), '"namesakes": []');
@@ -49,8 +48,7 @@ export function documentsSuite(world) {
         await press(tab, 'documents.album_docs');
         await sees(tab.getByRole('table'), 'album_docs');
         await tab.goBack();
-        await press(tab, 'Delete');
-        await press(tab.getByRole('dialog'), 'Delete');
+        await pressAndConfirm(tab, 'Delete');
         await sees(tab, 'No documents are defined');
-    }));
-}
+    },
+};

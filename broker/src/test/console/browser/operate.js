@@ -1,15 +1,9 @@
 // What an operator changes later, on the node of the walk.
 import assert from 'node:assert/strict';
 import {api, sql, until} from './programs.js';
-import {assertAccessible, press, sees, type, visit} from './tab.js';
+import {assertAccessible, confirm, connectTo, press, pressAndConfirm, sees, type, unfold, visit} from './tab.js';
 
-/** @typedef {import('./tab.js').Tab} Tab */
-/** @typedef {import('./programs.js').Address} Address */
-
-/** @param {Tab} tab @param {string} button */
-const confirm = (tab, button) => press(tab.getByRole('dialog'), button);
-
-/** @param {Tab} tab @param {Address} node */
+/** @param {Tab} tab @param {Target} node */
 async function edit(tab, node) {
     await api(node, 'POST', 'groups', {name: 'edited', filter: {where: 'record.amount > 1'}});
     await visit(tab, '#/consumers/edited');
@@ -32,7 +26,7 @@ async function edit(tab, node) {
     assert.equal((await api(node, 'GET', 'webhooks/moved')).headers.length, 1);
 }
 
-/** @param {Tab} tab @param {Address} node */
+/** @param {Tab} tab @param {Target} node */
 async function rotateKey(tab, node) {
     const {token} = await api(node, 'POST', 'keys', {id: 'rotated', scopes: ['monitor']});
     await visit(tab, '#/keys');
@@ -44,7 +38,7 @@ async function rotateKey(tab, node) {
     await assert.rejects(api({...node, token}, 'GET', 'me'));
 }
 
-/** @param {Tab} tab @param {Address} node @param {string} url of the database */
+/** @param {Tab} tab @param {Target} node @param {string} url of the database */
 async function limitRetention(tab, node, url) {
     await api(node, 'POST', 'groups', {name: 'late'});
     await sql(url, 'insert into invoices values (11, 1)', 'insert into invoices values (12, 1)');
@@ -58,7 +52,7 @@ async function limitRetention(tab, node, url) {
     await sees(tab, 'limited to 1 s and 70 % of the disk');
 }
 
-/** @param {Tab} tab @param {Address} node */
+/** @param {Tab} tab @param {Target} node */
 async function acceptLoss(tab, node) {
     await visit(tab, '#/consumers/late');
     await press(tab, 'Accept the loss of late');
@@ -71,8 +65,7 @@ async function acceptLoss(tab, node) {
 /** @param {Tab} tab @param {string} url of the database */
 async function loseTheSlot(tab, url) {
     await visit(tab, '#/sources/second');
-    await press(tab, 'Pause');
-    await confirm(tab, 'Pause');
+    await pressAndConfirm(tab, 'Pause');
     await until('the end of the slot', () => sql(url, 'select pg_drop_replication_slot(\'own\')').then(() => true, () => false));
     await sees(tab, 'Slot missing');
     await press(tab, 'Resume');
@@ -87,12 +80,8 @@ async function crossAGap(tab, url) {
     await sql(url, 'create table parcels (id int primary key)', 'create publication own for table parcels',
         'select pg_create_logical_replication_slot(\'own\', \'pgoutput\')', 'insert into parcels values (4711)');
     await visit(tab, '#/sources');
-    await press(tab, 'Connect a database');
-    await type(tab, 'Connection string', url);
-    await type(tab, 'Name of the source', 'second');
-    await press(tab, 'Check the database');
-    await press(tab, 'Choose tables');
-    await tab.getByText('Use a slot or publication that I made myself').press('Enter');
+    await connectTo(tab, url, 'second');
+    await unfold(tab, 'Use a slot or publication that I made myself');
     await type(tab, 'Slot', 'own');
     await type(tab, 'Publication', 'own');
     await press(tab, 'Capture 1 table');
@@ -101,14 +90,12 @@ async function crossAGap(tab, url) {
     await sees(tab.getByRole('table'), '4711');
 
     await loseTheSlot(tab, url);
-    await press(tab, 'Resync');
-    await confirm(tab, 'Resync');
+    await pressAndConfirm(tab, 'Resync');
     await visit(tab, '#/events?stream=second');
     await sees(tab.getByRole('row', {name: /read/i}), '4711');
 
     await loseTheSlot(tab, url);
-    await press(tab, 'Accept the gap');
-    await confirm(tab, 'Accept the gap');
+    await pressAndConfirm(tab, 'Accept the gap');
     await sees(tab, 'Streaming');
     await sql(url, 'insert into parcels values (4712)');
     await visit(tab, '#/events?stream=second');
@@ -117,7 +104,7 @@ async function crossAGap(tab, url) {
 
 /**
  * The scenes share a tab, and the alert about the loss is raised while the others run, because that saves time.
- * @param {Tab} tab @param {Address} node @param {string} url of the database
+ * @param {Tab} tab @param {Target} node @param {string} url of the database
  */
 export async function operate(tab, node, url) {
     await limitRetention(tab, node, url);

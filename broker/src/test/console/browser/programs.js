@@ -1,29 +1,39 @@
 // The packaged program, started as a user starts it.
+import assert from 'node:assert/strict';
 import {execFile, spawn} from 'node:child_process';
 import {once} from 'node:events';
-import {appendFileSync, existsSync, readFileSync} from 'node:fs';
-import {createServer} from 'node:net';
+import {appendFileSync, existsSync, mkdtempSync, readFileSync} from 'node:fs';
+import {createServer} from 'node:http';
+import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {setTimeout} from 'node:timers/promises';
 import {fileURLToPath} from 'node:url';
 import {promisify} from 'node:util';
 import pg from 'pg';
 
-export const PATIENCE_MILLIS = 120_000;
+export const PATIENCE_MILLIS = 180_000;
 
 const LAUNCHER = fileURLToPath(new URL('../../../../../penstock', import.meta.url));
 
-/** Nodes use a record of their classes if there is one. To make it takes longer than it saves here. */
-const ENVIRONMENT = {...process.env, PENSTOCK_NO_BUILD: '1', PENSTOCK_NO_RECORDING: '1',
-    PENSTOCK_JAVA_OPTS: '-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m'};
+/** These JVMs end before the optimizing compiler, a concurrent collector or the verification of their classes would be of use. */
+export const CHEAP_JVM = ['-XX:TieredStopAtLevel=1', '-XX:ReservedCodeCacheSize=240m', '-XX:+UseSerialGC', '-XX:-UsePerfData',
+    '-XX:+UnlockDiagnosticVMOptions', '-XX:-BytecodeVerificationRemote'];
 
-/** @typedef {{postgres: string, token: string, console_url: string, nodes: {id: string, http: string, pid: number}[]}} DemoInfo */
+/**
+ * Nodes use a record of their classes if there is one. To make it takes longer than it saves here. With these timeouts a busy machine
+ * causes no election and no failed request. A killed leader is still replaced at once, because its followers find its port closed.
+ */
+const ENVIRONMENT = {...process.env, PENSTOCK_NO_BUILD: '1', PENSTOCK_NO_RECORDING: '1', PENSTOCK_JAVA_OPTS: CHEAP_JVM.join(' '),
+    PENSTOCK_TIMEOUTS__ELECTION_MIN: '6s', PENSTOCK_TIMEOUTS__ELECTION_MAX: '10s', PENSTOCK_TIMEOUTS__STEP_DOWN_WAIT: '10s',
+    PENSTOCK_TIMEOUTS__LEADER_WAIT: '60s'};
 
-/** @typedef {Pick<DemoInfo, 'console_url' | 'token'>} Address */
+export const DIRECTORY = mkdtempSync(join(tmpdir(), 'penstock-console-'));
+export const PORT = await freePorts();
+const INFO_FILE = join(DIRECTORY, 'info.json');
 
 /** Asks until there is an answer. @template T @param {string} what @param {() => T | Promise<T>} look */
-export async function until(what, look) {
-    for (const end = Date.now() + PATIENCE_MILLIS; Date.now() < end; await setTimeout(100)) {
+export async function until(what, look, pauseMillis = 100) {
+    for (const end = Date.now() + PATIENCE_MILLIS; Date.now() < end; await setTimeout(pauseMillis)) {
         const found = await look();
         if (found) {
             return found;
@@ -33,18 +43,25 @@ export async function until(what, look) {
 }
 
 /** @param {import('node:net').Server} server @returns {Promise<number>} its port on the loopback address */
-export async function listen(server, port = 0) {
+async function listen(server, port = 0) {
     await once(server.listen(port, '127.0.0.1'), 'listening');
     return /** @type {import('node:net').AddressInfo} */ (server.address()).port;
 }
 
+/** An HTTP server for one test. @param {import('node:test').TestContext} context @param {import('node:http').RequestListener} answer */
+export function serve(context, answer) {
+    const server = createServer(answer);
+    context.after(() => server.close().closeAllConnections());
+    return listen(server);
+}
+
 /**
- * A port with all the neighbours that the demo, a single node and an endpoint take. Some are bound minutes later, so they lie above
+ * A port with all the neighbours that the demo, two single nodes and an endpoint take. Some are bound minutes later, so they lie above
  * those that FreePorts.java gives to the tests beside these, and below those of outgoing connections.
  */
-export async function freePorts() {
+async function freePorts() {
     for (let first = 30_400; ; first += 200) {
-        const probes = [0, 1, 2, 10, 20, 50, 100, 101, 102, 110].map((distance) => ({server: createServer(), port: first + distance}));
+        const probes = [0, 1, 2, 10, 11, 20, 50, 100, 101, 102, 110, 111].map((step) => ({server: createServer(), port: first + step}));
         const results = await Promise.allSettled(probes.map(({server, port}) => listen(server, port)));
         await Promise.all(probes.map(({server}) => new Promise((closed) => server.close(closed))));
         if (results.every(({status}) => status === 'fulfilled')) {
@@ -53,9 +70,6 @@ export async function freePorts() {
     }
 }
 
-/** @param {string[]} words */
-export const penstock = async (words) => (await promisify(execFile)(LAUNCHER, words, {env: ENVIRONMENT})).stdout;
-
 /** @param {string[]} words @param {{program?: string, cwd?: string, env?: NodeJS.ProcessEnv}} [options] */
 export function start(words, {program = LAUNCHER, cwd, env = ENVIRONMENT} = {}) {
     const child = spawn(program, words, {cwd, env, stdio: ['ignore', 'pipe', 'pipe']});
@@ -63,6 +77,7 @@ export function start(words, {program = LAUNCHER, cwd, env = ENVIRONMENT} = {}) 
     let output = '';
     [child.stdout, child.stderr].forEach((stream) => stream.on('data', (text) => (output += text)));
     return {
+        child,
         /** @template T @param {string} what @param {(output: string) => T | Promise<T>} look */
         until: (what, look) => until(what, () => {
             if (child.exitCode) {
@@ -78,25 +93,49 @@ export function start(words, {program = LAUNCHER, cwd, env = ENVIRONMENT} = {}) 
     };
 }
 
-/** Postgres and three nodes, which are started again when they end. @param {string} directory @param {number} port */
-export function startDemo(directory, port) {
-    const file = join(directory, 'info.json');
-    const demo = start(['demo', '--no-load', '--http-port', `${port}`, '--pg-port', `${port + 50}`,
-        '--data-dir', join(directory, 'demo'), '--info-file', file]);
-    /** @returns {DemoInfo} */
-    const info = () => JSON.parse(readFileSync(file, 'utf8'));
-    return {stop: demo.stop, info, ready: () => demo.until('the demo', () => existsSync(file))};
+/** @type {ReturnType<typeof start> | undefined} */
+let demo;
+
+/** @returns {Target & {nodes: {id: string, http: string, pid: number}[]}} */
+export const demoInfo = () => JSON.parse(readFileSync(INFO_FILE, 'utf8'));
+
+/** Postgres and three nodes, which are started again when they end. */
+export function startDemo() {
+    demo = start(['demo', '--no-load', '--http-port', `${PORT}`, '--pg-port', `${PORT + 50}`,
+        '--data-dir', join(DIRECTORY, 'demo'), '--info-file', INFO_FILE]);
+    return demo.until('the demo', () => existsSync(INFO_FILE)).then(demoInfo);
 }
 
-/** One node without a source, as the README starts it. @param {string} directory @param {number} port */
-export async function startNode(directory, port, settings = '') {
-    await penstock(['init', '--nodes', `localhost:${port}`, '--dir', directory]);
+export const stopDemo = () => demo?.stop();
+
+/**
+ * Kills a node of the demo, and returns when it is ready again. The demo's own process is suspended during the observation, because
+ * it could otherwise start the node again before a slow page has missed it.
+ * @param {string} id @param {() => Promise<void>} observe
+ */
+export async function whileKilled(id, observe) {
+    const pid = () => demoInfo().nodes.find((node) => node.id === id)?.pid ?? assert.fail(`the demo has no node ${id}`);
+    const killed = pid();
+    demo?.child.kill('SIGSTOP');
+    try {
+        process.kill(killed, 'SIGKILL');
+        await observe();
+    } finally {
+        demo?.child.kill('SIGCONT');
+    }
+    await until(`the restart of ${id}`, () => pid() !== killed);
+}
+
+/** One node without a source, as the README starts it. @param {number} port */
+export async function startNode(port, settings = '') {
+    const directory = join(DIRECTORY, `${port}`);
+    await promisify(execFile)(LAUNCHER, ['init', '--nodes', `localhost:${port}`, '--dir', directory], {env: ENVIRONMENT});
     const config = join(directory, 'localhost', 'penstock.yaml');
     appendFileSync(config, `\n${settings}`);
     const node = start(['start', '--config', config]);
     const token = /PENSTOCK_TOKEN='?([^'\s]*)/.exec(readFileSync(join(directory, 'client.env'), 'utf8'))?.[1] ?? '';
     const link = () => node.until('the link to the console', (output) => /http:\S+\/console\//.exec(output)?.[0]);
-    return {stop: node.stop, address: async () => ({console_url: await link(), token})};
+    return {stop: node.stop, target: async () => ({console_url: await link(), token, postgres: demoInfo().postgres})};
 }
 
 /**
@@ -117,7 +156,7 @@ export async function sql(url, ...statements) {
     }
 }
 
-/** @param {Address} demo @param {string} method @param {string} path @param {object} [body] @returns {Promise<any>} */
+/** @param {Target} demo @param {string} method @param {string} path @param {object} [body] @returns {Promise<any>} */
 export async function api(demo, method, path, body) {
     const response = await fetch(new URL(`../v1/${path}`, demo.console_url),
         {method, body: body && JSON.stringify(body), headers: {Authorization: `Bearer ${demo.token}`}});

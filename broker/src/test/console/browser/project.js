@@ -5,10 +5,10 @@ import {copyFileSync, existsSync, mkdirSync, mkdtempSync, symlinkSync, writeFile
 import {delimiter, dirname, join} from 'node:path';
 import {fileURLToPath} from 'node:url';
 import {promisify} from 'node:util';
-import {start} from './programs.js';
+import {CHEAP_JVM, DIRECTORY, start} from './programs.js';
 
 const ROOT = fileURLToPath(new URL('../../../../../', import.meta.url));
-const TSC = join(ROOT, 'broker/node_modules/.bin/tsc');
+const TSC = ['--no-opt', join(ROOT, 'broker/node_modules/.bin/tsc')];
 const JARS = join(ROOT, 'broker/target/lib/*');
 
 /** Where each package is installed. ConsoleIT installs those of cluster-tests. */
@@ -26,17 +26,15 @@ const LANGUAGES = {
     Python: {file: 'consumer.py', command: (folder) => ['python3', `${folder}/consumer.py`]},
     JavaScript: {file: 'consumer.mjs', command: (folder) => ['node', `${folder}/consumer.mjs`]},
     TypeScript: {file: 'consumer.mts', command: (folder) => ['node', `${folder}/consumer.mjs`]},
-    Java: {file: 'Consumer.java',
-        command: (folder) => ['java', '-XX:TieredStopAtLevel=1', '-cp', `.${delimiter}${JARS}`, `${folder}.Consumer`]},
+    Java: {file: 'Consumer.java', command: (folder) => ['java', ...CHEAP_JVM, '-cp', `.${delimiter}${JARS}`, `${folder}.Consumer`]},
 };
 
 export class Project {
     /** @type {string[]} */
     #files = [];
 
-    /** @param {World} world */
-    constructor(world) {
-        this.directory = mkdtempSync(join(world.directory, 'project-'));
+    constructor() {
+        this.directory = mkdtempSync(join(DIRECTORY, 'project-'));
         mkdirSync(join(this.directory, 'node_modules'));
         for (const [name, project] of Object.entries(PACKAGES)) {
             const installed = join(ROOT, project, 'node_modules', name);
@@ -47,7 +45,7 @@ export class Project {
 
     async installClient() {
         const [sources, installed] = [join(ROOT, 'client/typescript'), join(this.directory, 'node_modules/penstock-client')];
-        await this.#call(TSC, ['-p', join(sources, 'tsconfig.build.json'), '--noCheck', '--outDir', join(installed, 'dist')]);
+        await this.#call('node', [...TSC, '-p', join(sources, 'tsconfig.build.json'), '--noCheck', '--outDir', join(installed, 'dist')]);
         copyFileSync(join(sources, 'package.json'), join(installed, 'package.json'));
     }
 
@@ -71,8 +69,9 @@ export class Project {
         const typeScript = this.#files.filter((file) => file.endsWith('ts'));
         const java = this.#files.filter((file) => file.endsWith('.java'));
         await Promise.all([
-            this.#call(TSC, ['--strict', '--noUnusedLocals', '--skipLibCheck', '--module', 'nodenext', '--types', 'node', ...typeScript]),
-            java.length > 0 && this.#call('javac', ['-J-XX:TieredStopAtLevel=1', '-proc:none', '-cp', JARS, ...java]),
+            this.#call('node', [...TSC, '--strict', '--noUnusedLocals', '--skipLibCheck', '--module', 'nodenext', '--types', 'node',
+                ...typeScript]),
+            java.length > 0 && this.#call('javac', [...CHEAP_JVM.map((option) => `-J${option}`), '-proc:none', '-cp', JARS, ...java]),
         ]);
     }
 

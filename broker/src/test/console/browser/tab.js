@@ -6,40 +6,75 @@ import axe from 'axe-core';
 import {chromium} from 'playwright-core';
 import {PATIENCE_MILLIS} from './programs.js';
 
-/** @typedef {import('playwright-core').Page} Tab */
-
+/** The headless shell is preferred, because it does not spend processor time on a window that nobody sees. */
 export function launch() {
-    const executablePath = (process.env.PATH ?? '').split(delimiter)
-        .flatMap((folder) => ['chromium', 'chromium-browser', 'google-chrome'].map((name) => join(folder, name))).find(existsSync);
+    const executablePath = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome']
+        .flatMap((name) => (process.env.PATH ?? '').split(delimiter).map((folder) => join(folder, name))).find(existsSync);
     assert.ok(executablePath, 'these tests need Chromium on the PATH (apt-get install chromium)');
     return chromium.launch({executablePath,
         args: ['--disable-gpu', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost']});
 }
 
+/** @type {WeakMap<Tab, string>} the only origin that each tab may ask */
+const origins = new WeakMap();
+
+/** Loads the console, unless the tab has that of this origin already. @param {Tab} tab @param {string} url */
+export async function open(tab, url) {
+    const {origin, hash} = new URL(url);
+    if (origins.get(tab) === origin) {
+        await visit(tab, hash);
+    } else {
+        await tab.goto('about:blank');
+        origins.set(tab, origin);
+        await tab.goto(url);
+    }
+}
+
+/** Opens a link with its key, or else signs in with a line of client.env. @param {Tab} tab @param {Target} target */
+export async function signIn(tab, {console_url: link, token}) {
+    await open(tab, link);
+    if (!link.includes('#key=')) {
+        await type(tab, 'Key', `PENSTOCK_TOKEN='${token}'`);
+        await press(tab, 'Sign in');
+    }
+    await tab.getByRole('navigation', {name: 'Sections'}).waitFor();
+}
+
+/** Leaves no message, no page and no polling for the next scene. */
+const SIGN_OUT = `document.querySelectorAll('.toast [aria-label=Dismiss]').forEach((button) => button.click());
+    import('./api/session.js').then(({signOut}) => signOut())`;
+
 /**
- * Fails if a script throws, if the content security policy refuses something, or if the page asks another host.
+ * Returns a function that plays one scene after the other in the same tab, because a new tab costs more than most scenes. A scene
+ * fails if a script throws, if the content security policy refuses something, or if the page asks another host.
  * @param {import('playwright-core').Browser} browser
- * @param {string} url
- * @param {(tab: Tab) => Promise<void>} use
+ * @returns {(scene: (tab: Tab) => Promise<void>) => Promise<void>}
  */
-export async function inTab(browser, url, use) {
-    const context = await browser.newContext({viewport: {width: 1280, height: 900}, reducedMotion: 'reduce'});
-    const tab = await context.newPage();
-    tab.setDefaultTimeout(PATIENCE_MILLIS / 2);
+export function stage(browser) {
     /** @type {string[]} */
     const faults = [];
-    tab.on('pageerror', (error) => faults.push(String(error)));
-    tab.on('console', (line) => line.type() === 'error' && !line.text().startsWith('Failed to load resource') && faults.push(line.text()));
-    tab.on('request', (request) => new URL(request.url()).origin !== new URL(url).origin && faults.push(`asked ${request.url()}`));
-    try {
-        await tab.goto(url);
-        await use(tab);
-        assert.deepEqual(faults, []);
-    } catch (cause) {
-        throw new Error(`${cause}\n${faults.join('\n')}\nThe page shows:\n${await tab.locator('body').innerText()}`, {cause});
-    } finally {
-        await context.close();
+    /** @type {Tab | undefined} */
+    let kept;
+    async function newTab() {
+        const tab = await (await browser.newContext({viewport: {width: 1280, height: 900}, reducedMotion: 'reduce'})).newPage();
+        tab.setDefaultTimeout(PATIENCE_MILLIS);
+        tab.on('pageerror', (error) => faults.push(String(error)));
+        tab.on('console', (line) => line.type() === 'error' && !/^Failed to load resource/.test(line.text()) && faults.push(line.text()));
+        return tab.on('request', (request) => new URL(request.url()).origin !== origins.get(tab) && faults.push(`asked ${request.url()}`));
     }
+    return async (scene) => {
+        const tab = kept ??= await newTab();
+        try {
+            await scene(tab);
+            await tab.evaluate(SIGN_OUT);
+            await tab.getByRole('button', {name: 'Sign in'}).waitFor();
+            assert.deepEqual(faults, []);
+        } catch (cause) {
+            kept = undefined;
+            const shown = await tab.locator('body').innerText().finally(() => tab.context().close());
+            throw new Error(`${cause}\n${faults.splice(0).join('\n')}\nThe page shows:\n${shown}`, {cause});
+        }
+    };
 }
 
 /** Waits for a text. @param {Tab | import('playwright-core').Locator} place @param {string | RegExp} text */
@@ -48,6 +83,15 @@ export const sees = (place, text) => place.getByText(text).filter({visible: true
 /** Uses a button or a link by keyboard. @param {Tab | import('playwright-core').Locator} place @param {string | RegExp} name */
 export const press = (place, name) =>
     place.getByRole('button', {name, exact: true}).or(place.getByRole('link', {name, exact: true})).first().press('Enter');
+
+/** Presses a button of the dialog. @param {Tab} tab @param {string} name */
+export const confirm = (tab, name) => press(tab.getByRole('dialog'), name);
+
+/** @param {Tab} tab @param {string} name of the button in the page and of that in its dialog */
+export const pressAndConfirm = (tab, name) => press(tab, name).then(() => confirm(tab, name));
+
+/** @param {Tab} tab @param {string} summary */
+export const unfold = (tab, summary) => tab.getByText(summary).press('Enter');
 
 /** @param {Tab} tab @param {string} label @param {string} text */
 export const type = (tab, label, text) => tab.getByLabel(label, {exact: true}).fill(text);
@@ -71,10 +115,13 @@ export async function assertAccessible(tab) {
         await tab.emulateMedia({colorScheme});
         await tab.setViewportSize({width, height: 900});
         const found = await tab.evaluate(async () => {
-            const {violations} = await /** @type {typeof axe} */ (Reflect.get(window, 'axe')).run({resultTypes: ['violations']});
-            const serious = violations.filter(({impact}) => impact === 'serious' || impact === 'critical');
+            // A violation has the impact of its rule, so the lesser rules need not run. Only the internal list names their impacts.
+            const checker = /** @type {typeof axe & {_audit: {rules: axe.Rule[]}}} */ (Reflect.get(window, 'axe'));
+            const lesser = checker._audit.rules.filter(({impact}) => impact === 'minor' || impact === 'moderate');
+            const rules = Object.fromEntries(lesser.map(({id}) => [id, {enabled: false}]));
+            const {violations} = await checker.run({rules, resultTypes: ['violations'], selectors: false});
             const overflow = document.documentElement.scrollWidth > innerWidth ? ['the page is wider than the screen'] : [];
-            return [...overflow, ...serious.map(({id, nodes}) => `${id}: ${nodes[0]?.html} ${nodes[0]?.failureSummary}`)];
+            return [...overflow, ...violations.map(({id, nodes}) => `${id}: ${nodes[0]?.html} ${nodes[0]?.failureSummary}`)];
         });
         assert.deepEqual(found, [], `${tab.url()} at ${width} px: ${found}`);
     }
@@ -84,22 +131,17 @@ export async function assertAccessible(tab) {
     }
 }
 
-/** Opens the demo's link. @param {World} world @param {Scene} scene */
-export const play = (world, scene) => inTab(world.browser, world.demo().console_url, async (tab) => {
-    await tab.getByRole('navigation', {name: 'Sections'}).waitFor();
-    await scene(tab, world.demo());
-});
+/** @param {Tab} tab @param {string} url of the database @param {string} name of the source */
+export async function connectTo(tab, url, name) {
+    await press(tab, 'Connect a database');
+    await type(tab, 'Connection string', url);
+    await type(tab, 'Name of the source', name);
+    await press(tab, 'Check the database');
+    await press(tab, 'Choose tables');
+}
 
-/**
- * Signs in with a line of client.env.
- * @param {World} world @param {import('./programs.js').Address} node @param {(tab: Tab) => Promise<void>} use
- */
-export const signIn = (world, node, use) => inTab(world.browser, node.console_url, async (tab) => {
-    await type(tab, 'Key', `PENSTOCK_TOKEN='${node.token}'`);
-    await press(tab, 'Sign in');
-    await tab.getByRole('navigation', {name: 'Sections'}).waitFor();
-    await use(tab);
-});
+/** @param {Tab} tab */
+export const generateKey = (tab) => press(tab, 'Generate a key').then(() => sees(tab, 'The code below contains your new key.'));
 
 /** The program that the page offers to copy. @param {Tab} tab @param {string} language */
 export async function snippet(tab, language) {

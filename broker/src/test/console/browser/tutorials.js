@@ -1,69 +1,50 @@
-// The tutorials of Sequin and of Prisma Pulse, each on a new node and on a database such as a provider gives.
+// The tutorials of Sequin and of Prisma Pulse, each on an empty node and on a database such as a provider gives.
 import assert from 'node:assert/strict';
-import {createServer} from 'node:http';
-import {join} from 'node:path';
 import {json} from 'node:stream/consumers';
-import {it} from 'node:test';
-import {setTimeout} from 'node:timers/promises';
-import {api, listen, sql, startNode, until} from './programs.js';
+import {api, PORT, serve, sql, until} from './programs.js';
 import {Project} from './project.js';
-import {assertAccessible, press, sees, signIn, snippet, tick, type, visit} from './tab.js';
+import {assertAccessible, connectTo, generateKey, press, sees, snippet, tick, type, unfold, visit} from './tab.js';
 
-/**
- * @typedef {{tab: import('./tab.js').Tab, node: import('./programs.js').Address, url: string, world: World,
- *     context: import('node:test').TestContext}} Walk
- */
+/** @typedef {{tab: Tab, node: Target, url: string, context: import('node:test').TestContext}} Walk */
 
 const VISIT = 'insert into visits default values';
-const WRITE_PAUSE_MILLIS = 200;
+const WRITE_PAUSE_SECONDS = 0.2;
 
-/**
- * The role owns the database and is no superuser. Another table is written all the time.
- * @param {World} world @param {Walk['context']} context @param {string} database @param {...((walk: Walk) => Promise<void>)} steps
- */
-async function follow(world, context, database, ...steps) {
-    const {postgres} = world.demo();
-    const url = postgres.replace('postgres@', `${database}_owner:hunter2@`).replace(/\w+$/, database);
-    await sql(postgres, `create role ${database}_owner login replication password 'hunter2'`,
-        `create database ${database} owner ${database}_owner`);
-    await sql(url, 'create table orders (id bigint primary key, status text, note text, amount numeric(10, 2))',
-        'create table visits (id serial primary key)');
-    const started = await startNode(join(world.directory, database), world.port + 10);
-    const end = new AbortController();
-    const writer = (async () => {
-        for (; !end.signal.aborted; await setTimeout(WRITE_PAUSE_MILLIS)) {
-            await sql(url, VISIT);
+/** Removes what earlier tests have left, which costs far less than the start of another node. @param {Target} node */
+async function empty(node) {
+    for (const kind of ['groups', 'sources', 'streams']) {
+        for (const {name} of (await api(node, 'GET', kind))[kind]) {
+            await api(node, 'DELETE', `${kind}/${name}`);
         }
-    })();
-    try {
-        const node = await started.address();
-        await signIn(world, node, async (tab) => {
-            for (const step of steps) {
-                await step({tab, node, url, world, context});
-            }
-        });
-    } finally {
-        end.abort();
-        await Promise.all([writer, started.stop()]);
     }
 }
 
-/** @param {Walk} walk @param {string} name of the source */
-async function paste({tab, url}, name) {
-    await press(tab, 'Connect a database');
-    await type(tab, 'Connection string', url);
-    await type(tab, 'Name of the source', name);
-    await press(tab, 'Check the database');
-    await press(tab, 'Choose tables');
-}
+/**
+ * The role owns the database and is no superuser. Another table is written all the time, until the table the_end exists.
+ * @param {string} database @param {...((walk: Walk) => Promise<void>)} steps @returns {Scene}
+ */
+const follow = (database, ...steps) => async (tab, node, context) => {
+    const url = node.postgres.replace('postgres@', `${database}_owner:hunter2@`).replace(/\w+$/, database);
+    await empty(node);
+    await sql(node.postgres, `create role ${database}_owner login replication password 'hunter2'`,
+        `create database ${database} owner ${database}_owner`);
+    await sql(url, 'create table orders (id bigint primary key, status text, note text, amount numeric(10, 2))',
+        'create table visits (id serial primary key)');
+    const writer = sql(url, `do $$ begin while not exists (select from pg_tables where tablename = 'the_end') loop
+        ${VISIT}; commit; perform pg_sleep(${WRITE_PAUSE_SECONDS}); end loop; end $$`);
+    context.after(() => Promise.all([writer, sql(url, 'create table the_end ()')]));
+    await sees(tab, 'Penstock is ready for a database');
+    for (const step of steps) {
+        await step({tab, node, url, context});
+    }
+};
 
 /** @param {Walk} walk */
-async function connectWithAnOlderSlot(walk) {
-    const {tab, url} = walk;
-    await paste(walk, 'neondb');
+async function connectWithAnOlderSlot({tab, url}) {
+    await connectTo(tab, url, 'neondb');
     await sql(url, 'select pg_create_logical_replication_slot(\'sequin_slot\', \'pgoutput\')', VISIT,
         'create publication sequin_pub for table orders');
-    await tab.getByText('Use a slot or publication that I made myself').press('Enter');
+    await unfold(tab, 'Use a slot or publication that I made myself');
     await type(tab, 'Slot', 'sequin_slot');
     await type(tab, 'Publication', 'sequin_pub');
     await sees(tab, '1 thing must be fixed first.');
@@ -75,7 +56,7 @@ async function connectWithAnOlderSlot(walk) {
     await press(tab, 'Capture 1 table');
 }
 
-/** @param {Walk['tab']} tab @param {string} name of the group */
+/** @param {Tab} tab @param {string} name of the group */
 async function chooseOrders(tab, name) {
     await type(tab, 'Name', name);
     for (const label of [/public\.orders/, /^insert/, /^update/, /^delete/]) {
@@ -83,7 +64,7 @@ async function chooseOrders(tab, name) {
     }
 }
 
-/** @param {Walk['tab']} tab @param {string} column @param {string} operator @param {string} value */
+/** @param {Tab} tab @param {string} column @param {string} operator @param {string} value */
 async function pick(tab, column, operator, value) {
     await press(tab, 'Add a condition');
     await tab.getByLabel('Column 1').selectOption(column);
@@ -102,7 +83,7 @@ const assertLifeOfTheOrder = (events) => assert.deepEqual(
     [['insert', '150.00', {}], ['update', '200.00', {amount: '150.00'}], ['delete', '200.00', {}]]);
 
 /** @param {Walk} walk */
-async function pull({tab, url, world}) {
+async function pull({tab, url}) {
     const warning = tab.getByText('Postgres sends no old values of public.orders.');
     await chooseOrders(tab, 'large');
     await tick(tab, /^It needs old values/);
@@ -121,9 +102,8 @@ async function pull({tab, url, world}) {
     await sees(tab, 'It gets no deletes');
     await press(tab, 'Create the group');
 
-    await press(tab, 'Generate a key');
-    await sees(tab, 'The code below contains your new key.');
-    const receive = new Project(world).paste('curl', await snippet(tab, 'curl'));
+    await generateKey(tab);
+    const receive = new Project().paste('curl', await snippet(tab, 'curl'));
     await order(url, 1);
     const events = [];
     while (events.length < 3) {
@@ -139,19 +119,18 @@ async function pull({tab, url, world}) {
 async function push({tab, url, node, context}) {
     /** @type {{line: string, events: Api.Event[]}[]} */
     const requests = [];
-    const endpoint = createServer(async (request, response) => {
+    const port = await serve(context, async (request, response) => {
         const events = /** @type {Api.Event[]} */ (await json(request));
         requests.push({line: `${request.method} ${request.url} ${request.headers.authorization}`, events});
         response.writeHead(204).end();
     });
-    context.after(() => endpoint.close().closeAllConnections());
     await visit(tab, '#/new-consumer');
     await chooseOrders(tab, 'hook');
     await type(tab, 'Expression', 'record.amount > 100 AND record.status = \'new\' AND record.id IS NOT NULL');
     await tick(tab, /^Webhook/);
     await tab.getByLabel('Method').selectOption('PUT');
     await press(tab, 'Add a header');
-    const fields = {'URL': `http://localhost:${await listen(endpoint)}/api`, 'Path': '/orders', 'Timeout': '40s', 'Batch size': '5',
+    const fields = {'URL': `http://localhost:${port}/api`, 'Path': '/orders', 'Timeout': '40s', 'Batch size': '5',
         'Concurrency': '2', 'Name of header 1': 'Authorization', 'Value of header 1': 'Bearer sesame'};
     for (const [label, text] of Object.entries(fields)) {
         await type(tab, label, text);
@@ -173,12 +152,12 @@ async function push({tab, url, node, context}) {
 }
 
 /** The page says why nothing arrives, until its program runs. @param {Walk} walk */
-async function runTheEndpoint({tab, url, node, world, context}) {
-    await api(node, 'PATCH', 'webhooks/hook', {url: `http://localhost:${world.port + 20}`});
-    await sees(tab, `listen(${world.port + 20}`);
+async function runTheEndpoint({tab, url, node, context}) {
+    await api(node, 'PATCH', 'webhooks/hook', {url: `http://localhost:${PORT + 20}`});
+    await sees(tab, `listen(${PORT + 20}`);
     await sql(url, 'insert into orders values (3, \'new\', \'signed\', 300)');
     await sees(tab, 'The last request failed');
-    const program = new Project(world).paste('JavaScript', await snippet(tab, 'JavaScript'))();
+    const program = new Project().paste('JavaScript', await snippet(tab, 'JavaScript'))();
     context.after(() => program.stop());
     await program.until('a verified request', (output) => /^PUT \/orders .*signed/m.test(output));
     await tab.getByText('The last request failed').waitFor({state: 'detached'});
@@ -204,9 +183,8 @@ async function changeThePassword({tab, url, node}) {
 }
 
 /** @param {Walk} walk */
-async function streamWithPulse(walk) {
-    const {tab, url, node, world, context} = walk;
-    await paste(walk, 'prisma');
+async function streamWithPulse({tab, url, node, context}) {
+    await connectTo(tab, url, 'prisma');
     await tick(tab, /public\.orders/);
     await tick(tab, /public\.visits/);
     await press(tab, 'Capture 2 tables');
@@ -215,12 +193,11 @@ async function streamWithPulse(walk) {
     await pick(tab, 'status', 'is', 'paid');
     await tick(tab, /^Prisma Pulse/);
     await press(tab, 'Create the group');
-    await press(tab, 'Generate a key');
-    await sees(tab, 'The code below contains your new key.');
+    await generateKey(tab);
     await type(tab, 'Prisma model', 'Order');
     await sees(tab, 'prisma.order.stream');
 
-    const project = new Project(world);
+    const project = new Project();
     const text = await snippet(tab, 'TypeScript');
     const start = project.paste('TypeScript', text);
     project.write('commonjs.cts', text);
@@ -235,9 +212,8 @@ async function streamWithPulse(walk) {
     await assertAccessible(tab);
 }
 
-/** @param {World} world */
-export function tutorialsSuite(world) {
-    it('should follow the tutorial of Sequin',
-        (context) => follow(world, context, 'neondb', connectWithAnOlderSlot, pull, push, runTheEndpoint, changeThePassword));
-    it('should follow the tutorial of Prisma Pulse', (context) => follow(world, context, 'prisma', streamWithPulse));
-}
+/** @type {Suite} */
+export const tutorials = {
+    'should follow the tutorial of Sequin': follow('neondb', connectWithAnOlderSlot, pull, push, runTheEndpoint, changeThePassword),
+    'should follow the tutorial of Prisma Pulse': follow('prisma', streamWithPulse),
+};

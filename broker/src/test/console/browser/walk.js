@@ -1,15 +1,14 @@
 // From a node without a source to an acknowledged event, by keyboard.
 import assert from 'node:assert/strict';
 import {execFile} from 'node:child_process';
-import {createServer} from 'node:http';
-import {join} from 'node:path';
-import {after, before, it} from 'node:test';
+import {text} from 'node:stream/consumers';
 import {promisify} from 'node:util';
 import {operate} from './operate.js';
-import {listen, sql, startNode, until} from './programs.js';
-import {assertAccessible, press, sees, signIn, tick, type, visit} from './tab.js';
+import {serve, sql, until} from './programs.js';
+import {assertAccessible, confirm, generateKey, press, pressAndConfirm, sees, tick, type, unfold, visit} from './tab.js';
 
-/** @typedef {import('./tab.js').Tab} Tab */
+/** @param {Target} node */
+const urlOf = (node) => node.postgres.replace('postgres@', 'walker:hunter2@').replace(/\w+$/, 'walk');
 
 /** Steps 1 and 2, with a role that owns its tables and lacks REPLICATION. @param {Tab} tab @param {string} url */
 async function connect(tab, url) {
@@ -24,7 +23,7 @@ async function connect(tab, url) {
     assert.doesNotMatch(await tab.locator('main').textContent() ?? '', /hunter2/);
     await assertAccessible(tab);
     await press(tab, /^Let Penstock run it/);
-    await tab.getByText('Run it as another role').press('Enter');
+    await unfold(tab, 'Run it as another role');
     await type(tab, 'Role', 'postgres');
     await type(tab, 'Password of the role', 'unused');
     await press(tab, 'Run the SQL');
@@ -52,41 +51,13 @@ async function consume(tab, url) {
     await assertAccessible(tab);
     await press(tab, 'Create the group');
 
-    await press(tab, 'Generate a key');
-    await sees(tab, 'The code below contains your new key.');
+    await generateKey(tab);
     await sql(url, 'update invoices set amount = 700 where id = 1');
     await sees(tab.getByRole('table'), 'Waiting');
     const {stdout} = await promisify(execFile)('sh', ['-c', await tab.locator('main pre').first().innerText()]);
     assert.match(stdout, /"amount":700/);
     await sees(tab.getByRole('table'), 'Acknowledged');
     await sees(tab, 'It works.');
-    await assertAccessible(tab);
-}
-
-/** @param {Tab} tab @param {string} endpoint @param {string[]} requests that the endpoint has got */
-async function push(tab, endpoint, requests) {
-    await visit(tab, '#/new-consumer');
-    await type(tab, 'Name', 'hook');
-    await tick(tab, /public\.people/);
-    await tick(tab, /^Existing rows/);
-    await tick(tab, /^Webhook/);
-    await type(tab, 'URL', endpoint);
-    await press(tab, 'Add a header');
-    await type(tab, 'Name of header 1', 'X-Token');
-    await type(tab, 'Value of header 1', 'sesame');
-    await press(tab, 'Send a test request');
-    await sees(tab, 'The endpoint answered with the status 204');
-    assert.doesNotMatch(await tab.locator('main').textContent() ?? '', /sesame/);
-    await press(tab, 'Create the group');
-    await sees(tab, /^whsec_/);
-    await until('the existing row', () => requests.some((request) => /^sesame .*"Ada"/.test(request)));
-
-    await visit(tab, '#/consumers/hook?tab=attempts');
-    await sees(tab, 'Accepted, 204');
-    await visit(tab, '#/consumers/hook');
-    await press(tab, 'Rotate the secret');
-    await press(tab.getByRole('dialog'), 'Rotate the secret');
-    await sees(tab.getByRole('dialog'), /^whsec_/);
     await assertAccessible(tab);
 }
 
@@ -110,7 +81,7 @@ async function copyTable(tab, copy) {
     await press(tab, 'Test the connection');
     await sees(tab.getByRole('alert'), 'people');
     assert.doesNotMatch(await tab.getByRole('alert').innerText(), /invoices/);
-    await tab.getByText('More settings').press('Enter');
+    await unfold(tab, 'More settings');
     await tick(tab, /^Create tables/);
     await press(tab, 'Test the connection');
     await sees(tab, 'accepts the settings');
@@ -122,66 +93,71 @@ async function copyTable(tab, copy) {
     await press(tab, 'Open the group');
     await sees(tab, 'masks name');
     await press(tab, 'Edit the destination');
-    await tab.getByText('More settings').press('Enter');
+    await unfold(tab, 'More settings');
     await type(tab, 'Batch size', '10');
-    await press(tab.getByRole('dialog'), 'Save');
+    await confirm(tab, 'Save');
     await sees(tab, 'penstock sinks update copy --batch-size 10');
     await assertAccessible(tab);
     await visit(tab, '#/consumers/copy?tab=attempts');
     await sees(tab, 'Accepted');
 }
 
-/** @param {Tab} tab */
-async function addTable(tab) {
-    await visit(tab, '#/sources/main?tab=tables');
-    await press(tab, 'Add public.notes');
-    await press(tab, 'Add the table');
-    await press(tab, 'Backfill public.notes');
-    await press(tab, 'Start the backfill');
-    await sees(tab.getByRole('row', {name: /public\.notes/}), 'Done');
-}
-
-/** @param {World} world */
-export function walkSuite(world) {
-    /** @type {Awaited<ReturnType<typeof startNode>>} */
-    let node;
-    const url = () => world.demo().postgres.replace('postgres@', 'walker:hunter2@').replace(/\w+$/, 'walk');
-    /** @param {(tab: Tab) => Promise<void>} use */
-    const signedIn = async (use) => signIn(world, await node.address(), use);
-
-    before(async () => {
-        node = await startNode(join(world.directory, 'single'), world.port + 10);
-        await sql(world.demo().postgres, 'create role walker login password \'hunter2\'', 'create database walk owner walker');
-        await sql(url(), 'create table invoices (id int primary key, amount int)', 'create table people (id int primary key, name text)',
-            'create table notes (id int primary key)', 'insert into people values (1, \'Ada\')');
-    });
-    after(() => node.stop());
-
-    it('should lead from a connection string to an acknowledged event', () => signedIn(async (tab) => {
+/** @type {Suite} */
+export const walk = {
+    async 'should lead from a connection string to an acknowledged event'(tab, node) {
+        await sql(node.postgres, 'create role walker login password \'hunter2\'', 'create database walk owner walker');
+        await sql(urlOf(node), 'create table invoices (id int primary key, amount int)', 'create table notes (id int primary key)',
+            'create table people (id int primary key, name text)', 'insert into people values (1, \'Ada\')');
         await sees(tab, 'Penstock is ready for a database');
-        await connect(tab, url());
-        await consume(tab, url());
-    }));
+        await connect(tab, urlOf(node));
+        await consume(tab, urlOf(node));
+    },
 
-    it('should create a webhook that gets the existing rows with its secret header', async (context) => {
+    async 'should create a webhook that gets the existing rows with its secret header'(tab, _node, context) {
         /** @type {string[]} */
         const requests = [];
-        const endpoint = createServer(async (request, response) => {
-            requests.push(`${request.headers['x-token']} ${(await request.toArray()).join('')}`);
+        const port = await serve(context, async (request, response) => {
+            requests.push(`${request.headers['x-token']} ${await text(request)}`);
             response.writeHead(204).end();
         });
-        const port = await listen(endpoint);
-        context.after(() => endpoint.close().closeAllConnections());
-        await signedIn((tab) => push(tab, `http://127.0.0.1:${port}/hook`, requests));
-    });
+        await visit(tab, '#/new-consumer');
+        await type(tab, 'Name', 'hook');
+        await tick(tab, /public\.people/);
+        await tick(tab, /^Existing rows/);
+        await tick(tab, /^Webhook/);
+        await type(tab, 'URL', `http://127.0.0.1:${port}/hook`);
+        await press(tab, 'Add a header');
+        await type(tab, 'Name of header 1', 'X-Token');
+        await type(tab, 'Value of header 1', 'sesame');
+        await press(tab, 'Send a test request');
+        await sees(tab, 'The endpoint answered with the status 204');
+        assert.doesNotMatch(await tab.locator('main').textContent() ?? '', /sesame/);
+        await press(tab, 'Create the group');
+        await sees(tab, /^whsec_/);
+        await until('the existing row', () => requests.some((request) => /^sesame .*"Ada"/.test(request)));
 
-    it('should create a sink that copies a table with a masked column', async () => {
-        await sql(world.demo().postgres, 'create database walk_copy owner walker');
-        await signedIn((tab) => copyTable(tab, `${url()}_copy`));
-    });
+        await visit(tab, '#/consumers/hook?tab=attempts');
+        await sees(tab, 'Accepted, 204');
+        await visit(tab, '#/consumers/hook');
+        await pressAndConfirm(tab, 'Rotate the secret');
+        await sees(tab.getByRole('dialog'), /^whsec_/);
+        await assertAccessible(tab);
+    },
 
-    it('should add a table and backfill it', () => signedIn(addTable));
+    async 'should create a sink that copies a table with a masked column'(tab, node) {
+        await sql(node.postgres, 'create database walk_copy owner walker');
+        await copyTable(tab, `${urlOf(node)}_copy`);
+    },
 
-    it('should limit the retention, edit groups, rotate a key, resync after a gap and accept a loss',
-        () => signedIn(async (tab) => operate(tab, await node.address(), url())));
-}
+    async 'should add a table and backfill it'(tab) {
+        await visit(tab, '#/sources/main?tab=tables');
+        await press(tab, 'Add public.notes');
+        await press(tab, 'Add the table');
+        await press(tab, 'Backfill public.notes');
+        await press(tab, 'Start the backfill');
+        await sees(tab.getByRole('row', {name: /public\.notes/}), 'Done');
+    },
+
+    'should limit the retention, edit groups, rotate a key, resync after a gap and accept a loss':
+        (tab, node) => operate(tab, node, urlOf(node)),
+};
