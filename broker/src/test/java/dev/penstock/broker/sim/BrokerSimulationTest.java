@@ -5,17 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
@@ -32,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * {@code -Dpenstock.sim.first=N} on, {@code -Dpenstock.sim.steps=N}
  * so many rough steps each, {@code -Dpenstock.sim.sabotage=NAME} with a fault built in.
  */
-@Isolated("it silences the loggers that other tests listen to")
+@Order(0)
 class BrokerSimulationTest {
 
     private static final long DEFAULT_SEEDS = 65;
@@ -43,25 +42,21 @@ class BrokerSimulationTest {
     private static final long SABOTAGED_SEEDS = DEFAULT_SEEDS;
 
     /** While another test is the first to log, there are only stand-ins. */
-    private final Logger house =
-            (Logger) await().until(() -> LoggerFactory.getLogger("dev.penstock"), Logger.class::isInstance);
+    private final LoggerContext logging =
+            (LoggerContext) await().until(LoggerFactory::getILoggerFactory, LoggerContext.class::isInstance);
 
     private final ReportedErrors errors = new ReportedErrors();
     private final Totals totals = new Totals();
 
     @BeforeEach
     void silence() {
-        house.setLevel(Level.ERROR);
-        house.setAdditive(false);
-        house.addAppender(errors);
         errors.start();
+        logging.addTurboFilter(errors);
     }
 
     @AfterEach
     void speak() {
-        house.detachAppender(errors);
-        house.setAdditive(true);
-        house.setLevel(null);
+        logging.getTurboFilterList().remove(errors);
     }
 
     private Simulation simulation(long seed, Sabotage sabotage) {

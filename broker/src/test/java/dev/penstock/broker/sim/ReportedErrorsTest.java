@@ -3,8 +3,8 @@ package dev.penstock.broker.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.spi.LoggingEvent;
 import org.junit.jupiter.api.Test;
 
 class ReportedErrorsTest {
@@ -12,15 +12,15 @@ class ReportedErrorsTest {
     @Test
     void shouldTakeErrorsOnlyWhateverTheLevelOfTheLogger() {
         ReportedErrors errors = new ReportedErrors();
+        LoggerContext logging = new LoggerContext();
+        logging.addTurboFilter(errors);
+        Logger log = logging.getLogger("dev.penstock.test");
+        log.setLevel(Level.OFF);
 
-        errors.append(event(Level.INFO, "streaming"));
+        log.info("streaming");
         assertThat(errors.first()).isEmpty();
 
-        errors.append(event(Level.ERROR, "a round failed"));
-        assertThat(errors.first()).hasValue("a round failed");
-    }
-
-    private static LoggingEvent event(Level level, String text) {
-        return new LoggingEvent("", new LoggerContext().getLogger("dev.penstock.test"), level, text, null, null);
+        log.error("round {} failed", 3, new IllegalStateException("no plan"));
+        assertThat(errors.first()).hasValue("round 3 failed: no plan");
     }
 }
