@@ -140,9 +140,10 @@
     -->
     <test.jvm.args>-Xmx2g -XX:+UseParallelGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED</test.jvm.args>
     <test.jvm.args.jdk/>
+    <test.jvm.args.os/>
     <!-- Tests that only the profile of their tag runs. -->
     <test.excluded-tags>benchmarks, browser, deploy, faults, peers, sinks, slow</test.excluded-tags>
-    <!-- Only failures and totals are printed. What the tests log, errors that they cause too, is in target/*-reports. -->
+    <!-- Only failures are printed. What the tests log, errors that they cause too, is in target/*-reports. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <surefire.printSummary>false</surefire.printSummary>
     <failsafe.printSummary>${surefire.printSummary}</failsafe.printSummary>
@@ -154,7 +155,7 @@
       junit.jupiter.extensions.autodetection.enabled = true
       junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
     </test.parallel>
-    <!-- Integration tests wait for elections and other processes more than they compute. -->
+    <!-- How many light classes of integration tests run at once. They wait more than they compute. -->
     <test.classes-at-once>6</test.classes-at-once>
   </properties>
 
@@ -203,7 +204,11 @@
         <groupId>dev.penstock</groupId>
         <artifactId>penstock-broker</artifactId>
         <version>${project.version}</version>
-        <type>pom</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.penstock</groupId>
+        <artifactId>penstock-testkit</artifactId>
+        <version>${project.version}</version>
       </dependency>
 
       <!-- Families -->
@@ -587,7 +592,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>@{jacoco.argLine} ${test.jvm.args} ${test.jvm.args.jdk}</argLine>
+            <argLine>@{jacoco.argLine} ${test.jvm.args} ${test.jvm.args.jdk} ${test.jvm.args.os}</argLine>
             <!-- Most tests need one core at a time, and some wait. -->
             <properties>
               <configurationParameters>
@@ -608,12 +613,16 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>@{jacoco.argLine} ${test.jvm.args} ${test.jvm.args.jdk}</argLine>
+            <argLine>@{jacoco.argLine} ${test.jvm.args} ${test.jvm.args.jdk} ${test.jvm.args.os}</argLine>
+            <!-- Every class gets a thread, in which it waits for the Admission of the test kit. -->
+            <systemPropertyVariables>
+              <test.classes-at-once>${test.classes-at-once}</test.classes-at-once>
+            </systemPropertyVariables>
             <properties>
               <configurationParameters>
                 ${test.parallel}
-                junit.jupiter.execution.parallel.config.fixed.parallelism = ${test.classes-at-once}
-                junit.jupiter.execution.parallel.config.fixed.max-pool-size = ${test.classes-at-once}
+                junit.jupiter.execution.parallel.config.fixed.parallelism = 128
+                junit.jupiter.execution.parallel.config.fixed.max-pool-size = 128
               </configurationParameters>
             </properties>
             <trimStackTrace>false</trimStackTrace>
@@ -812,14 +821,26 @@
   <profiles>
     <!-- The modules that the launcher does not need. -->
     <profile>
-      <id>packages</id>
+      <id>libraries</id>
       <activation>
         <property>
           <name>!quick</name>
         </property>
       </activation>
       <modules>
+        <module>testkit</module>
         <module>client/testcontainers</module>
+      </modules>
+    </profile>
+    <!-- The archive and the Debian package: mvn -DskipTests package. The profiles that check them have this module too. -->
+    <profile>
+      <id>packages</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+        </property>
+      </activation>
+      <modules>
         <module>deploy</module>
       </modules>
     </profile>
@@ -966,6 +987,9 @@
     -->
     <profile>
       <id>lint</id>
+      <modules>
+        <module>deploy</module>
+      </modules>
       <properties>
         <!--
           All checks that Error Prone has on by default stay on, but for these:
@@ -1031,12 +1055,14 @@
     <!-- Only the longest tests, and those that need more than a JDK, Maven and Node.js. -->
     <profile>
       <id>slow</id>
+      <modules>
+        <module>deploy</module>
+      </modules>
       <properties>
         <!-- Some slow classes have single tests with this tag, which measure time. -->
         <test.excluded-tags>faults</test.excluded-tags>
         <test.classes-at-once>4</test.classes-at-once>
         <groups>slow</groups>
-        <surefire.printSummary>true</surefire.printSummary>
       </properties>
     </profile>
     <!-- Only the tests that inject faults for a long time or as root. -->
@@ -1060,6 +1086,9 @@
     <!-- Only the tests of packages and monitoring that need other programs. -->
     <profile>
       <id>deploy</id>
+      <modules>
+        <module>deploy</module>
+      </modules>
       <properties>
         <test.excluded-tags/>
         <groups>deploy</groups>
@@ -1115,6 +1144,8 @@
         <archive.platform>linux-amd64</archive.platform>
         <postgres.platform>linux-amd64</postgres.platform>
         <rocksdb.classifier>linux64</rocksdb.classifier>
+        <!-- In a virtual machine this saves the tests about a tenth of their time. -->
+        <test.jvm.args.os>-XX:+UseTransparentHugePages</test.jvm.args.os>
       </properties>
     </profile>
     <profile>

@@ -15,28 +15,18 @@
   <description>Black-box tests of real processes and a real Postgres; the demo and bench commands</description>
 
   <properties>
-    <!-- Three nodes and a Postgres each: they wait for elections, but not as long as other tests. -->
-    <test.classes-at-once>3</test.classes-at-once>
+    <!-- The clusters take most of the machine. -->
+    <test.classes-at-once>1</test.classes-at-once>
     <!-- Nodes that live for seconds do not repay the optimizing compiler. -->
     <test.node.jvm.args>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.node.jvm.args>
   </properties>
 
   <dependencies>
-    <!--
-      Order only: the tests start broker/target/penstock.jar, so broker is packaged first. A POM puts no class on any path,
-      and the exclusion keeps out what broker depends on: these modules know the broker as a packaged program only.
-    -->
+    <!-- For the nodes that run in the JVM of the tests. The demo knows the broker as a packaged program only. -->
     <dependency>
       <groupId>dev.penstock</groupId>
       <artifactId>penstock-broker</artifactId>
-      <type>pom</type>
       <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
 
     <dependency>
@@ -138,11 +128,6 @@
       <artifactId>spring-cloud-aws-sqs</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>org.testcontainers</groupId>
-      <artifactId>testcontainers-postgresql</artifactId>
-      <scope>test</scope>
-    </dependency>
     <!-- Verifies the signatures of webhooks. -->
     <dependency>
       <groupId>com.standardwebhooks</groupId>
@@ -171,6 +156,8 @@
         <configuration>
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <environmentVariables>
+            <!-- Otherwise the launcher would take the newest Java, and record its classes for that one too. -->
+            <JAVA_HOME>${java.home}</JAVA_HOME>
             <PENSTOCK_JAVA_OPTS>${test.node.jvm.args}</PENSTOCK_JAVA_OPTS>
           </environmentVariables>
         </configuration>
@@ -284,6 +271,11 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>dev.penstock</groupId>
+          <artifactId>penstock-testkit</artifactId>
+          <scope>test</scope>
+        </dependency>
         <!-- Only for the class that starts search servers. -->
         <dependency>
           <groupId>dev.penstock</groupId>

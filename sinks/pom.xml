@@ -64,6 +64,22 @@
   </build>
 
   <profiles>
+    <!-- The quick build has no tests, and so no test kit. -->
+    <profile>
+      <id>test-kits</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.penstock</groupId>
+          <artifactId>penstock-testkit</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <id>sinks</id>
       <!-- These only make Maven copy the jars of the servers before the tests start. -->

@@ -68,4 +68,23 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The quick build has no tests, and so no test kit. -->
+    <profile>
+      <id>test-kits</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.penstock</groupId>
+          <artifactId>penstock-testkit</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

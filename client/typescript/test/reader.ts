@@ -1,5 +1,5 @@
 // Follows a stream from each node and consumes a group until standard input ends. ClientsClusterIT starts it and kills a node.
-// Environment: PENSTOCK_URL, PENSTOCK_TOKEN, PENSTOCK_GROUP, and PENSTOCK_FROM for the streams. Prints a line for each event:
+// Environment: PENSTOCK_URL, PENSTOCK_TOKEN, PENSTOCK_GROUP, and PENSTOCK_STREAM. Prints a line for each event:
 // `followed-0 <offset> <note>`, with the number of the stream, and `handled <offset> <note>`.
 import {PenstockClient, type PenstockError} from '../src/index.js';
 
@@ -18,8 +18,8 @@ function clientOfNode(index: number): PenstockClient<Tables> {
 }
 
 async function follow(client: PenstockClient<Tables>, name: string): Promise<void> {
-    const from = process.env.PENSTOCK_FROM;
-    for await (const event of client.stream('main', {...options, from, tables: ['public.orders'], actions: ['update']})) {
+    const stream = process.env.PENSTOCK_STREAM ?? '';
+    for await (const event of client.stream(stream, {...options, from: 'earliest', tables: ['public.orders'], actions: ['update']})) {
         if (event.action === 'update') {
             console.log(name, event.offset, event.record.note);
         }

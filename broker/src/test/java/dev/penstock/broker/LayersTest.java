@@ -14,14 +14,16 @@ import dev.penstock.storage.model.EventBatch;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Layers between packages, and the packages that may use each third-party library (docs/internals/architecture.md). */
+@Tag("slow")
 class LayersTest {
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
-            .withImportOption(location -> !location.contains("-tests.jar"))
+            .withImportOption(location -> !location.contains("-tests.jar") && !location.contains("testkit"))
             .importPackages("dev.penstock");
 
     private static final String BROKER = "dev.penstock.broker.";

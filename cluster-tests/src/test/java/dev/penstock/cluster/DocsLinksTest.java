@@ -17,9 +17,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Pages and headings exist that a page links to, or that a comment, a help text, a message or a script names. */
+@Tag("slow")
 class DocsLinksTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     /** Build output, and the files of a release as they were. */

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the archive has besides the program. */
+@Tag("slow")
 class ArchiveContentsIT {
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s#:]+)(#[^)\\s]*)?[)\\s]");
     private static final Pattern CODE = Pattern.compile("(?ms)^ *```.*?^ *```|`[^`\n]*`");
@@ -63,7 +64,6 @@ class ArchiveContentsIT {
     }
 
     @Test
-    @Tag("slow")
     void shouldInstallTheClientForTypeScript(@TempDir Path project) throws Exception {
         try (Shell shell = new Shell(project)) {
             shell.assumeInstalled("npm");
@@ -79,7 +79,6 @@ class ArchiveContentsIT {
     }
 
     @Test
-    @Tag("slow")
     void shouldInstallTheLibrariesForJava(@TempDir Path project) throws Exception {
         try (Shell shell = new Shell(project)) {
             MavenApplication application = new MavenApplication(shell, project);

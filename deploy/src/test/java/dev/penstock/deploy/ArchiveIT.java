@@ -3,14 +3,12 @@ package dev.penstock.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.sun.net.httpserver.HttpServer;
 import dev.penstock.testcontainers.PenstockContainer;
+import dev.penstock.testkit.FreePorts;
+import dev.penstock.testkit.TestEndpoint;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -20,21 +18,29 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Unpacks the archive outside the checkout, and runs {@code dev}, {@code start}, {@code demo} and client commands from it. */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class ArchiveIT {
+    /** One test alone leaves a core idle. */
+    private static final Semaphore TWO_AT_ONCE = new Semaphore(2);
+
     private static final String FIRST_EVENT = "./penstock tail --from earliest --limit 1";
 
-    private final int httpPort = Shell.freePorts();
+    @TempDir
+    private static Path unpacked;
+
+    private final int httpPort = FreePorts.row(10);
     private final int secondPort = httpPort + 3;
     private final int postgresPort = httpPort + 4;
     private final String databaseUrl = "postgresql://postgres@127.0.0.1:" + postgresPort + "/shop";
@@ -42,19 +48,32 @@ class ArchiveIT {
     private Path directory;
     private Shell shell;
 
+    @BeforeAll
+    static void unpack() throws Exception {
+        try (Shell once = new Shell(unpacked)) {
+            once.run("mkdir archive; tar xzf \"$ARCHIVE\" -C archive --strip-components 1");
+        }
+    }
+
     @BeforeEach
-    void unpack(@TempDir Path parent) throws Exception {
+    void copy(@TempDir Path parent) throws Exception {
+        TWO_AT_ONCE.acquire();
         directory = Files.createDirectory(parent.resolve("my programs"));
         shell = new Shell(directory);
         shell.export("XDG_STATE_HOME", directory.resolve("state"));
         shell.export("XDG_CACHE_HOME", Path.of("target/cache").toAbsolutePath());
         shell.export("PENSTOCK_NO_RECORDING", 1);
-        shell.run("tar xzf \"$ARCHIVE\" --strip-components 1");
+        shell.export("PENSTOCK_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+        shell.run("cp -R " + Shell.quoted(unpacked) + "/archive/. .");
     }
 
     @AfterEach
     void stop() {
-        shell.close();
+        try {
+            shell.close();
+        } finally {
+            TWO_AT_ONCE.release();
+        }
     }
 
     @Test
@@ -73,31 +92,22 @@ class ArchiveIT {
                 .contains(databaseUrl, "hello");
         dev.stop();
         assertThat(directory.resolve("dev.env")).doesNotExist();
-        assertThat(List.of(httpPort, postgresPort)).allMatch(Shell::isFree);
+        assertThat(List.of(httpPort, postgresPort)).allMatch(FreePorts::isFree);
     }
 
     @Test
     void shouldKeepAWebhookToThisMachineInTheDataDirectory() throws Exception {
-        BlockingQueue<String> bodies = new LinkedBlockingQueue<>();
-        HttpServer endpoint = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), secondPort), 0);
-        endpoint.createContext("/", exchange -> {
-            bodies.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-            exchange.sendResponseHeaders(204, -1);
-            exchange.close();
-        });
-        endpoint.start();
-        try {
+        try (TestEndpoint endpoint = new TestEndpoint()) {
             Shell.Job first = dev(ports + " --data-dir kept");
             sql("create table notes (body text primary key)");
-            shell.run("./penstock webhooks add app http://127.0.0.1:" + secondPort + "/");
+            shell.run("./penstock webhooks add app " + endpoint.url("/"));
             first.stop();
 
             dev(ports + " --data-dir kept");
             sql("insert into notes values ('hello')");
 
-            assertThat(bodies.poll(Shell.TIMEOUT.toSeconds(), TimeUnit.SECONDS)).contains("hello");
-        } finally {
-            endpoint.stop(0);
+            await().atMost(Shell.TIMEOUT).until(() -> !endpoint.requests().isEmpty());
+            assertThat(endpoint.requests().get(0).body()).contains("hello");
         }
     }
 
@@ -159,7 +169,7 @@ class ArchiveIT {
         // The library of the embedded Postgres makes an empty directory that all runs share.
         await().atMost(Shell.TIMEOUT)
                 .until(() -> shell.succeeds("test -z \"$(find ../scratch -mindepth 1 ! -name embedded-pg)\""));
-        assertThat(postgresPort).matches(Shell::isFree);
+        assertThat(postgresPort).matches(FreePorts::isFree);
     }
 
     @Test
@@ -233,6 +243,7 @@ class ArchiveIT {
 
     @Test
     void shouldRunTheDemo() throws Exception {
+        shell.export("PENSTOCK_JAVA_OPTS", "");
         Shell.Job demo = shell.start("exec ./penstock demo" + ports);
 
         demo.awaitThat(() -> demo.output().contains("ready in"));

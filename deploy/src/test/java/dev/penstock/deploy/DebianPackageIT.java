@@ -2,6 +2,7 @@ package dev.penstock.deploy;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.penstock.testkit.FreePorts;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,7 @@ class DebianPackageIT {
             assumeTrue(shell.succeeds(isolated + "true"), "needs root, to mount overlays");
 
             shell.run(isolated + "sh \"$DEPLOY/src/test/sh/" + script
-                    + "\" \"$DEPLOY\"/target/penstock_${VERSION}_*.deb " + Shell.freePorts());
+                    + "\" \"$DEPLOY\"/target/penstock_${VERSION}_*.deb " + FreePorts.row(10));
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.penstock.deploy;
 import static dev.penstock.deploy.Release.CHART;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.testkit.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,7 +20,7 @@ class HelmInstallIT {
     @TempDir
     Path directory;
 
-    private final int port = Shell.freePorts();
+    private final int port = FreePorts.row(10);
     private Shell shell;
 
     @BeforeEach

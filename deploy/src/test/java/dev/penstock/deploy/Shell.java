@@ -5,8 +5,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,10 +14,8 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 
 /** Runs commands in one directory, as a user would type them, and ends what still runs when it is closed. One thread. */
 final class Shell implements AutoCloseable {
@@ -28,12 +24,6 @@ final class Shell implements AutoCloseable {
 
     /** The files of the archive. */
     static final Path STAGED = Path.of("target/archive").toAbsolutePath();
-
-    /** Below the ports of outgoing connections. */
-    private static final int LOWEST_PORT = 10_000;
-
-    private static final int PORT_RANGE = 7_000;
-    private static final int RAFT_PORT_DISTANCE = 100;
 
     private final Path directory;
     private final Map<String, String> environment = new HashMap<>();
@@ -70,24 +60,6 @@ final class Shell implements AutoCloseable {
         export("ARCHIVE", System.getProperty("penstock.archive"));
         export("VERSION", VERSION);
         export("JAVA_HOME", System.getProperty("java.home"));
-    }
-
-    /** The first of ten free ports, whose Raft ports are free too. */
-    static int freePorts() {
-        return new Random()
-                .ints(LOWEST_PORT, LOWEST_PORT + PORT_RANGE)
-                .filter(first -> IntStream.range(first, first + 10)
-                        .allMatch(port -> isFree(port) && isFree(port + RAFT_PORT_DISTANCE)))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     static String quoted(Object word) {

@@ -3,9 +3,11 @@ package dev.penstock.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The files that Maven does not write have the version of the build. */
+@Tag("slow")
 class VersionIT {
     @Test
     void shouldBeTheSameEverywhere() {

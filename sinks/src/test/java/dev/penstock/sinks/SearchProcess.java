@@ -3,11 +3,10 @@ package dev.penstock.sinks;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.penstock.testkit.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +41,7 @@ public final class SearchProcess implements AutoCloseable {
         if (!Files.isDirectory(module.resolve("target/lib"))) {
             throw new IOException("expected OpenSearch's jars in sinks/servers/opensearch/target/lib: use -Psinks");
         }
-        int port = freePort();
+        int port = FreePorts.one();
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx384m",
@@ -61,7 +60,7 @@ public final class SearchProcess implements AutoCloseable {
     /** Installs Elasticsearch in an empty directory and starts it, with settings such as {@code key=value}. It does not answer {@code GET /}. */
     public static SearchProcess elasticsearch(Path directory, String... settings) throws IOException {
         List<String> command = ElasticsearchHome.install(directory.toAbsolutePath());
-        int port = freePort();
+        int port = FreePorts.one();
         Stream<String> own = Stream.of(
                 "network.host=127.0.0.1",
                 "http.port=" + port,
@@ -79,7 +78,7 @@ public final class SearchProcess implements AutoCloseable {
     public static SearchProcess meilisearch(Path directory, String... options) throws IOException {
         Optional<Path> program = findMeilisearch();
         assumeTrue(program.isPresent(), "the program meilisearch is not on the PATH; conda-forge has it");
-        int port = freePort();
+        int port = FreePorts.one();
         List<String> command = new ArrayList<>(List.of(
                 program.get().toString(),
                 "--no-analytics",
@@ -96,12 +95,6 @@ public final class SearchProcess implements AutoCloseable {
                 .map(entry -> Path.of(entry, "meilisearch").toAbsolutePath())
                 .filter(Files::isExecutable)
                 .findFirst();
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     public URI url() {

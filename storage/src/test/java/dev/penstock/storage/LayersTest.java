@@ -15,9 +15,11 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Dependencies between packages, and determinism of the machine. */
+@Tag("slow")
 class LayersTest {
 
     private static final JavaClasses MAIN = new ClassFileImporter()

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -30,6 +31,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 
 /** The files of deploy/ parse, name files that exist, and run commands that the program knows. */
+@Tag("slow")
 class DeployFilesTest {
 
     private static final Path ROOT = Path.of("..");

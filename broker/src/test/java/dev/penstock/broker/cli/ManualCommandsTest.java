@@ -15,10 +15,12 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** The program takes each command that the manual shows. */
+@Tag("slow")
 class ManualCommandsTest {
 
     private static final Path ROOT = Path.of("..");

@@ -1,36 +1,29 @@
 package dev.penstock.broker.cli;
 
-import dev.penstock.broker.FreePorts;
 import dev.penstock.broker.base.config.ConfigLoader;
 import dev.penstock.broker.base.config.NodeConfig;
 import dev.penstock.broker.cli.common.CliEnvironment;
 import dev.penstock.broker.node.Node;
 import dev.penstock.client.PenstockClient;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.penstock.testkit.FreePorts;
+import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 
 /** A node as {@code penstock init} makes it without a database, and a Postgres beside it. */
 public final class NewNode implements AutoCloseable {
 
-    public final EmbeddedPostgres postgres;
+    public final TestPostgres postgres;
     public final CliEnvironment cli;
     public final PenstockClient client;
     private final Node node;
 
     public NewNode(Path home) throws Exception {
-        postgres = EmbeddedPostgres.builder()
-                .setServerConfig("wal_level", "logical")
-                .setServerConfig("synchronous_commit", "on")
-                .setServerConfig("max_slot_wal_keep_size", "2GB")
-                .start();
+        postgres = TestPostgres.started("max_slot_wal_keep_size=2GB");
         List<Integer> ports = FreePorts.several(2);
         CliRun init = CliRun.of(home, "init", "--dir", home.toString());
         Path file = Path.of(init.out().lines().findFirst().orElseThrow());
@@ -46,15 +39,6 @@ public final class NewNode implements AutoCloseable {
                 config.keys().get(0).id() + "." + config.keys().get(0).secret().reveal();
         cli = new CliEnvironment(Map.of("PENSTOCK_URL", url, "PENSTOCK_TOKEN", token), home);
         client = new PenstockClient(URI.create(url), token);
-    }
-
-    public void sql(String database, String... statements) throws SQLException {
-        try (Connection connection = postgres.getDatabase("postgres", database).getConnection();
-                Statement statement = connection.createStatement()) {
-            for (String sql : statements) {
-                statement.execute(sql);
-            }
-        }
     }
 
     @Override

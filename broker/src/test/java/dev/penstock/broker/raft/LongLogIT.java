@@ -3,7 +3,6 @@ package dev.penstock.broker.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.penstock.broker.FreePorts;
 import dev.penstock.broker.raft.disk.DataDirectory;
 import dev.penstock.broker.raft.disk.DiskGuard;
 import dev.penstock.broker.raft.disk.NodeIdentity;
@@ -15,6 +14,7 @@ import dev.penstock.broker.raft.state.LogTailRecovery;
 import dev.penstock.broker.raft.state.MachineFactory;
 import dev.penstock.broker.raft.state.SnapshotLimits;
 import dev.penstock.storage.command.Command;
+import dev.penstock.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,6 @@ package dev.penstock.broker.raft;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.penstock.broker.FreePorts;
 import dev.penstock.broker.base.ports.CommandSubmitter.SubmitFailed;
 import dev.penstock.broker.base.ports.CommandSubmitter.SubmitResult;
 import dev.penstock.broker.base.ports.Refused;
@@ -27,6 +26,7 @@ import dev.penstock.broker.raft.state.SnapshotLimits;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.kv.rocks.RocksTuning;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.testkit.FreePorts;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -54,7 +54,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.ratis.util.CodeInjectionForTesting;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /** Three real Raft nodes in one process, on loopback, with counting machines or with the real one on RocksDB. */
@@ -74,12 +73,6 @@ final class TestCluster implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(60);
     /** These tests show what happens, not how fast: three nodes share a process, and that a machine with other tests. */
     private static final Timeouts UNHURRIED = new Timeouts(1_000, 2_000, 2_000, 8_000);
-
-    static {
-        // Threads of Ratis end with an exception where a leader closes, and this is one process with other classes'
-        // clusters.
-        Awaitility.doNotCatchUncaughtExceptionsByDefault();
-    }
 
     final Path root;
     final Map<String, String> peers = new TreeMap<>();

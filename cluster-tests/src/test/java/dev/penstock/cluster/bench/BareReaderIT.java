@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.cluster.postgres.BareReader;
 import dev.penstock.cluster.postgres.DemoDatabase;
 import dev.penstock.cluster.postgres.EmbeddedServer;
-import dev.penstock.cluster.process.FreePorts;
+import dev.penstock.testkit.FreePorts;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

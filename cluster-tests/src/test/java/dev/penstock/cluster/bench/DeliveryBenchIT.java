@@ -3,7 +3,8 @@ package dev.penstock.cluster.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.cluster.api.Json;
-import dev.penstock.cluster.process.FreePorts;
+import dev.penstock.testkit.FreePorts;
+import dev.penstock.testkit.Weight;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Runs the benchmarks with small numbers: checks that they measure, not what. */
 @Order(3)
 @Tag("benchmarks")
+@Weight(Weight.Kind.PROCESSES)
 class DeliveryBenchIT {
     /** Each cluster takes six ports in two rows of three. */
     private static final int HTTP_PORT = 17_831;

@@ -2,12 +2,14 @@ package dev.penstock.cluster.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.cluster.process.FreePorts;
+import dev.penstock.testkit.FreePorts;
+import dev.penstock.testkit.Weight;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the benchmark with small numbers: checks that it measures, not what. */
 @Tag("benchmarks")
+@Weight(Weight.Kind.PROCESSES)
 class DocumentsBenchIT {
 
     /** The bench takes six ports in two rows of three. */

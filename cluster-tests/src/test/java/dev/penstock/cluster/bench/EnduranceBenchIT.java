@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.penstock.testkit.Weight;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 /** A short run: checks what grows with the age of a node, not its speed, which other tests affect. */
 @Order(3)
 @Tag("benchmarks")
+@Weight(Weight.Kind.PROCESSES)
 class EnduranceBenchIT {
     /** The Raft port is 100 above. */
     private static final int HTTP_PORT = 17_831;

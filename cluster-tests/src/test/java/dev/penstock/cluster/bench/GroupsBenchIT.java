@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.cluster.api.Json;
 import dev.penstock.cluster.bench.GroupsBench.Part;
-import dev.penstock.cluster.process.FreePorts;
+import dev.penstock.testkit.FreePorts;
+import dev.penstock.testkit.Weight;
 import java.util.Set;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Runs the benchmark with small numbers: checks that it measures, not what. */
 @Order(3)
 @Tag("benchmarks")
+@Weight(Weight.Kind.PROCESSES)
 class GroupsBenchIT {
     /** The bench takes six ports in two rows of three. */
     private static final int HTTP_PORT = 17_821;

@@ -3,9 +3,10 @@ package dev.penstock.cluster.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.cluster.DemoMain;
-import dev.penstock.cluster.process.FreePorts;
 import dev.penstock.cluster.process.ManagedProcess;
 import dev.penstock.cluster.process.Ports;
+import dev.penstock.testkit.FreePorts;
+import dev.penstock.testkit.Weight;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -23,14 +24,13 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The demo as a process: what it starts, says, and leaves behind. */
-@Order(4)
 @Tag("slow")
+@Weight(Weight.Kind.PROCESSES)
 class DemoCommandIT {
     private static final Pattern PID = Pattern.compile("\"pid\" : ([0-9]+)");
     /** Beside other tests on a busy machine; the demo itself gives up and says so, before. */
@@ -47,19 +47,8 @@ class DemoCommandIT {
     @BeforeEach
     void prepare() throws IOException {
         postgresPort = FreePorts.one();
-        httpPort = freeRow();
+        httpPort = FreePorts.row(3);
         ports.addAll(List.of(httpPort, httpPort + 1, httpPort + 2, postgresPort));
-    }
-
-    /** Three ports in a row, and the three that are 100 above. */
-    private static int freeRow() {
-        for (int first : FreePorts.several(50)) {
-            List<Integer> row = List.of(first, first + 1, first + 2, first + 100, first + 101, first + 102);
-            if (first < 60_000 && Ports.taken(row).isEmpty()) {
-                return first;
-            }
-        }
-        throw new IllegalStateException("no free ports");
     }
 
     @AfterEach

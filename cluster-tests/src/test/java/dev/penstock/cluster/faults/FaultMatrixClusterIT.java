@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.penstock.cluster.machines.InSandbox;
 import dev.penstock.cluster.machines.Sandbox;
+import dev.penstock.testkit.Seed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -28,7 +28,7 @@ class FaultMatrixClusterIT {
     private static final List<String> ON_LARGE_STATE = List.of(
             "killed-leader", "power-cut-cluster", "power-cut-snapshot-receiver", "damaged-manifest", "lost-machine");
 
-    private final MatrixOptions options = MatrixOptions.of(System.getProperties(), new Random().nextInt(1_000_000));
+    private final MatrixOptions options = MatrixOptions.of(System.getProperties(), Seed.VALUE);
 
     /**
      * Snapshots are frequent and the Raft log is short, so that faults meet them.

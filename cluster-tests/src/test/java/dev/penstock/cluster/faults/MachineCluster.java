@@ -3,18 +3,18 @@ package dev.penstock.cluster.faults;
 import dev.penstock.client.ClientOptions;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.cluster.api.BrokerApi;
-import dev.penstock.cluster.it.TestPostgres;
 import dev.penstock.cluster.load.Tables;
 import dev.penstock.cluster.machines.LoopDisk;
 import dev.penstock.cluster.machines.Namespaces;
 import dev.penstock.cluster.machines.Sandbox;
 import dev.penstock.cluster.postgres.DemoDatabase;
-import dev.penstock.cluster.postgres.EmbeddedServer;
+import dev.penstock.cluster.postgres.GivenServer;
 import dev.penstock.cluster.process.BrokerProgram;
 import dev.penstock.cluster.process.ClusterPlan;
 import dev.penstock.cluster.process.ManagedProcess;
 import dev.penstock.cluster.process.NodeSpec;
 import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -57,12 +57,12 @@ final class MachineCluster implements AutoCloseable {
     private MachineCluster(Sandbox sandbox, List<String> extra) throws Exception {
         this.sandbox = sandbox;
         this.network = Namespaces.create(sandbox, 3);
-        this.postgres = TestPostgres.onBridge(sandbox, network);
+        this.postgres = network.startPostgres(sandbox);
         List<String> lines = new ArrayList<>(List.of("insecure: true"));
         lines.addAll(extra);
         ClusterRig.Settings settings = new ClusterRig.Settings(
                 sandbox.directory(),
-                postgres.server(),
+                new GivenServer(postgres.url()),
                 NAMES,
                 List.of(),
                 Stream.concat(Arrays.stream(Tables.values()).map(Tables::table), Stream.of(Ballast.TABLE))
@@ -72,11 +72,7 @@ final class MachineCluster implements AutoCloseable {
                 lines,
                 false);
         String source = "postgresql://%s@%s:%d/%s"
-                .formatted(
-                        NAMES.role(),
-                        network.bridgeAddress(),
-                        postgres.embedded().port(),
-                        EmbeddedServer.DATABASE);
+                .formatted(NAMES.role(), network.bridgeAddress(), postgres.port(), TestPostgres.DATABASE);
         this.rig = ClusterRig.prepare(settings, List.of(spec(1), spec(2), spec(3)), source, sandbox.watchdog());
         this.client = clientOfAll();
         this.ballast = new Ballast(rig, this::client);
@@ -265,7 +261,7 @@ final class MachineCluster implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        Files.copy(postgres.embedded().log(), sandbox.directory().resolve("postgres.log"));
+        Files.copy(postgres.log(), sandbox.directory().resolve("postgres.log"));
         postgres.close();
     }
 }

@@ -112,7 +112,7 @@ final class NetworkFaults {
     }
 
     private static void cutOffPostgres(Scene scene) throws Exception {
-        int port = scene.cluster().postgres().embedded().port();
+        int port = scene.cluster().postgres().port();
         scene.network().dropPort(scene.strike(scene.leader()).number(), port);
         scene.awaitNewLeader(Duration.ofSeconds(20));
         long end = scene.cluster().rig().logEnd();

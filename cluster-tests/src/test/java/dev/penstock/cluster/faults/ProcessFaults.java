@@ -84,8 +84,8 @@ final class ProcessFaults {
     }
 
     private static void killPostgres(Scene scene) throws Exception {
-        scene.cluster().postgres().embedded().kill();
+        scene.cluster().postgres().kill();
         scene.expect(alert("source_retrying").at(scene.all()));
-        scene.cluster().postgres().embedded().start();
+        scene.cluster().postgres().start();
     }
 }

@@ -2,12 +2,9 @@ package dev.penstock.cluster.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.client.ClientOptions;
 import dev.penstock.client.GroupInfo;
 import dev.penstock.client.IssuedKey;
-import dev.penstock.client.PenstockClient;
-import dev.penstock.cluster.api.BrokerApi;
-import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.TestCluster;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -29,26 +26,19 @@ record Application(Process process, Path log) implements AutoCloseable {
     static final String JAVA =
             Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
-    static PenstockClient admin(ClusterRig rig) {
-        List<URI> urls =
-                rig.nodes().stream().map(node -> URI.create(node.url())).toList();
-        return new PenstockClient(
-                urls, rig.plan().key().token(), ClientOptions.defaults().withRetryFor(TIMEOUT));
-    }
-
     /** Returns the variables of a new key with this scope, and the URL of the database. The caller may add more. */
-    static Map<String, String> variables(ClusterRig rig, String scope) {
-        IssuedKey key = admin(rig).createKey(null, List.of(scope));
+    static Map<String, String> variables(TestCluster cluster, String scope) {
+        IssuedKey key = cluster.client().createKey(null, List.of(scope));
         return new HashMap<>(Map.of(
-                "PENSTOCK_URL", rig.nodes().stream().map(BrokerApi::url).collect(Collectors.joining(",")),
+                "PENSTOCK_URL", cluster.urls().stream().map(URI::toString).collect(Collectors.joining(",")),
                 "PENSTOCK_TOKEN", key.token(),
-                "AWS_ENDPOINT_URL_SQS", rig.nodes().get(0).url(),
+                "AWS_ENDPOINT_URL_SQS", cluster.uri(0, "").toString(),
                 "AWS_ACCESS_KEY_ID", key.id(),
                 "AWS_SECRET_ACCESS_KEY", key.secret(),
                 "AWS_EC2_METADATA_DISABLED", "true",
                 "AWS_CONFIG_FILE", "/dev/null",
                 "AWS_SHARED_CREDENTIALS_FILE", "/dev/null",
-                "DATABASE_URL", rig.postgres().url()));
+                "DATABASE_URL", cluster.postgres().url()));
     }
 
     static Application start(Path directory, Map<String, String> variables, String... command) throws IOException {

@@ -13,6 +13,7 @@ import dev.penstock.cluster.load.LogReader;
 import dev.penstock.cluster.load.Workload;
 import dev.penstock.cluster.process.NodeSpec;
 import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.Directories;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,7 +39,7 @@ class BackupClusterIT extends OnBackedUpCluster {
 
     private void start(String... settings) throws Exception {
         startCluster(settings);
-        workload = new Workload(postgres.server().jdbcUrl(), ledger, 200, 1);
+        workload = new Workload(postgres.jdbcUrl(), ledger, 200, 1);
     }
 
     @AfterEach
@@ -145,12 +146,12 @@ class BackupClusterIT extends OnBackedUpCluster {
         assertThat(slotPosition()).isEqualTo(held);
 
         // when
-        postgres.embedded().stop();
-        assertThat(postgres.embedded().log())
+        postgres.stop();
+        assertThat(postgres.log())
                 .content()
                 .contains("fast shutdown")
                 .doesNotContain("immediate shutdown", "replication timeout");
-        postgres.embedded().start();
+        postgres.start();
         postgres.execute("create table unpublished as select repeat('x', 1000) from generate_series(1, 10000)");
 
         // then

@@ -8,14 +8,15 @@ import dev.penstock.client.ClientOptions;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.cluster.process.NodeSpec;
 import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.Directories;
+import dev.penstock.testkit.TestPostgres;
+import dev.penstock.testkit.Weight;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -24,13 +25,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A single node with {@code no_gap} that loses its volume or its target. */
 @Tag("slow")
+@Weight(Weight.Kind.PROCESSES)
 class BackupGuardsClusterIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private Path target;
     private TestPostgres postgres;
-    private TestCluster cluster;
+    private ProcessCluster cluster;
     private ClusterRig rig;
     private NodeSpec node;
     private PenstockClient client;
@@ -38,8 +40,8 @@ class BackupGuardsClusterIT {
     @BeforeEach
     void backUpAndKillANode(@TempDir Path directory) throws Exception {
         target = directory.resolve("share");
-        postgres = TestPostgres.embedded(Map.of("max_slot_wal_keep_size", "128MB"));
-        cluster = TestCluster.prepare(postgres, "backup: { target: '" + target + "', no_gap: true, keep: 1 }");
+        postgres = TestPostgres.started("max_slot_wal_keep_size=128MB");
+        cluster = new ProcessCluster(postgres, "backup: { target: '" + target + "', no_gap: true, keep: 1 }");
         rig = cluster.rig();
         node = rig.plan().nodes().get(0);
         rig.configure(List.of(node));
@@ -54,10 +56,8 @@ class BackupGuardsClusterIT {
 
     @AfterEach
     void stop() throws Exception {
-        for (AutoCloseable part : Arrays.asList(cluster, postgres)) {
-            if (part != null) {
-                part.close();
-            }
+        if (cluster != null) {
+            cluster.close();
         }
     }
 

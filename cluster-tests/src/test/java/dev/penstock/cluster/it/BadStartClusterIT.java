@@ -3,12 +3,14 @@ package dev.penstock.cluster.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.cluster.postgres.DemoDatabase;
+import dev.penstock.cluster.postgres.GivenServer;
 import dev.penstock.cluster.process.BrokerProgram;
 import dev.penstock.cluster.process.ClusterPlan;
-import dev.penstock.cluster.process.FreePorts;
 import dev.penstock.cluster.process.ManagedProcess;
 import dev.penstock.cluster.process.NodeSpec;
 import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.FreePorts;
+import dev.penstock.testkit.TestPostgres;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -16,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -42,9 +43,9 @@ class BadStartClusterIT {
 
     @BeforeAll
     void startPostgres() throws Exception {
-        postgres = TestPostgres.any();
+        postgres = TestPostgres.started();
         DemoDatabase.Names names = new DemoDatabase.Names("bad_start", "bad_start", "bad_start");
-        new DemoDatabase(postgres.server(), names)
+        new DemoDatabase(new GivenServer(postgres.url()), names)
                 .prepare(
                         PASSWORD,
                         List.of("bad_rows"),
@@ -89,7 +90,7 @@ class BadStartClusterIT {
     }
 
     private String goodUrl() {
-        return postgres.server().urlFor("bad_start");
+        return postgres.url("bad_start", TestPostgres.DATABASE);
     }
 
     private ManagedProcess start(NodeSpec spec) throws Exception {
@@ -129,9 +130,9 @@ class BadStartClusterIT {
 
     @Test
     void shouldRefuseAWalLevelThatCannotBeStreamed() throws Exception {
-        try (TestPostgres replica = TestPostgres.embedded(Map.of("wal_level", "replica"))) {
+        try (TestPostgres replica = TestPostgres.started("wal_level=replica")) {
             replica.execute("create role bad_start login replication password '" + PASSWORD + "'");
-            NodeSpec spec = node(replica.server().urlFor("bad_start"));
+            NodeSpec spec = node(replica.url("bad_start", TestPostgres.DATABASE));
 
             assertThat(refused(spec)).contains("wal_level").contains("logical").contains("ALTER SYSTEM");
         }
@@ -141,7 +142,7 @@ class BadStartClusterIT {
     void shouldRefuseARoleWithoutReplication() throws Exception {
         postgres.execute("create role mere login password '" + PASSWORD + "'");
         try {
-            assertThat(refused(node(postgres.server().urlFor("mere"))))
+            assertThat(refused(node(postgres.url("mere", TestPostgres.DATABASE))))
                     .containsIgnoringCase("replication")
                     .containsIgnoringCase("ALTER ROLE");
         } finally {

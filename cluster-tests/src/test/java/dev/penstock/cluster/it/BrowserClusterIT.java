@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.cluster.process.NodeSpec;
 import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.TestPostgres;
+import dev.penstock.testkit.Weight;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A page with an {@code EventSource} for each node, in Chromium. */
 @Tag("browser")
+@Weight(Weight.Kind.PROCESSES)
 class BrowserClusterIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int ROWS_AT_ONCE = 100;
@@ -46,8 +49,8 @@ class BrowserClusterIT {
     @Test
     void shouldBringEachEventOnceOverAChangeOfTheLeaderAndARollingRestart() throws Exception {
         try (BrowserPage page = new BrowserPage();
-                TestPostgres postgres = TestPostgres.embedded(Map.of());
-                TestCluster cluster = TestCluster.prepare(postgres)) {
+                ProcessCluster cluster = ProcessCluster.prepare()) {
+            TestPostgres postgres = cluster.postgres();
             ClusterRig rig = cluster.rig();
             for (NodeSpec node : rig.plan().nodes()) {
                 String config = Files.readString(node.config());

@@ -1,5 +1,6 @@
 package dev.penstock.cluster.it;
 
+import dev.penstock.testkit.Weight;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -9,7 +10,8 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the checks and tests of the console, which are in {@code broker/src/test/console}. */
 @Tag("browser")
-@Order(1)
+@Order(3)
+@Weight(Weight.Kind.BUSY_PROCESSES)
 class ConsoleIT {
     private static final Path PROJECT = Path.of("../broker");
 

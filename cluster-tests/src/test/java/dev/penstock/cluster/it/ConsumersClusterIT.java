@@ -2,15 +2,13 @@ package dev.penstock.cluster.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.client.ClientOptions;
-import dev.penstock.client.GroupSpec;
-import dev.penstock.client.PenstockClient;
-import dev.penstock.client.StartAt;
 import dev.penstock.cluster.api.BrokerApi;
 import dev.penstock.cluster.api.BrokerApi.Message;
 import dev.penstock.cluster.api.BrokerApi.Received;
+import dev.penstock.cluster.api.ClientBrokerApi;
 import dev.penstock.cluster.api.Event;
 import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.TestCluster;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
@@ -25,32 +23,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.exception.SdkServiceException;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
-import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.DeleteMessageBatchRequestEntry;
 import software.amazon.awssdk.services.sqs.model.DeleteMessageBatchResponse;
 import software.amazon.awssdk.services.sqs.model.ReceiveMessageRequest;
 
 /** What consumers are promised, through every node, over a change of the leader. */
-@OnSharedCluster
 @Tag("slow")
+@OnSharedProcesses
 class ConsumersClusterIT {
-    private static final Duration LEASE = Duration.ofSeconds(8);
-
-    private final TestPostgres postgres;
-    private final ClusterRig rig;
-
-    ConsumersClusterIT(TestPostgres postgres, ClusterRig rig) {
-        this.postgres = postgres;
-        this.rig = rig;
-    }
+    /** Outlasts the last steps of the other witnesses and an election. */
+    private static final Duration LEASE = Duration.ofSeconds(20);
 
     /** Repeats a receive until a node answers, as any client does while there is no leader. */
     private static Received receive(BrokerApi node, String group, int max) {
@@ -74,54 +62,61 @@ class ConsumersClusterIT {
      * <p>Promise 6: Unsettled comes back.
      */
     @Test
-    void shouldKeepLeasesAndAcksOverAChangeOfTheLeader() throws Exception {
-        Trial.createGroup(rig, "leases", "latest", LEASE);
-        PenstockClient client = new PenstockClient(
-                List.of(URI.create(rig.nodes().get(0).url())), rig.plan().key().token(), ClientOptions.defaults());
-        client.createGroup(
-                GroupSpec.named("line").on(ClusterRig.STREAM).inOrder().from(StartAt.latest()));
-        Rows.insert(rig, postgres, 20);
-        String leader = rig.leader();
-        BrokerApi survivor = rig.node(rig.followers().get(0));
-        Received first = survivor.receive("leases", 20, Duration.ofSeconds(5));
-        long leasedNanos = System.nanoTime();
-        assertThat(first.messages()).hasSize(20);
-        List<String> settled =
-                first.messages().subList(0, 10).stream().map(Message::receipt).toList();
-        assertThat(survivor.ack("leases", settled).results()).containsOnly(true);
-        List<software.amazon.awssdk.services.sqs.model.Message> unheard = attempt(survivor);
-        assertThat(unheard).hasSize(10);
+    @WitnessOf(WitnessOf.Name.CONSUMERS)
+    void shouldKeepLeasesAndAcksOverAChangeOfTheLeader(Witness cluster) throws Exception {
+        cluster.openSource();
+        cluster.client().createGroup(cluster.group("leases").visibleAfter(LEASE));
+        cluster.client().createGroup(cluster.group("line").inOrder().visibleAfter(TestCluster.TIMEOUT));
+        Rows.insert(cluster, 20);
+        List<Message> first = new ArrayList<>();
+        List<String> settled = new ArrayList<>();
+        List<software.amazon.awssdk.services.sqs.model.Message> unheard = new ArrayList<>();
+        AtomicLong leasedNanos = new AtomicLong();
 
-        rig.process(leader).kill();
+        int killed = cluster.killLeader(() -> {
+            BrokerApi follower = node(cluster, cluster.follower());
+            unheard.addAll(attempt(cluster, follower));
+            leasedNanos.set(System.nanoTime());
+            first.addAll(follower.receive("leases", 20, Duration.ofSeconds(5)).messages());
+            assertThat(first).hasSize(20);
+            first.subList(0, 10).forEach(message -> settled.add(message.receipt()));
+            assertThat(follower.ack("leases", settled).results()).containsOnly(true);
+        });
+
+        BrokerApi survivor = node(cluster, (killed + 1) % 3);
+        assertThat(unheard).hasSize(10);
 
         // The answer was lost, as far as the client knows: the same attempt brings the same messages by the same
         // handles.
         Awaitility.await()
                 .atMost(Duration.ofSeconds(30))
                 .ignoreExceptionsInstanceOf(SdkServiceException.class)
-                .untilAsserted(() -> assertThat(attempt(survivor)).isEqualTo(unheard));
+                .untilAsserted(() -> assertThat(attempt(cluster, survivor)).isEqualTo(unheard));
         // Exclusive: nothing comes before the leases run out, and no acked message comes at all.
         Received early = receive(survivor, "leases", 20);
-        if (System.nanoTime() - leasedNanos < LEASE.toNanos()) {
+        if (System.nanoTime() - leasedNanos.get() < LEASE.toNanos()) {
             assertThat(early.messages()).isEmpty();
         }
         Set<Long> again = new HashSet<>();
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> {
+        Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> {
             again.addAll(offsets(receive(survivor, "leases", 20)));
             return again.size() >= 10;
         });
-        assertThat(System.nanoTime() - leasedNanos).isGreaterThanOrEqualTo(LEASE.toNanos() - 1_000_000_000);
+        assertThat(System.nanoTime() - leasedNanos.get()).isGreaterThanOrEqualTo(LEASE.toNanos() - 1_000_000_000);
         Set<Long> unsettled = new HashSet<>();
-        first.messages()
-                .subList(10, 20)
-                .forEach(message -> unsettled.add(message.event().offset()));
+        first.subList(10, 20).forEach(message -> unsettled.add(message.event().offset()));
         assertThat(again).isEqualTo(unsettled);
         // The ack of an acknowledged message is ok again, also from the new leader.
         assertThat(survivor.ack("leases", settled).results()).containsOnly(true);
     }
 
-    private List<software.amazon.awssdk.services.sqs.model.Message> attempt(BrokerApi node) {
-        try (SqsClient client = sqs(node)) {
+    private static BrokerApi node(TestCluster cluster, int node) {
+        return new ClientBrokerApi(cluster.uri(node, "").toString(), cluster.token());
+    }
+
+    private static List<software.amazon.awssdk.services.sqs.model.Message> attempt(
+            TestCluster cluster, BrokerApi node) {
+        try (SqsClient client = SdkDrains.client(URI.create(node.url()), cluster)) {
             return client.receiveMessage(request -> request.queueUrl(node.url() + "/000000000000/line.fifo")
                             .receiveRequestAttemptId("a-receive")
                             .maxNumberOfMessages(10)
@@ -132,16 +127,17 @@ class ConsumersClusterIT {
 
     /** Promise 5: Settled stays settled. */
     @Test
-    void shouldGiveAConsumerThatReturnsAllThatItMissed() throws Exception {
+    void shouldGiveAConsumerThatReturnsAllThatItMissed(ProcessCluster cluster) throws Exception {
+        ClusterRig rig = cluster.rig();
         Trial.createGroup(rig, "returning", "latest", LEASE);
-        long from = Rows.insert(rig, postgres, 10);
+        long from = Rows.insert(cluster, 10);
         assertThat(drain(rig.nodes().get(0), "returning", 10)).hasSize(10);
 
         // The consumer is away; the cluster is not spared a restart meanwhile.
-        Rows.insert(rig, postgres, 3_000);
+        Rows.insert(cluster, 3_000);
         rig.cluster().stopAll();
         rig.start();
-        long end = Rows.insert(rig, postgres, 3_000) + 3_000;
+        long end = Rows.insert(cluster, 3_000) + 3_000;
 
         List<Long> offsets = drain(rig.nodes().get(1), "returning", 6_000);
         assertThat(offsets).doesNotHaveDuplicates().hasSize(6_000);
@@ -168,8 +164,9 @@ class ConsumersClusterIT {
 
     /** Promise 8: Replay is identical. */
     @Test
-    void shouldReadTheSameBytesFromEveryNodeAgainAndAgain() throws Exception {
-        long from = Rows.insert(rig, postgres, 2_000);
+    void shouldReadTheSameBytesFromEveryNodeAgainAndAgain(ProcessCluster cluster) throws Exception {
+        ClusterRig rig = cluster.rig();
+        long from = Rows.insert(cluster, 2_000);
         List<byte[]> first = events(rig.nodes().get(0), from, 2_000);
 
         for (BrokerApi node : rig.nodes()) {
@@ -200,7 +197,8 @@ class ConsumersClusterIT {
      * <p>Promise 6: Unsettled comes back.
      */
     @Test
-    void shouldGiveNothingToAClientThatHungUp() throws Exception {
+    void shouldGiveNothingToAClientThatHungUp(ProcessCluster cluster) throws Exception {
+        ClusterRig rig = cluster.rig();
         Trial.createGroup(rig, "hung-up", "latest", Duration.ofMinutes(10));
         URI url = URI.create(rig.node(rig.followers().get(0)).url());
         String body = "{\"max\":10,\"wait\":\"20s\"}";
@@ -220,7 +218,7 @@ class ConsumersClusterIT {
         // A hang-up travels; a receive of our own behind it does not overtake it.
         assertThat(receive(rig.nodes().get(0), "hung-up", 10).messages()).isEmpty();
 
-        Rows.insert(rig, postgres, 10);
+        Rows.insert(cluster, 10);
 
         assertThat(drain(rig.nodes().get(0), "hung-up", 10)).hasSize(10);
     }
@@ -235,12 +233,15 @@ class ConsumersClusterIT {
 
     /** The unmodified AWS SDK, configured with nothing but the endpoint. */
     @Test
-    void shouldServeAnUnmodifiedAwsSdkFromAnyNode() throws Exception {
+    void shouldServeAnUnmodifiedAwsSdkFromAnyNode(ProcessCluster cluster) throws Exception {
+        ClusterRig rig = cluster.rig();
         int count = 2_000;
         Trial.createGroup(rig, "sdk", "latest", Duration.ofMinutes(5));
-        long from = Rows.insert(rig, postgres, count);
+        long from = Rows.insert(cluster, count);
         Set<String> seen = ConcurrentHashMap.newKeySet();
-        List<SqsClient> clients = rig.nodes().stream().map(this::sqs).toList();
+        List<SqsClient> clients = cluster.urls().stream()
+                .map(url -> SdkDrains.client(url, cluster))
+                .toList();
         ExecutorService threads = Executors.newFixedThreadPool(clients.size());
         try {
             String queueUrl =
@@ -264,16 +265,6 @@ class ConsumersClusterIT {
         assertThat(seen.size()).isEqualTo(count);
         assertThat(receive(rig.nodes().get(0), "sdk", 10).messages()).isEmpty();
         assertThat(rig.logEnd()).isEqualTo(from + count);
-    }
-
-    private SqsClient sqs(BrokerApi node) {
-        return SqsClient.builder()
-                .httpClient(UrlConnectionHttpClient.create())
-                .endpointOverride(URI.create(node.url()))
-                .region(Region.US_EAST_1)
-                .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(
-                        rig.plan().key().id(), rig.plan().key().secret())))
-                .build();
     }
 
     private static void receiveAndDelete(SqsClient client, String queueUrl, Set<String> seen) {

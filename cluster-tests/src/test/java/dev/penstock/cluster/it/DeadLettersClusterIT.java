@@ -2,19 +2,15 @@ package dev.penstock.cluster.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.client.ClientOptions;
 import dev.penstock.client.DeadLetters;
 import dev.penstock.client.DeadLetters.Letter;
 import dev.penstock.client.Event;
 import dev.penstock.client.GroupInfo;
-import dev.penstock.client.GroupSpec;
 import dev.penstock.client.Message;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.PenstockException;
 import dev.penstock.client.ReceiveOptions;
 import dev.penstock.client.Received;
-import dev.penstock.cluster.rig.ClusterRig;
-import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,55 +24,44 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A group whose consumer fails on everything, over a change of the leader, and what becomes of it afterwards. */
-@OnSharedCluster
 @Tag("slow")
+@OnSharedProcesses
 class DeadLettersClusterIT {
     private static final int ROWS = 300;
     private static final String GROUP = "poisoned";
 
-    private final TestPostgres postgres;
-    private final ClusterRig rig;
-
-    DeadLettersClusterIT(TestPostgres postgres, ClusterRig rig) {
-        this.postgres = postgres;
-        this.rig = rig;
-    }
-
-    private PenstockClient client() {
-        return new PenstockClient(
-                rig.nodes().stream().map(node -> URI.create(node.url())).toList(),
-                rig.plan().key().token(),
-                ClientOptions.defaults().withRetryFor(Duration.ofSeconds(20)));
-    }
-
     /** Promise 6: Unsettled comes back. Until it is dead: then its event is kept, once, and delivered again when it is put back. */
     @Test
-    void shouldKeepEveryDeadLetterOnceOverAChangeOfTheLeader() throws Exception {
+    @WitnessOf(WitnessOf.Name.CONSUMERS)
+    void shouldKeepEveryDeadLetterOnceOverAChangeOfTheLeader(Witness cluster) throws Exception {
         // given
-        PenstockClient client = client();
-        client.createGroup(GroupSpec.named(GROUP)
-                .on(ClusterRig.STREAM)
+        cluster.openSource();
+        PenstockClient client = cluster.client();
+        client.createGroup(cluster.group(GROUP)
                 .visibleAfter(Duration.ofSeconds(5))
                 .atMostDelivered(2)
                 .ofTables(List.of("public.orders"))
                 .matching("record.note like 'poison %'"));
-        postgres.execute("insert into orders (status, note) select 'new', 'poison ' || i from generate_series(1, "
-                + ROWS + ") i");
+        cluster.postgres()
+                .execute("insert into orders (status, note) select 'new', 'poison ' || i from generate_series(1, "
+                        + ROWS + ") i");
 
         // when: all deliveries fail, and the leader dies in the middle
         Map<String, Integer> deliveries = new HashMap<>();
-        boolean killed = false;
+        while (client.group(GROUP).deadLetters() <= ROWS / 4) {
+            failAll(client, deliveries);
+        }
+        cluster.killLeader(() -> {
+            assertThat(client.group(GROUP).deadLetters()).isLessThan(ROWS);
+            failAll(client, deliveries);
+        });
         while (client.group(GROUP).deadLetters() < ROWS) {
             failAll(client, deliveries);
-            if (!killed && client.group(GROUP).deadLetters() > ROWS / 4) {
-                rig.process(rig.leader()).kill();
-                killed = true;
-            }
         }
 
         // then
         GroupInfo group = client.group(GROUP);
-        assertThat(killed).isTrue();
+
         assertThat(group.inFlight() + group.ready() + group.dying()).isZero();
         List<Letter> letters = all(client.deadLetters(GROUP));
         assertThat(letters).hasSize(ROWS).allSatisfy(letter -> {

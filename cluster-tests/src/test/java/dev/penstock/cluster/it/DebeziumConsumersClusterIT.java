@@ -7,12 +7,13 @@ import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.ReceiveOptions;
 import dev.penstock.cluster.process.BrokerProgram;
-import dev.penstock.cluster.process.FreePorts;
 import dev.penstock.cluster.process.KafkaProcess;
 import dev.penstock.cluster.process.ManagedProcess;
-import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.FreePorts;
+import dev.penstock.testkit.OnSharedCluster;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -20,36 +21,31 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka Connect's converter, Debezium's transformation and JDBC sink, and Flink read what a Kafka sink writes. */
 @Tag("sinks")
-@OnSharedCluster
+@OnSharedCluster(SampleTables.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DebeziumConsumersClusterIT {
 
     private static final List<String> SMALL_JVM = List.of("-Xmx320m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
     private static final String TABLES = "consumed.types, consumed.whole, consumed.odd";
 
     private final TestPostgres postgres;
-    private final ClusterRig rig;
+    private final TestCluster cluster;
     private final PenstockClient client;
 
     @TempDir
     private Path directory;
 
-    DebeziumConsumersClusterIT(TestPostgres postgres, ClusterRig rig) {
-        this.postgres = postgres;
-        this.rig = rig;
-        this.client = new PenstockClient(
-                URI.create(rig.nodes().get(0).url()), rig.plan().key().token());
-    }
-
-    @AfterEach
-    void dropTables() throws SQLException {
-        postgres.execute("drop schema consumed cascade");
+    DebeziumConsumersClusterIT(TestCluster cluster) {
+        this.cluster = cluster;
+        this.postgres = cluster.postgres();
+        this.client = cluster.client(0);
     }
 
     @Test
@@ -69,7 +65,7 @@ class DebeziumConsumersClusterIT {
                             .messages()
                             .isEmpty());
             client.deleteGroup("consumed-last");
-            long end = rig.logEnd();
+            long end = cluster.logEnd();
             for (String sink : List.of("plain", "typed")) {
                 await().atMost(Operator.PATIENCE)
                         .until(() -> Long.parseLong(client.group(sink).floor()) >= end);
@@ -104,7 +100,7 @@ class DebeziumConsumersClusterIT {
     create table consumed.whole (id int primary key, note text, at timestamptz);
     alter table consumed.whole replica identity full;
     create table consumed.odd (id int primary key, amount numeric, grid int[], pin int, secret text, price numeric(4,2))
-    """, "alter publication " + rig.names().publication() + " add table " + TABLES);
+    """, "alter publication " + TestCluster.PUBLICATION + " add table " + TABLES);
     }
 
     private void changeTables() throws SQLException {
@@ -160,7 +156,7 @@ class DebeziumConsumersClusterIT {
                 List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(SMALL_JVM);
         command.addAll(List.of("-Duser.timezone=UTC", "-cp", home + "/target/lib/*", home + "/Consumers.java"));
-        command.addAll(List.of(kafka.address(), postgres.server().jdbcUrl(), results.toString()));
+        command.addAll(List.of(kafka.address(), postgres.jdbcUrl(), results.toString()));
         ManagedProcess consumers =
                 ManagedProcess.start("consumers", command, directory, directory.resolve("consumers.log"));
         try {

@@ -12,9 +12,10 @@ import dev.penstock.client.ReceiveOptions;
 import dev.penstock.client.Transform;
 import dev.penstock.cluster.process.BrokerProgram;
 import dev.penstock.cluster.process.ManagedProcess;
-import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.OnSharedCluster;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -27,11 +28,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the format {@code debezium} field by field with what the Debezium Engine makes of the same changes. */
 @Tag("peers")
-@OnOwnCluster
+@OnSharedCluster(SampleTables.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DebeziumFormatClusterIT {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -90,22 +93,21 @@ class DebeziumFormatClusterIT {
             Map.of(2, List.of("before.large", "before.status"));
 
     private final TestPostgres postgres;
-    private final ClusterRig rig;
+    private final TestCluster cluster;
 
     @TempDir
     private Path directory;
 
-    DebeziumFormatClusterIT(TestPostgres postgres, ClusterRig rig) {
-        this.postgres = postgres;
-        this.rig = rig;
+    DebeziumFormatClusterIT(TestCluster cluster) {
+        this.cluster = cluster;
+        this.postgres = cluster.postgres();
     }
 
     @Test
     void shouldDifferFromDebeziumOnlyAsTheManualSays() throws Exception {
         // given
         createTables();
-        PenstockClient client = new PenstockClient(
-                URI.create(rig.nodes().get(0).url()), rig.plan().key().token());
+        PenstockClient client = cluster.client(0);
         client.createGroup(GroupSpec.named("debezium")
                 .ofTables(List.of(TABLES.split(",")))
                 .ofActions(List.of("read", "insert", "update", "delete", "truncate", "message"))
@@ -192,8 +194,8 @@ class DebeziumFormatClusterIT {
                 "alter table by_key alter large set storage external",
                 "create table by_row (like by_key including all)",
                 "alter table by_row replica identity full",
-                "grant select on " + TABLES + " to " + rig.names().role(),
-                "alter publication " + rig.names().publication() + " add table " + TABLES,
+                "grant select on " + TABLES + " to " + TestCluster.ROLE,
+                "alter publication " + TestCluster.PUBLICATION + " add table " + TABLES,
                 "create publication debezium for table " + TABLES);
     }
 
@@ -210,7 +212,7 @@ class DebeziumFormatClusterIT {
                 "-cp",
                 jar.toString(),
                 "dev.penstock.peers.DebeziumPrinter",
-                postgres.server().jdbcUrl(),
+                postgres.jdbcUrl(),
                 "debezium",
                 "debezium",
                 TABLES);

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
+import dev.penstock.testkit.Directories;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

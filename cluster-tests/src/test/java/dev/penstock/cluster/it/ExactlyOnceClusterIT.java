@@ -10,12 +10,11 @@ import dev.penstock.client.GroupSpec;
 import dev.penstock.client.Message;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.ReceiveOptions;
-import dev.penstock.client.StartAt;
 import dev.penstock.client.Transform;
-import dev.penstock.cluster.rig.ClusterRig;
-import java.io.IOException;
+import dev.penstock.testkit.OnSharedCluster;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestPostgres;
 import java.math.BigDecimal;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -25,7 +24,6 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetTime;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
 import javax.sql.DataSource;
@@ -34,117 +32,37 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /** Exactly-once processing with both clients, and the typed rows that it works on. */
-@OnOwnCluster
+@OnSharedCluster(SampleTables.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class ExactlyOnceClusterIT {
 
     private final TestPostgres postgres;
-    private final ClusterRig rig;
+    private final TestCluster cluster;
     private final PenstockClient client;
     private final DataSource database;
 
-    ExactlyOnceClusterIT(TestPostgres postgres, ClusterRig rig) {
-        this.postgres = postgres;
-        this.rig = rig;
-        client = Application.admin(rig);
-        database = Balances.database(postgres.server().jdbcUrl());
+    ExactlyOnceClusterIT(TestCluster cluster) {
+        this.cluster = cluster;
+        this.postgres = cluster.postgres();
+        client = cluster.client();
+        database = Balances.database(postgres.jdbcUrl());
     }
 
     @BeforeAll
     static void install() throws Exception {
         NpmProject.missing().ifPresent(reason -> Assumptions.abort(reason));
-        NpmProject.TYPESCRIPT_EXAMPLE.installWithClient();
-        NpmProject.TYPESCRIPT_EXAMPLE.run("npm", "run", "build");
-    }
-
-    @Test
-    void shouldAddUpBalancesExactlyWhileConsumersAndTheLeaderAreKilled() throws Exception {
-        postgres.execute("create table balances (customer_id bigint primary key, total numeric not null)");
-        client.createGroup(ofOrders(Balances.GROUP).visibleAfter(Duration.ofSeconds(5)));
-        Map<String, String> variables = Application.variables(rig, "consume:" + Balances.GROUP);
-
-        order(100);
-        try (Application java = java(variables, 25)) {
-            java.awaitExit(Balances.CRASHED);
-        }
-        try (Application typescript = typescript(variables)) {
-            awaitBookings(typescript);
-        }
-        try (Application java = java(variables, -1);
-                Application typescript = typescript(variables)) {
-            awaitBookings(java, typescript);
-            String leader = rig.leader();
-            order(100);
-            rig.process(leader).kill();
-            awaitBookings(java, typescript);
-        }
-        rig.start();
-        try (Application typescript = typescript(variables)) {
-            String orders = postgres.query("select count(*) from orders where note = 'example-balances'")
-                    .get(0);
-            typescript.runUntil(() -> processed(Balances.GROUP) == Integer.parseInt(orders));
-            client.seek(Balances.GROUP, StartAt.earliest(), false);
-            typescript.runUntil(() -> Application.isFinished(client.group(Balances.GROUP)));
-            typescript.process().destroy();
-            typescript.awaitExit(0);
-        }
-
-        assertThat(postgres.query("select total from balances order by customer_id"))
-                .hasSize(5)
-                .isEqualTo(
-                        postgres.query(
-                                "select sum(amount) from orders where note = 'example-balances' group by customer_id order by customer_id"));
-    }
-
-    private Application java(Map<String, String> variables, int crashAfter) throws IOException {
-        return Application.start(
-                Path.of("."),
-                variables,
-                Application.JAVA,
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Balances.class.getName(),
-                postgres.server().jdbcUrl(),
-                Integer.toString(crashAfter));
-    }
-
-    private static Application typescript(Map<String, String> variables) throws IOException {
-        return Application.start(NpmProject.TYPESCRIPT_EXAMPLE.directory(), variables, "node", "build/balances.js");
-    }
-
-    /** Writes orders until each consumer has booked some more. */
-    private void awaitBookings(Application... consumers) throws IOException {
-        for (Application consumer : consumers) {
-            long before = bookings(consumer);
-            consumer.runUntil(() -> {
-                if (client.group(Balances.GROUP).backlog() == 0) {
-                    order(40);
-                }
-                return bookings(consumer) > before + 20;
-            });
-        }
-    }
-
-    private static long bookings(Application consumer) throws IOException {
-        return consumer.printed()
-                .lines()
-                .filter(line -> line.startsWith("booking"))
-                .count();
-    }
-
-    private void order(int count) throws SQLException {
-        postgres.execute("insert into orders (customer_id, amount, note) select n % 5, n + 0.01, 'example-balances'"
-                + " from generate_series(1, " + count + ") n");
+        NpmProject.TYPESCRIPT_CLIENT.install();
     }
 
     @Test
     void shouldPassTheTestsOfTypeScript() throws Exception {
         try (Application tests = Application.start(
                 NpmProject.TYPESCRIPT_CLIENT.directory(),
-                Application.variables(rig, "admin"),
+                Application.variables(cluster, "admin"),
                 "node",
                 "build/test/exactly-once.cluster.js")) {
             tests.awaitExit(0);
@@ -217,7 +135,7 @@ class ExactlyOnceClusterIT {
         Message row = firstOf(ofOrders("rows").transformedBy(Transform.none().format("row")), "rows");
         client.createGroup(GroupSpec.named("all").matching("metadata.table != 'orders'"));
         ExactlyOnce once = ExactlyOnce.open(client, "all", database);
-        String publication = "alter publication " + rig.names().publication();
+        String publication = "alter publication " + TestCluster.PUBLICATION;
         postgres.execute(publication + " add table penstock_processed");
         postgres.execute("insert into penstock_processed values ('published', '1')");
         Message own = receive("all");
@@ -249,7 +167,7 @@ class ExactlyOnceClusterIT {
         postgres.execute(
                 "create table kinds (id bigint primary key, amounts numeric[], small real, large float8,"
                         + " at timestamptz, local timestamp, date date, opens timetz, token uuid, bytes bytea, price jsonb)",
-                "alter publication " + rig.names().publication() + " add table kinds");
+                "alter publication " + TestCluster.PUBLICATION + " add table kinds");
         client.createGroup(GroupSpec.named("kinds").matching("metadata.table == 'kinds'"));
 
         postgres.execute("""

@@ -6,7 +6,9 @@ import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.ReceiveOptions;
 import dev.penstock.client.Webhooks;
-import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.OnSharedCluster;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestPostgres;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -18,9 +20,11 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
-/** Runs the applications in {@code examples}. {@link ExactlyOnceClusterIT} runs the one in TypeScript. */
-@OnSharedCluster
+/** Runs the applications in {@code examples}. {@link BalancesClusterIT} runs the one in TypeScript. */
+@OnSharedCluster(SampleTables.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class ExamplesClusterIT {
 
@@ -29,13 +33,13 @@ class ExamplesClusterIT {
     private static final Pattern LISTENING = Pattern.compile("listening at (\\S+)\n");
 
     private final TestPostgres postgres;
-    private final ClusterRig rig;
+    private final TestCluster cluster;
     private final PenstockClient client;
 
-    ExamplesClusterIT(TestPostgres postgres, ClusterRig rig) {
-        this.postgres = postgres;
-        this.rig = rig;
-        client = Application.admin(rig);
+    ExamplesClusterIT(TestCluster cluster) {
+        this.cluster = cluster;
+        this.postgres = cluster.postgres();
+        client = cluster.client();
     }
 
     @Test
@@ -50,7 +54,7 @@ class ExamplesClusterIT {
         String group = "example-shipping";
         client.createGroup(ofOrders(group).visibleAfter(Duration.ofSeconds(12)));
         order(group);
-        Map<String, String> variables = Application.variables(rig, "consume:example-*");
+        Map<String, String> variables = Application.variables(cluster, "consume:example-*");
         variables.put("WORK_SECONDS", "14");
 
         try (Application worker = Application.start(PYTHON, variables, "python3", "worker.py")) {
@@ -76,7 +80,7 @@ class ExamplesClusterIT {
         Webhooks webhooks = client.webhooks();
         // The endpoint needs the secret before it has a port. Until then the webhook has no events.
         String secret = webhooks.create(
-                        ofOrders("example-hook"), to(rig.nodes().get(0).url()))
+                        ofOrders("example-hook"), to(cluster.uri(0, "").toString()))
                 .secret();
 
         try (Application endpoint =
@@ -114,7 +118,7 @@ class ExamplesClusterIT {
 
         try (Application spring = Application.start(
                 project,
-                Application.variables(rig, "consume:example-*"),
+                Application.variables(cluster, "consume:example-*"),
                 Application.JAVA,
                 "-XX:TieredStopAtLevel=1",
                 "-jar",

@@ -4,25 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.cluster.process.NodeSpec;
 import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.TestPostgres;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kills or freezes processes under load, then checks the promises. */
-@OnSharedCluster
-@Order(2)
+@OnSharedProcesses
 class FaultsClusterIT {
 
     private final TestPostgres postgres;
+    private final ProcessCluster cluster;
     private final ClusterRig rig;
 
-    FaultsClusterIT(TestPostgres postgres, ClusterRig rig) {
-        this.postgres = postgres;
-        this.rig = rig;
+    FaultsClusterIT(ProcessCluster cluster) {
+        this.cluster = cluster;
+        this.postgres = cluster.postgres();
+        this.rig = cluster.rig();
     }
 
     private void restart(String id) throws Exception {
@@ -36,7 +37,7 @@ class FaultsClusterIT {
      */
     @Test
     void shouldLoseNothingWhenTheLeaderIsKilled() throws Exception {
-        new Trial(rig, postgres).run(() -> {
+        Trial.withOrderedGroup(rig, postgres).run(() -> {
             String leader = rig.leader();
             rig.process(leader).kill();
             assertThat(rig.leader()).isNotEqualTo(leader);
@@ -48,7 +49,7 @@ class FaultsClusterIT {
     @Test
     @Tag("slow")
     void shouldNotNoticeWhenAFollowerIsKilled() throws Exception {
-        new Trial(rig, postgres).run(() -> {
+        Trial.withOrderedGroup(rig, postgres).run(() -> {
             String leader = rig.leader();
             String follower = rig.followers().get(0);
             rig.process(follower).kill();
@@ -61,7 +62,7 @@ class FaultsClusterIT {
     @Test
     @Tag("slow")
     void shouldLoseNothingWhenAllNodesAreKilledAtOnce() throws Exception {
-        new Trial(rig, postgres).run(() -> {
+        Trial.withOrderedGroup(rig, postgres).run(() -> {
             for (NodeSpec spec : rig.cluster().specs()) {
                 rig.process(spec.id()).destroy();
             }
@@ -76,10 +77,10 @@ class FaultsClusterIT {
     @Test
     @Tag("slow")
     void shouldLoseNothingWhenPostgresIsKilled() throws Exception {
-        Trial trial = new Trial(rig, postgres);
+        Trial trial = Trial.withOrderedGroup(rig, postgres);
         trial.run(() -> {
-            postgres.embedded().kill();
-            postgres.embedded().start();
+            postgres.kill();
+            postgres.start();
         });
     }
 
@@ -115,7 +116,7 @@ class FaultsClusterIT {
     @Test
     @Tag("slow")
     void shouldConfirmNothingThatNoQuorumHolds() throws Exception {
-        Rows.insert(rig, postgres, 100);
+        Rows.insert(cluster, 100);
         List<String> followers = rig.followers();
         for (String follower : followers) {
             rig.process(follower).kill();
@@ -128,9 +129,9 @@ class FaultsClusterIT {
                 .during(Duration.ofSeconds(6))
                 .atMost(Duration.ofSeconds(10))
                 .until(() -> confirmedIs("<= '" + before + "'"));
-        long end = rig.logEnd();
+        long end = cluster.logEnd();
         rig.start();
-        rig.awaitLogEnd(end + 100, Duration.ofSeconds(30));
+        cluster.awaitLogEnd(end + 100);
         Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> confirmedIs("> '" + before + "'"));
     }
 

@@ -1,6 +1,8 @@
 package dev.penstock.cluster.it;
 
-import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.OnSharedCluster;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestPostgres;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,10 +13,12 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /** Generates clients from the document that a node serves, and runs the programs in {@code src/test/generated} with them. */
 @Tag("slow")
-@OnOwnCluster
+@OnSharedCluster(SampleTables.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GeneratedClientsClusterIT {
 
     private static final Path DIRECTORY = NpmProject.GENERATED_CLIENTS.directory();
@@ -28,21 +32,26 @@ class GeneratedClientsClusterIT {
     private static final String QUICK = "-XX:TieredStopAtLevel=1";
 
     private final TestPostgres postgres;
-    private final ClusterRig rig;
+    private final TestCluster cluster;
     private Map<String, String> variables;
 
-    GeneratedClientsClusterIT(TestPostgres postgres, ClusterRig rig) {
-        this.postgres = postgres;
-        this.rig = rig;
+    GeneratedClientsClusterIT(TestCluster cluster) {
+        this.cluster = cluster;
+        this.postgres = cluster.postgres();
     }
 
     @BeforeAll
     void fetchTheDocument() throws Exception {
         NpmProject.missing().ifPresent(reason -> Assumptions.abort(reason));
         NpmProject.GENERATED_CLIENTS.install();
-        variables = Application.variables(rig, "admin");
-        String authorization = "Authorization: Bearer " + rig.plan().key().token();
-        run("curl", "-fsSO", "-H", authorization, rig.nodes().get(0).url() + "/openapi.yaml");
+        variables = Application.variables(cluster, "admin");
+        String authorization = "Authorization: Bearer " + cluster.token();
+        run(
+                "curl",
+                "-fsSO",
+                "-H",
+                authorization,
+                cluster.uri(0, "/openapi.yaml").toString());
         postgres.execute("insert into orders (customer_id, status, amount, note) values (7, 'new', 1, 'generated')");
     }
 
@@ -84,7 +93,15 @@ class GeneratedClientsClusterIT {
     void shouldWorkInTypeScript() throws Exception {
         run("node_modules/.bin/openapi-typescript", "openapi.yaml", "-o", "api.d.ts");
 
-        run("node_modules/.bin/tsc", "--strict", "--module", "nodenext", "--target", "es2022", "program.ts");
+        run(
+                "node_modules/.bin/tsc",
+                "--strict",
+                "--skipDefaultLibCheck",
+                "--module",
+                "nodenext",
+                "--target",
+                "es2022",
+                "program.ts");
         run("node", "program.js");
     }
 

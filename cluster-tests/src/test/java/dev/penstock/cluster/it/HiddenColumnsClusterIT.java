@@ -10,7 +10,9 @@ import dev.penstock.client.Message;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.ReceiveOptions;
 import dev.penstock.client.Transform;
-import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.OnSharedCluster;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestPostgres;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -23,27 +25,28 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /** What groups, dead letters and tokens show after a migration, and the alerts with their fixes. */
 @Tag("slow")
-@OnOwnCluster
+@OnSharedCluster(SampleTables.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HiddenColumnsClusterIT {
 
     private final HttpClient http = HttpClient.newHttpClient();
     private TestPostgres postgres;
-    private ClusterRig rig;
+    private TestCluster cluster;
     private PenstockClient client;
     private String schema;
     private int schemas;
 
     @BeforeEach
-    void haveUsers(TestPostgres database, ClusterRig cluster) throws SQLException {
-        postgres = database;
-        rig = cluster;
-        client = new PenstockClient(
-                URI.create(rig.nodes().get(0).url()), rig.plan().key().token());
+    void haveUsers(TestCluster shared) throws SQLException {
+        cluster = shared;
+        postgres = shared.postgres();
+        client = cluster.client(0);
         schema = "hidden" + ++schemas;
-        MigratedSchema.publish(postgres, rig, schema);
+        MigratedSchema.publish(postgres, schema);
         sql("create table users (id int primary key, name text, pw text)");
     }
 
@@ -52,7 +55,7 @@ class HiddenColumnsClusterIT {
     }
 
     private GroupSpec group() {
-        return GroupSpec.named(schema).on(ClusterRig.STREAM).ofTables(List.of(schema + ".*"));
+        return GroupSpec.named(schema).on(TestCluster.STREAM).ofTables(List.of(schema + ".*"));
     }
 
     private Transform hiding() {
@@ -79,7 +82,7 @@ class HiddenColumnsClusterIT {
 
     @Test
     void shouldHideARenamedColumnInSchemaEventsAndDeadLetters() throws SQLException {
-        client.createGroup(GroupSpec.named("morgue").on(ClusterRig.STREAM).ofActions(List.of("message")));
+        client.createGroup(GroupSpec.named("morgue").on(TestCluster.STREAM).ofActions(List.of("message")));
         client.createGroup(group().ofActions(List.of("insert", "schema"))
                 .transformedBy(hiding())
                 .atMostDelivered(1)
@@ -129,7 +132,7 @@ class HiddenColumnsClusterIT {
 
         String token = client.streamTokens()
                 .create(
-                        ClusterRig.STREAM,
+                        TestCluster.STREAM,
                         group().matching("record.name == null || record.name != 'root'"),
                         hiding(),
                         Duration.ofHours(1))
@@ -147,7 +150,7 @@ class HiddenColumnsClusterIT {
     }
 
     private String read(String query) throws Exception {
-        URI uri = URI.create(rig.nodes().get(0).url() + "/v1/streams/" + ClusterRig.STREAM + "?" + query);
+        URI uri = URI.create(cluster.uri(0, "/v1/streams/").toString() + TestCluster.STREAM + "?" + query);
         HttpResponse<String> response =
                 http.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);

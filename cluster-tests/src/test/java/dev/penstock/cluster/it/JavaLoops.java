@@ -7,7 +7,6 @@ import dev.penstock.client.EventStream;
 import dev.penstock.client.FollowOptions;
 import dev.penstock.client.GroupConsumer;
 import dev.penstock.client.PenstockClient;
-import dev.penstock.cluster.rig.ClusterRig;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,14 +37,11 @@ final class JavaLoops implements AutoCloseable {
         return new PenstockClient(urls, token, ClientOptions.defaults());
     }
 
-    /** @param end offset of the stream's end, from which it is followed */
-    void follow(String end) {
-        long last = Long.parseLong(end) - 1;
-        FollowOptions options = FollowOptions.from(last < 0 ? "earliest" : String.valueOf(last))
-                .tables("public.orders")
-                .actions("update");
+    void follow(String stream) {
+        FollowOptions options =
+                FollowOptions.from("earliest").tables("public.orders").actions("update");
         for (int i = 0; i < nodes.size(); i++) {
-            EventStream events = clientOfNode(i).follow(ClusterRig.STREAM, options);
+            EventStream events = clientOfNode(i).follow(stream, options);
             List<String> offsets = new CopyOnWriteArrayList<>();
             ends.add(events::close);
             followed.add(offsets);

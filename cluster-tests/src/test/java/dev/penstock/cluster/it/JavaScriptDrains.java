@@ -2,7 +2,7 @@ package dev.penstock.cluster.it;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.penstock.cluster.process.ClusterPlan;
+import dev.penstock.testkit.TestCluster;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,7 +30,7 @@ final class JavaScriptDrains implements AutoCloseable {
     private final Thread reader;
 
     /** @param clients which client drains which queue */
-    JavaScriptDrains(URI endpoint, ClusterPlan.Key key, Map<DrainedQueue, String> clients) throws IOException {
+    JavaScriptDrains(URI endpoint, TestCluster cluster, Map<DrainedQueue, String> clients) throws IOException {
         List<Map<String, String>> names = new ArrayList<>();
         clients.forEach((queue, client) -> {
             queues.put(queue.name(), queue);
@@ -41,8 +41,8 @@ final class JavaScriptDrains implements AutoCloseable {
                 .redirectError(
                         NpmProject.SQS_CLIENTS.directory().resolve("drain.log").toFile());
         node.environment().put("ENDPOINT", endpoint.toString());
-        node.environment().put("ACCESS_KEY_ID", key.id());
-        node.environment().put("SECRET_ACCESS_KEY", key.secret());
+        node.environment().put("ACCESS_KEY_ID", cluster.keyId());
+        node.environment().put("SECRET_ACCESS_KEY", cluster.secret());
         node.environment().put("QUEUES", JSON.writeValueAsString(names));
         process = node.start();
         reader = new Thread(this::read, "javascript-drains");

@@ -5,13 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.penstock.client.ClientOptions;
 import dev.penstock.client.Documents;
-import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.StartAt;
-import dev.penstock.cluster.rig.ClusterRig;
-import java.net.URI;
+import dev.penstock.testkit.TestPostgres;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A search index of documents ends equal to the same join in SQL, although leaders are killed. {@code -Dseed} gives another workload. */
 @Tag("sinks")
+@OnSharedProcesses
 class JoinedIndexClusterIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -30,42 +28,38 @@ class JoinedIndexClusterIT {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** A build or a large change takes minutes at this rate, so the leader dies in its middle. */
-    private static final int SLOW = 10;
+    private static final int SLOW = 4;
 
     @Test
+    @WitnessOf(WitnessOf.Name.COPIES)
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    void shouldEndWithAnIndexThatEqualsTheJoin() throws Exception {
-        try (TestPostgres postgres = TestPostgres.embedded(Map.of());
-                TestCluster cluster = TestCluster.prepare(postgres, SharedCluster.ALLOW_LOCAL_WEBHOOKS);
-                SinkDestination index = SearchDestination.meilisearch()) {
-            ClusterRig rig = cluster.rig();
-            LibraryWorkload library = new LibraryWorkload(postgres, rig.names(), Long.getLong("seed", 1));
-            rig.start();
-            PenstockClient client = new PenstockClient(
-                    rig.nodes().stream().map(node -> URI.create(node.url())).toList(),
-                    rig.plan().key().token(),
-                    ClientOptions.defaults().withRetryFor(TIMEOUT));
-            client.documents().add(NAME, ClusterRig.STREAM, LibraryWorkload.TREE, SLOW);
+    void shouldEndWithAnIndexThatEqualsTheJoin(Witness cluster) throws Exception {
+        TestPostgres postgres = cluster.postgres();
+        try (SinkDestination index = SearchDestination.meilisearch()) {
+
+            LibraryWorkload library = new LibraryWorkload(postgres, Long.getLong("seed", 1));
+            cluster.openSource();
+            PenstockClient client = cluster.client();
+            client.documents().add(NAME, cluster.stream(), LibraryWorkload.TREE, SLOW);
             Map<String, Object> settings = Map.copyOf(index.sinks().get(0).settings());
             client.sinks()
                     .create(
-                            GroupSpec.named(NAME)
-                                    .on(ClusterRig.STREAM)
+                            cluster.group(NAME)
                                     .ofTables(List.of("documents." + NAME))
                                     .from(StartAt.earliest()),
                             "meilisearch",
                             settings);
 
-            killLeaderDuringScan(rig, client, library);
+            killLeaderDuringScan(cluster, client, library);
             assertEqual(client, postgres, index);
 
             limitRate(client, SLOW);
             postgres.execute("update library.publishers set name = 'renamed' where id < 2");
-            killLeaderDuringScan(rig, client, library);
+            killLeaderDuringScan(cluster, client, library);
             assertEqual(client, postgres, index);
 
             // No scan follows these changes, so none can hide a lost one.
-            killLeaderUnderLoad(rig, library);
+            killLeaderUnderLoad(cluster, library);
             assertEqual(client, postgres, index);
 
             postgres.execute("truncate library.loans");
@@ -78,20 +72,17 @@ class JoinedIndexClusterIT {
         }
     }
 
-    private static void killLeaderDuringScan(ClusterRig rig, PenstockClient client, LibraryWorkload library)
+    private static void killLeaderDuringScan(Witness cluster, PenstockClient client, LibraryWorkload library)
             throws Exception {
         await().atMost(TIMEOUT).until(() -> client.documents().describe(NAME).done() > 0);
-        killLeaderUnderLoad(rig, library);
+        killLeaderUnderLoad(cluster, library);
         limitRate(client, 10_000);
     }
 
-    private static void killLeaderUnderLoad(ClusterRig rig, LibraryWorkload library) throws Exception {
-        String leader = rig.leader();
+    private static void killLeaderUnderLoad(Witness cluster, LibraryWorkload library) throws Exception {
+        library.commit(180);
+        cluster.killLeader(() -> library.commit(20));
         library.commit(200);
-        rig.process(leader).kill();
-        library.commit(100);
-        rig.start();
-        library.commit(100);
     }
 
     private static void limitRate(PenstockClient client, int rate) {

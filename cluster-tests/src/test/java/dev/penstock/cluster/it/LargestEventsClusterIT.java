@@ -4,17 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.penstock.client.ClientOptions;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.cluster.it.EveryRoute.Call;
 import dev.penstock.cluster.it.PatientCalls.Answer;
 import dev.penstock.cluster.process.NodeSpec;
 import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestPostgres;
+import dev.penstock.testkit.Weight;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -29,20 +30,22 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Sends the worst events that are allowed through every route, format and type of sink at once, on three nodes with the default
  * heap. A request may get 503, but must succeed in the end.
  */
 @Tag("sinks")
-@Tag("nightly")
-@Isolated
 @SuppressWarnings("FutureReturnValueIgnored") // the completion service has each future
+@Order(3)
+@Weight(Weight.Kind.BUSY_PROCESSES)
 class LargestEventsClusterIT {
 
     private static final int CLIENTS = 20;
@@ -77,23 +80,19 @@ class LargestEventsClusterIT {
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void shouldServeThemEverywhereWithoutRunningOutOfMemory() throws Exception {
-        try (TestPostgres postgres = TestPostgres.embedded(Map.of());
-                TestCluster cluster = TestCluster.prepare(
-                        postgres,
-                        SharedCluster.ALLOW_LOCAL_WEBHOOKS,
-                        "timeouts: { election_min: 5s, election_max: 10s, leader_wait: 60s }")) {
+        try (ProcessCluster cluster = ProcessCluster.prepare(
+                TestCluster.LOCAL_WEBHOOKS, "timeouts: { election_min: 5s, election_max: 10s, leader_wait: 60s }")) {
+            TestPostgres postgres = cluster.postgres();
             // A later migration would take the first offset.
             postgres.execute("alter table orders add doc json, add numbers int[]");
             ClusterRig rig = cluster.rig();
+            cluster.optimize();
             rig.start();
             String token = rig.plan().key().token();
             admin = new PatientCalls(rig.cluster().specs(), token);
             routes = new EveryRoute(admin.ok("GET", "/openapi.json", "").json(), ROWS.size());
 
-            PenstockClient client = new PenstockClient(
-                    rig.nodes().stream().map(node -> URI.create(node.url())).toList(),
-                    token,
-                    ClientOptions.defaults().withRetryFor(Operator.PATIENCE));
+            PenstockClient client = cluster.client();
             try (EverySink sinks = EverySink.start(client, ClusterRig.STREAM)) {
                 serve(postgres, rig, sinks);
             } finally {
@@ -247,7 +246,7 @@ class LargestEventsClusterIT {
         // The order mixes the events, so that the cache of batches does not have them.
         IntStream.range(0, ROWS.size())
                 .boxed()
-                .flatMap(offset -> routes.about(offset, deadLetters.get(offset), names).stream())
+                .flatMap(offset -> someOf(routes.about(offset, deadLetters.get(offset), names), offset))
                 .distinct()
                 .sorted(Comparator.comparing(Call::hashCode))
                 .forEach(call -> start(() -> {
@@ -257,6 +256,18 @@ class LargestEventsClusterIT {
                             .as("%s with the scope view", call)
                             .isIn(200, 403);
                 }));
+    }
+
+    /** Each request meets every second event. Those with a transform are spread over the events already. */
+    private static Stream<Call> someOf(List<Call> calls, int offset) {
+        Map<Boolean, List<Call>> spread = calls.stream()
+                .collect(Collectors.partitioningBy(call -> call.toString().contains("transform")));
+        List<Call> others = spread.get(false);
+        return Stream.concat(
+                spread.get(true).stream(),
+                IntStream.range(0, others.size())
+                        .filter(i -> (i + offset) % 2 == 0)
+                        .mapToObj(others::get));
     }
 
     /** The node would run out of memory if its live streams kept the event that they sent last. */

@@ -5,21 +5,23 @@ import static org.awaitility.Awaitility.await;
 
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
+import dev.penstock.testkit.TestPostgres;
+import dev.penstock.testkit.Weight;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Inserts, updates, moves and backfills rows of nearly 16 MiB for all sinks at once, on one node with the default heap. */
 @Tag("sinks")
-@Tag("nightly")
-@Isolated
+@Order(4)
+@Weight(Weight.Kind.PROCESSES)
 class LargestRowsSinksClusterIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -38,8 +40,8 @@ class LargestRowsSinksClusterIT {
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void shouldWriteEachRowOrNameTheLimit(@TempDir Path directory) throws Exception {
-        try (TestPostgres source = TestPostgres.embedded(Map.of());
-                TestPostgres copies = TestPostgres.embedded(Map.of());
+        try (TestPostgres source = TestPostgres.started();
+                TestPostgres copies = TestPostgres.started();
                 Operator operator = new Operator(directory)) {
             source.execute(TABLE, "create publication penstock for table large");
             copies.execute(
@@ -86,7 +88,7 @@ class LargestRowsSinksClusterIT {
     private static PenstockClient startNode(Operator operator, TestPostgres source) throws Exception {
         operator.place("n1", "127.0.0.1");
         source.execute("create role reader login superuser password 'secret'");
-        operator.init(source.server().urlFor("reader").replace("reader@", "reader:secret@"), "public.large", "n1");
+        operator.init(source.url("reader:secret", TestPostgres.DATABASE), "public.large", "n1");
         operator.edit("n1", text -> text + "\nwebhooks:\n  allowed_networks: [127.0.0.0/8]\n");
         operator.start("n1");
         PenstockClient client = operator.client();
@@ -99,6 +101,6 @@ class LargestRowsSinksClusterIT {
                 .create(
                         GroupSpec.named(schema).on("main").atMostDelivered(1),
                         "postgres",
-                        Map.of("database", copies.server().url(), "target_schema", schema, "timeout", "2m"));
+                        Map.of("database", copies.url(), "target_schema", schema, "timeout", "2m"));
     }
 }

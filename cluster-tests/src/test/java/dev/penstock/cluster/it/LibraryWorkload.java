@@ -1,7 +1,8 @@
 package dev.penstock.cluster.it;
 
 import dev.penstock.client.Documents;
-import dev.penstock.cluster.postgres.DemoDatabase;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestPostgres;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Random;
@@ -81,10 +82,10 @@ final class LibraryWorkload {
     private final TestPostgres postgres;
     private final Random random;
 
-    LibraryWorkload(TestPostgres postgres, DemoDatabase.Names names, long seed) throws SQLException {
+    LibraryWorkload(TestPostgres postgres, long seed) throws SQLException {
         this.postgres = postgres;
         this.random = new Random(seed);
-        postgres.execute(SCHEMA.formatted(names.role(), names.publication()));
+        postgres.execute(SCHEMA.formatted(TestCluster.ROLE, TestCluster.PUBLICATION));
     }
 
     /** Commits this many transactions. A statement that violates a constraint is rolled back alone. */

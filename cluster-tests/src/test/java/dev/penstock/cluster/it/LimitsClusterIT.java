@@ -6,10 +6,11 @@ import dev.penstock.cluster.api.BrokerApi;
 import dev.penstock.cluster.api.Event;
 import dev.penstock.cluster.process.NodeSpec;
 import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.TestPostgres;
+import dev.penstock.testkit.Weight;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,23 +25,24 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
+@Order(3)
+@Weight(Weight.Kind.BUSY_PROCESSES)
 class LimitsClusterIT {
     /** A node's resident memory, also at its peak: the heap it is started with plus what is outside of it. */
     private static final long PEAK_BYTES = 1L << 30;
 
     private TestPostgres postgres;
-    private TestCluster cluster;
+    private ProcessCluster cluster;
 
     @BeforeAll
     void startCluster() throws Exception {
-        postgres = TestPostgres.embedded(Map.of());
-        cluster = TestCluster.start(postgres);
+        cluster = ProcessCluster.start();
+        postgres = cluster.postgres();
     }
 
     @AfterAll
     void stopCluster() throws Exception {
         cluster.close();
-        postgres.close();
     }
 
     private ClusterRig rig() {

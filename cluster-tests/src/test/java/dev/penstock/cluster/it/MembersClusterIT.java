@@ -8,10 +8,11 @@ import dev.penstock.client.Alert;
 import dev.penstock.client.ClusterMembers;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.cluster.process.ManagedProcess;
+import dev.penstock.testkit.TestPostgres;
+import dev.penstock.testkit.Weight;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The steps of docs/production/members.md, with the files that {@code init} writes, under load. */
 @Tag("faults")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs more loopback addresses than 127.0.0.1")
+@Weight(Weight.Kind.PROCESSES)
 class MembersClusterIT {
 
     private static final Path OPENSSL = Path.of("/usr/bin/openssl");
@@ -39,7 +41,7 @@ class MembersClusterIT {
 
     @BeforeEach
     void startPostgres() throws Exception {
-        postgres = TestPostgres.embedded(Map.of());
+        postgres = TestPostgres.started();
         NumberedRows.createTables(postgres);
         operator = new Operator(directory);
     }
@@ -52,8 +54,7 @@ class MembersClusterIT {
 
     private void init(String... ids) throws Exception {
         postgres.execute("create role reader login superuser password 'secret'");
-        operator.init(
-                postgres.server().urlFor("reader").replace("reader@", "reader:secret@"), NumberedRows.TABLES, ids);
+        operator.init(postgres.url("reader:secret", TestPostgres.DATABASE), NumberedRows.TABLES, ids);
     }
 
     @Test

@@ -9,13 +9,11 @@ import dev.penstock.client.Message;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.ReceiveOptions;
 import dev.penstock.client.Received;
+import dev.penstock.client.TableVersions;
 import dev.penstock.client.Transform;
-import dev.penstock.cluster.rig.ClusterRig;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.ResultSet;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestPostgres;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +28,7 @@ final class MigratedSchema {
 
     static final Duration TIMEOUT = Duration.ofMinutes(2);
 
+    private final Witness cluster;
     private final TestPostgres source;
     private final PenstockClient client;
     private final String schema;
@@ -40,9 +39,10 @@ final class MigratedSchema {
     /** For each group, the number of messages that it has delivered. */
     private final Map<String, Integer> delivered = new TreeMap<>();
 
-    MigratedSchema(long seed, TestPostgres source, PenstockClient client) {
-        this.source = source;
-        this.client = client;
+    MigratedSchema(long seed, Witness cluster) {
+        this.cluster = cluster;
+        this.source = cluster.postgres();
+        this.client = cluster.client();
         this.schema = "seed" + seed;
         this.random = new Random(seed);
         this.tables = Stream.of(MigratedTable.Kind.values())
@@ -51,17 +51,18 @@ final class MigratedSchema {
     }
 
     /** Creates a schema whose tables the cluster reads, also later ones. */
-    static void publish(TestPostgres source, ClusterRig rig, String schema) throws SQLException {
+    static void publish(TestPostgres source, String schema) throws SQLException {
         source.execute(
                 "create schema " + schema,
                 "grant usage on schema " + schema + " to public",
                 "alter default privileges in schema " + schema + " grant select on tables to public",
-                "alter publication " + rig.names().publication() + " add tables in schema " + schema);
+                "alter publication " + TestCluster.PUBLICATION + " add tables in schema " + schema);
     }
 
-    void create(ClusterRig rig) throws SQLException {
-        publish(source, rig, schema);
+    void create() throws SQLException {
+        publish(source, schema);
         run(tables.stream().map(MigratedTable::create).toList());
+        awaitKnownTables();
         Transform exclude = Transform.none();
         Transform mask = Transform.none();
         Transform include = Transform.none();
@@ -83,8 +84,21 @@ final class MigratedSchema {
         createCopy("hiding", exclude);
     }
 
+    /** A transform is checked against the tables that the leader knows, and a request waits only two seconds for new ones. */
+    private void awaitKnownTables() throws SQLException {
+        List<String> created = source.query(tableNames());
+        await().atMost(TIMEOUT).untilAsserted(() -> {
+            assertThat(client.tables(cluster.stream()).list())
+                    .map(TableVersions.Table::name)
+                    .containsAll(created);
+            assertThat(client.testFilter(cluster.group(schema).ofTables(created), 1)
+                            .warnings())
+                    .isEmpty();
+        });
+    }
+
     private GroupSpec group(String name) {
-        return GroupSpec.named(schema + "_" + name).on(ClusterRig.STREAM).ofTables(List.of(schema + ".*"));
+        return cluster.group(schema + "_" + name).ofTables(List.of(schema + ".*"));
     }
 
     private void createCopy(String name, Transform transform) throws SQLException {
@@ -95,15 +109,11 @@ final class MigratedSchema {
                         "postgres",
                         Map.of(
                                 "database",
-                                ofCopy(source.server().url(), name),
+                                source.url("postgres", schema + "_" + name),
                                 "create_tables",
                                 true,
                                 "timeout",
                                 "5s"));
-    }
-
-    private String ofCopy(String url, String name) {
-        return url.replaceFirst("(:\\d+/)\\w+", "$1" + schema + "_" + name);
     }
 
     /** Migrates each table once, often in one transaction with a write, and sometimes with no write after it. */
@@ -234,15 +244,8 @@ final class MigratedSchema {
 
     /** An error is the only row, because the copy may not have a table or a column yet. */
     private List<String> queryCopy(String name, String sql) {
-        try (Connection connection =
-                        DriverManager.getConnection(ofCopy(source.server().jdbcUrl(), name));
-                Statement statement = connection.createStatement();
-                ResultSet result = statement.executeQuery(sql)) {
-            List<String> values = new ArrayList<>();
-            while (result.next()) {
-                values.add(result.getString(1));
-            }
-            return values;
+        try {
+            return source.queryIn(schema + "_" + name, sql);
         } catch (SQLException e) {
             return List.of(e.toString());
         }

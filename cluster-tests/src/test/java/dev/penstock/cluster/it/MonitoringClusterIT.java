@@ -6,18 +6,19 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.penstock.client.ClientOptions;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.StartAt;
 import dev.penstock.client.Webhooks;
-import dev.penstock.cluster.process.FreePorts;
 import dev.penstock.cluster.process.NodeSpec;
 import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.FreePorts;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestPostgres;
+import dev.penstock.testkit.Weight;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The files of deploy/monitoring, with a real Prometheus and real faults. */
 @Tag("deploy")
+@Weight(Weight.Kind.PROCESSES)
 class MonitoringClusterIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -68,14 +70,13 @@ class MonitoringClusterIT {
     /** The faults overlap, because each warning takes a minute to fire. */
     @Test
     void shouldFireForFaultsAloneAndFillTheDashboard(@TempDir Path directory) throws Exception {
-        try (TestPostgres postgres = TestPostgres.embedded(Map.of());
-                TestCluster cluster = TestCluster.start(
-                        postgres,
-                        SharedCluster.ALLOW_LOCAL_WEBHOOKS,
+        try (ProcessCluster cluster = ProcessCluster.start(
+                        TestCluster.LOCAL_WEBHOOKS,
                         "limits: { idle_time: 8s }",
                         "backup: { target: '" + directory.resolve("backups") + "', no_gap: true }",
                         "log: { format: json }");
-                Prometheus prometheus = scrape(cluster.rig(), directory)) {
+                Prometheus prometheus = scrape(cluster, directory)) {
+            TestPostgres postgres = cluster.postgres();
             // given: a healthy cluster that has closed an idle connection
             ClusterRig rig = cluster.rig();
             stayIdleUntilClosed(rig.cluster().spec(rig.leader()));
@@ -87,8 +88,8 @@ class MonitoringClusterIT {
             });
 
             // when
-            loseMessages(rig, postgres);
-            addDestinations(rig, postgres);
+            loseMessages(cluster, postgres);
+            addDestinations(cluster, postgres);
             String follower = rig.followers().get(0);
             rig.process(follower).kill();
 
@@ -120,16 +121,10 @@ class MonitoringClusterIT {
         }
     }
 
-    private static Prometheus scrape(ClusterRig rig, Path directory) throws IOException {
-        String token = client(rig).createKey("prometheus", List.of("monitor")).token();
-        return new Prometheus(directory, rig.cluster().specs(), token);
-    }
-
-    private static PenstockClient client(ClusterRig rig) {
-        return new PenstockClient(
-                rig.nodes().stream().map(node -> URI.create(node.url())).toList(),
-                rig.plan().key().token(),
-                ClientOptions.defaults().withRetryFor(TIMEOUT));
+    private static Prometheus scrape(ProcessCluster cluster, Path directory) throws IOException {
+        String token =
+                cluster.client().createKey("prometheus", List.of("monitor")).token();
+        return new Prometheus(directory, cluster.rig().cluster().specs(), token);
     }
 
     private static void stayIdleUntilClosed(NodeSpec node) throws IOException {
@@ -142,19 +137,19 @@ class MonitoringClusterIT {
     }
 
     /** The group loses messages right after its creation, so Prometheus need not see its count of them rise. */
-    private static void loseMessages(ClusterRig rig, TestPostgres postgres) throws Exception {
-        long end = rig.logEnd() + 60_000;
+    private static void loseMessages(ProcessCluster cluster, TestPostgres postgres) throws Exception {
+        long end = cluster.rig().logEnd() + 60_000;
         postgres.execute("insert into orders (status, note) select 'lost', md5(i::text) || md5((-i)::text)"
                 + " from generate_series(1, 60000) i");
-        rig.awaitLogEnd(end, TIMEOUT);
-        PenstockClient client = client(rig);
+        cluster.rig().awaitLogEnd(end, TIMEOUT);
+        PenstockClient client = cluster.client();
         client.createGroup(GroupSpec.named("young").from(StartAt.earliest()));
         client.retain(ClusterRig.STREAM, null, 1L << 20, null);
     }
 
     /** Adds a sink that works and a webhook whose endpoint is down, and gives both an event. */
-    private static void addDestinations(ClusterRig rig, TestPostgres postgres) throws Exception {
-        PenstockClient client = client(rig);
+    private static void addDestinations(ProcessCluster cluster, TestPostgres postgres) throws Exception {
+        PenstockClient client = cluster.client();
         String closed = "http://127.0.0.1:" + FreePorts.one();
         client.webhooks()
                 .create(GroupSpec.named("hook"), new Webhooks.Settings(closed, null, null, null, null, null, Map.of()));
@@ -162,7 +157,7 @@ class MonitoringClusterIT {
                 .create(
                         GroupSpec.named("audit"),
                         "postgres",
-                        Map.of("database", postgres.server().url(), "create_tables", true, "write_mode", "audit"));
+                        Map.of("database", postgres.url(), "create_tables", true, "write_mode", "audit"));
         postgres.execute("insert into orders (status) values ('sent')");
     }
 

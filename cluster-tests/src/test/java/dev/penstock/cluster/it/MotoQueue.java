@@ -2,9 +2,9 @@ package dev.penstock.cluster.it;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.penstock.cluster.process.FreePorts;
 import dev.penstock.sinks.QueueProcess;
 import dev.penstock.sinks.Relay;
+import dev.penstock.testkit.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -9,9 +9,12 @@ import dev.penstock.cluster.machines.InSandbox;
 import dev.penstock.cluster.machines.Namespaces;
 import dev.penstock.cluster.machines.Sandbox;
 import dev.penstock.cluster.postgres.DemoDatabase;
+import dev.penstock.cluster.postgres.GivenServer;
 import dev.penstock.cluster.process.BrokerProgram;
 import dev.penstock.cluster.process.ManagedProcess;
 import dev.penstock.cluster.process.Watchdog;
+import dev.penstock.testkit.TestPostgres;
+import dev.penstock.testkit.Weight;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** Three network namespaces in place of three machines, set up as the README says: init, then start on each. */
 @Tag("slow")
+@Weight(Weight.Kind.PROCESSES)
 class NamespacesClusterIT {
     private static final int HTTP_PORT = 7800;
 
@@ -37,9 +41,9 @@ class NamespacesClusterIT {
     void shouldFormAClusterOfThreeMachinesFromWhatInitWrites(Sandbox sandbox) throws Exception {
         Path directory = Files.createDirectory(sandbox.directory().resolve("cluster"));
         Namespaces machines = Namespaces.create(sandbox, 3);
-        try (TestPostgres postgres = TestPostgres.onBridge(sandbox, machines)) {
+        try (TestPostgres postgres = machines.startPostgres(sandbox)) {
             preparePostgres(postgres);
-            init(directory, machines, postgres.embedded().port());
+            init(directory, machines, postgres.port());
             for (int i = 1; i <= 3; i++) {
                 start(directory, machines, i, sandbox.watchdog());
             }
@@ -59,7 +63,8 @@ class NamespacesClusterIT {
     private static void preparePostgres(TestPostgres postgres) throws Exception {
         DemoDatabase.Names names = new DemoDatabase.Names("penstock", "penstock", "penstock");
         List<String> tables = Arrays.stream(Tables.values()).map(Tables::table).toList();
-        new DemoDatabase(postgres.server(), names).prepare("it's a secret", tables, Tables.createStatements());
+        new DemoDatabase(new GivenServer(postgres.url()), names)
+                .prepare("it's a secret", tables, Tables.createStatements());
     }
 
     private static void init(Path directory, Namespaces machines, int postgresPort) throws Exception {
@@ -71,7 +76,8 @@ class NamespacesClusterIT {
                 "--dir",
                 directory.toString(),
                 "--database-url",
-                "postgresql://penstock:it's%20a%20secret@" + machines.bridgeAddress() + ":" + postgresPort + "/shop"));
+                "postgresql://penstock:it's%20a%20secret@" + machines.bridgeAddress() + ":" + postgresPort + "/"
+                        + TestPostgres.DATABASE));
         ManagedProcess process = ManagedProcess.start("init", command, directory, directory.resolve("init.log"));
         assertThat(process.awaitExit(Duration.ofSeconds(30))).isTrue();
         assertThat(process.exitCode()).as(process.logTail()).isZero();

@@ -1,7 +1,7 @@
 package dev.penstock.cluster.it;
 
+import dev.penstock.testkit.Directories;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -32,8 +32,8 @@ final class NpmProject {
     private static final Set<String> NOT_SOURCES = Set.of("node_modules", "build", "dist");
     private static final String LOCK = "package-lock.json";
 
-    /** Twice what the console's suites need beside other tests on a slow machine. */
-    private static final Duration PATIENCE = Duration.ofMinutes(40);
+    /** Only a command that hangs takes this long. */
+    private static final Duration PATIENCE = Duration.ofMinutes(30);
 
     private final Path sources;
     private final Path directory;
@@ -150,16 +150,5 @@ final class NpmProject {
             throw new IOException(what + " exited with " + process.exitValue() + ": " + Files.readString(log));
         }
         Files.delete(log);
-    }
-
-    /** Runs the command and wraps its exceptions, for use in a future. */
-    void installUnchecked() {
-        try {
-            install();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

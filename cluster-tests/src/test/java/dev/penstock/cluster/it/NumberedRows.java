@@ -11,6 +11,7 @@ import dev.penstock.client.PenstockException;
 import dev.penstock.client.ReceiveOptions;
 import dev.penstock.client.Received;
 import dev.penstock.client.StartAt;
+import dev.penstock.testkit.TestPostgres;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -8,19 +8,20 @@ import dev.penstock.client.ClientOptions;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.cluster.process.BrokerProgram;
 import dev.penstock.cluster.process.ClusterPlan;
-import dev.penstock.cluster.process.FreePorts;
 import dev.penstock.cluster.process.ManagedProcess;
 import dev.penstock.cluster.process.NodeSpec;
 import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.Directories;
+import dev.penstock.testkit.FreePorts;
+import dev.penstock.testkit.TestPostgres;
+import dev.penstock.testkit.Weight;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes and a Postgres of their own, which a test backs up, loses and restores. */
+@Weight(Weight.Kind.PROCESSES)
 abstract class OnBackedUpCluster {
 
     static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -36,21 +38,20 @@ abstract class OnBackedUpCluster {
     Path directory;
 
     TestPostgres postgres;
-    TestCluster cluster;
+    ProcessCluster cluster;
     ClusterRig rig;
 
     void startCluster(String... settings) throws Exception {
-        postgres = TestPostgres.embedded(Map.of("log_connections", "on"));
-        cluster = TestCluster.start(postgres, settings);
+        postgres = TestPostgres.started("log_connections=on");
+        cluster = new ProcessCluster(postgres, settings);
         rig = cluster.rig();
+        rig.start();
     }
 
     @AfterEach
     void stopCluster() throws Exception {
-        for (AutoCloseable part : Arrays.asList(cluster, postgres)) {
-            if (part != null) {
-                part.close();
-            }
+        if (cluster != null) {
+            cluster.close();
         }
     }
 

@@ -6,9 +6,8 @@ import static org.awaitility.Awaitility.await;
 import dev.penstock.client.ClientOptions;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.cluster.process.BrokerProgram;
-import dev.penstock.cluster.process.FreePorts;
 import dev.penstock.cluster.process.ManagedProcess;
-import dev.penstock.cluster.process.Ports;
+import dev.penstock.testkit.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -27,7 +26,6 @@ import java.util.stream.Collectors;
 final class Operator implements AutoCloseable {
 
     static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final int RAFT_DISTANCE = 100;
 
     /** How a command ended, and all that it printed. */
     record Output(int exitCode, String text) {}
@@ -45,13 +43,9 @@ final class Operator implements AutoCloseable {
         this.directory = directory;
     }
 
-    /** Gives the node an HTTP port on this host whose Raft port is free too, and returns its address. */
+    /** Gives the node a port on this host, and returns its address. */
     String place(String id, String host) {
-        int port;
-        do {
-            port = FreePorts.one();
-        } while (!Ports.taken(List.of(port + RAFT_DISTANCE)).isEmpty());
-        addresses.put(id, host + ":" + port);
+        addresses.put(id, host + ":" + FreePorts.one());
         return address(id);
     }
 
@@ -116,7 +110,10 @@ final class Operator implements AutoCloseable {
         for (String id : ids) {
             List<String> command = new ArrayList<>(BrokerProgram.command());
             command.addAll(List.of("start", "--config", configuration(id).toString()));
-            nodes.put(id, ManagedProcess.start(id, command, directory, directory.resolve(id + ".log")));
+            nodes.put(
+                    id,
+                    ManagedProcess.start(
+                            id, ProcessCluster.optimizing(command), directory, directory.resolve(id + ".log")));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.penstock.cluster.it;
 
 import dev.penstock.cluster.check.Change;
+import dev.penstock.testkit.TestPostgres;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,14 +3,12 @@ package dev.penstock.cluster.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.penstock.client.ClientOptions;
 import dev.penstock.client.GroupInfo;
 import dev.penstock.client.GroupSpec;
-import dev.penstock.client.PenstockClient;
 import dev.penstock.client.Webhooks;
-import dev.penstock.cluster.api.BrokerApi;
 import dev.penstock.cluster.it.KeyOrderWatch.Version;
-import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestPostgres;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,17 +23,13 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
-import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.DeleteMessageBatchRequestEntry;
 import software.amazon.awssdk.services.sqs.model.Message;
 
 /** Ordered groups as FIFO queues of an unmodified AWS SDK, through every node, over a change of the leader. */
-@OnOwnCluster
 @Tag("slow")
+@OnSharedProcesses
 class OrderClusterIT {
     private static final int ROWS = 12;
     private static final int ROUNDS = 60;
@@ -44,37 +38,40 @@ class OrderClusterIT {
     private static final int WEBHOOK_ROUNDS = 12;
 
     private final TestPostgres postgres;
-    private final ClusterRig rig;
+    private final Witness cluster;
 
-    OrderClusterIT(TestPostgres postgres, ClusterRig rig) {
-        this.postgres = postgres;
-        this.rig = rig;
+    OrderClusterIT(Witness cluster) {
+        this.cluster = cluster;
+        this.postgres = cluster.postgres();
     }
 
     /** Promise 7: Ordered groups deliver each key in order. Rows that the filter does not want are between them. */
     @Test
+    @WitnessOf(WitnessOf.Name.CONSUMERS)
     void shouldKeepTheOrderOfEachRowOverAChangeOfTheLeader() throws Exception {
-        postgres.execute("delete from orders");
+        cluster.openSource();
         createGroup();
         KeyOrderWatch watch = new KeyOrderWatch();
         AtomicBoolean stop = new AtomicBoolean();
         ExecutorService threads = Executors.newFixedThreadPool(3);
         List<Future<?>> consumers = new ArrayList<>();
         try {
-            for (BrokerApi node : rig.nodes()) {
+            for (URI node : cluster.urls()) {
                 consumers.add(threads.submit(() -> consume(node, watch, stop)));
             }
             postgres.execute("insert into orders (status, note) select 'ordered', 'round 0' from generate_series(1, "
                     + ROWS + ")");
             for (int round = 1; round <= ROUNDS; round++) {
                 postgres.execute("insert into orders (status, note) values ('other', 'unwanted')");
-                postgres.execute("update orders set note = 'round " + round + "' where status = 'ordered'");
+                String update = "update orders set note = 'round " + round + "' where status = 'ordered'";
                 if (round == ROUNDS / 3) {
-                    rig.process(rig.leader()).kill();
+                    cluster.killLeader(() -> postgres.execute(update));
+                } else {
+                    postgres.execute(update);
                 }
             }
             Awaitility.await("every round of every row")
-                    .atMost(Duration.ofSeconds(90))
+                    .atMost(TestCluster.TIMEOUT)
                     .until(() -> watch.settled() == ROWS * (ROUNDS + 1)
                             || consumers.stream().anyMatch(Future::isDone));
         } finally {
@@ -93,53 +90,49 @@ class OrderClusterIT {
      * while the leader is killed twice, and each event is accepted.
      */
     @Test
+    @WitnessOf(WitnessOf.Name.CONSUMERS)
     void shouldSendEachRowInOrderToAWebhookOverAChangeOfTheLeader(@TempDir Path directory) throws Exception {
-        postgres.execute("delete from orders");
+        cluster.openSource();
         KeyOrderWatch watch = new KeyOrderWatch();
         try (WebhookReceiver receiver = new WebhookReceiver(watch)) {
-            GroupSpec group = GroupSpec.named("hook")
-                    .on(ClusterRig.STREAM)
+            GroupSpec group = cluster.group("hook")
                     .inOrder()
                     .ofTables(List.of("public.orders"))
                     .matching("record.note like 'round %'");
             Webhooks.Settings endpoint =
                     new Webhooks.Settings(receiver.url(), null, null, Duration.ofSeconds(1), null, null, Map.of());
-            String secret = client().webhooks().create(group, endpoint).secret();
+            String secret = cluster.client().webhooks().create(group, endpoint).secret();
             receiver.verifyBy(secret);
             postgres.execute(
                     "insert into orders (status, note) select 'hook', 'round 0' from generate_series(1, " + ROWS + ")");
 
-            writeRounds(1, 4);
+            writeRounds(1, 2);
             awaitSettled(watch, ROWS);
-            rig.process(rig.leader()).kill();
-            rig.start();
+            cluster.killLeader(() -> writeRounds(3, 4));
 
             receiver.stop();
             writeRounds(5, 8);
             Awaitility.await("a request that finds no endpoint")
-                    .atMost(Duration.ofSeconds(30))
-                    .until(() -> client().webhooks().attempts("hook", null).stream()
+                    .atMost(TestCluster.TIMEOUT)
+                    .until(() -> cluster.client().webhooks().attempts("hook", null).stream()
                             .anyMatch(
                                     attempt -> String.valueOf(attempt.failure()).startsWith("cannot connect")));
             int settled = watch.settled();
             receiver.startAgain();
             awaitSettled(watch, settled + ROWS);
-            rig.process(rig.leader()).kill();
-
-            writeRounds(9, WEBHOOK_ROUNDS);
+            cluster.killLeader(() -> writeRounds(9, 10));
+            writeRounds(11, WEBHOOK_ROUNDS);
             awaitSettled(watch, ROWS * (WEBHOOK_ROUNDS + 1));
             Awaitility.await("a 2xx for each event, and its acknowledgement")
-                    .atMost(Duration.ofSeconds(30))
+                    .atMost(TestCluster.TIMEOUT)
                     .until(() -> receiver.accepted().size() == ROWS * (WEBHOOK_ROUNDS + 1)
-                            && isDone(client().group("hook")));
+                            && isDone(cluster.client().group("hook")));
 
             assertThat(watch.violations()).isEmpty();
             assertThat(receiver.refused()).as("refused events").isNotEmpty();
             assertThat(receiver.stalled()).as("events without a response").isNotEmpty();
             assertThat(receiver.forged()).as("requests with a wrong signature").isZero();
             verifyByJavaScript(secret, receiver.requests(), directory.resolve("requests.json"));
-        } finally {
-            client().webhooks().delete("hook");
         }
     }
 
@@ -150,9 +143,7 @@ class OrderClusterIT {
     }
 
     private static void awaitSettled(KeyOrderWatch watch, int count) {
-        Awaitility.await(count + " accepted events")
-                .atMost(Duration.ofSeconds(90))
-                .until(() -> watch.settled() >= count);
+        Awaitility.await(count + " accepted events").atMost(TestCluster.TIMEOUT).until(() -> watch.settled() >= count);
     }
 
     static boolean isDone(GroupInfo group) {
@@ -168,25 +159,18 @@ class OrderClusterIT {
         }
     }
 
-    private PenstockClient client() {
-        return new PenstockClient(
-                rig.nodes().stream().map(node -> URI.create(node.url())).toList(),
-                rig.plan().key().token(),
-                ClientOptions.defaults().withRetryFor(Duration.ofSeconds(20)));
-    }
-
     private void createGroup() {
-        client().createGroup(GroupSpec.named("keyed")
-                .on(ClusterRig.STREAM)
-                .inOrder()
-                .visibleAfter(Duration.ofSeconds(5))
-                .ofTables(List.of("public.orders"))
-                .matching("record.note like 'round %'"));
+        cluster.client()
+                .createGroup(cluster.group("keyed")
+                        .inOrder()
+                        .visibleAfter(Duration.ofSeconds(5))
+                        .ofTables(List.of("public.orders"))
+                        .matching("record.note like 'round %'"));
     }
 
-    private void consume(BrokerApi node, KeyOrderWatch watch, AtomicBoolean stop) {
-        try (SqsClient client = sqs(node)) {
-            String url = node.url() + "/000000000000/keyed.fifo";
+    private void consume(URI node, KeyOrderWatch watch, AtomicBoolean stop) {
+        try (SqsClient client = SdkDrains.client(node, cluster)) {
+            String url = node + "/000000000000/keyed.fifo";
             while (!stop.get()) {
                 try {
                     receiveAndDelete(client, url, watch);
@@ -228,15 +212,5 @@ class OrderClusterIT {
             versions.forEach(watch::unsure);
             throw unknown;
         }
-    }
-
-    private SqsClient sqs(BrokerApi node) {
-        return SqsClient.builder()
-                .httpClient(UrlConnectionHttpClient.create())
-                .endpointOverride(URI.create(node.url()))
-                .region(Region.US_EAST_1)
-                .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(
-                        rig.plan().key().id(), rig.plan().key().secret())))
-                .build();
     }
 }

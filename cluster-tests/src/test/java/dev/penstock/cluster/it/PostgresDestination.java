@@ -3,6 +3,7 @@ package dev.penstock.cluster.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
@@ -14,12 +15,12 @@ final class PostgresDestination implements SinkDestination {
     private final TestPostgres postgres;
 
     PostgresDestination() throws IOException, SQLException {
-        postgres = TestPostgres.embedded(Map.of());
+        postgres = TestPostgres.started();
     }
 
     @Override
     public List<Sink> sinks() {
-        String url = postgres.server().url();
+        String url = postgres.url();
         return List.of(
                 new Sink("copy", "postgres", Map.of("database", url, "create_tables", true)),
                 new Sink("audit", "postgres", Map.of("database", url, "create_tables", true, "write_mode", "audit")));
@@ -27,8 +28,8 @@ final class PostgresDestination implements SinkDestination {
 
     @Override
     public void restart() throws IOException, InterruptedException {
-        postgres.embedded().kill();
-        postgres.embedded().start();
+        postgres.kill();
+        postgres.start();
     }
 
     @Override

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.penstock.cluster.process.FreePorts;
 import dev.penstock.cluster.process.ManagedProcess;
 import dev.penstock.cluster.process.NodeSpec;
 import dev.penstock.cluster.process.Watchdog;
+import dev.penstock.testkit.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;

@@ -3,11 +3,11 @@ package dev.penstock.cluster.it;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.client.ClientOptions;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.cluster.rig.ClusterRig;
-import java.net.URI;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestPostgres;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -33,12 +33,12 @@ class QueueSinksBenchIT {
 
     @Test
     void shouldWriteTheWholeBacklog(@TempDir Path directory) throws Exception {
-        try (TestPostgres source = TestPostgres.embedded(Map.of());
-                TestCluster cluster = TestCluster.prepare(source, SharedCluster.ALLOW_LOCAL_WEBHOOKS)) {
+        try (ProcessCluster cluster = ProcessCluster.prepare(TestCluster.LOCAL_WEBHOOKS)) {
+            TestPostgres source = cluster.postgres();
             ClusterRig rig = cluster.rig();
             source.execute(
                     "create table items (id bigserial primary key, amount numeric, note text, at timestamptz)",
-                    "alter publication " + rig.names().publication() + " set table items");
+                    "alter publication " + TestCluster.PUBLICATION + " set table items");
             rig.start();
             source.execute(Collections.nCopies(
                             BATCHES,
@@ -46,10 +46,7 @@ class QueueSinksBenchIT {
                                     + BATCH_SIZE + ") n")
                     .toArray(String[]::new));
             rig.awaitLogEnd((long) BATCHES * BATCH_SIZE, TIMEOUT);
-            PenstockClient client = new PenstockClient(
-                    rig.nodes().stream().map(node -> URI.create(node.url())).toList(),
-                    rig.plan().key().token(),
-                    ClientOptions.defaults());
+            PenstockClient client = cluster.client();
             for (String type : System.getProperty("types", String.join(",", QueueDestination.TYPES))
                     .split(",", -1)) {
                 try (QueueDestination queue = QueueDestination.start(type, directory, false)) {

@@ -5,12 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.penstock.client.ClientOptions;
-import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
-import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +28,7 @@ import redis.clients.jedis.Jedis;
 
 /** Writes to all five queues and to a cache while the leader is killed and each destination is restarted. */
 @Tag("sinks")
+@OnSharedProcesses
 class QueueSinksClusterIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
@@ -47,66 +46,60 @@ class QueueSinksClusterIT {
     }
 
     @Test
+    @WitnessOf(WitnessOf.Name.COPIES)
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    void shouldLoseNothingAndKeepTheOrderOfEachRow(@TempDir Path directory) throws Exception {
+    void shouldLoseNothingAndKeepTheOrderOfEachRow(Witness cluster, @TempDir Path directory) throws Exception {
         for (String type : QueueDestination.TYPES) {
             queues.put(type, QueueDestination.start(type, directory, true));
         }
-        try (TestPostgres source = TestPostgres.embedded(Map.of());
-                TestCluster cluster = TestCluster.prepare(source, SharedCluster.ALLOW_LOCAL_WEBHOOKS)) {
-            ClusterRig rig = cluster.rig();
-            PenstockClient client = start(source, rig);
-            change(source);
-            awaitSinks(client);
+        TestPostgres source = cluster.postgres();
+        PenstockClient client = start(source, cluster);
+        change(source);
+        awaitSinks(client);
 
-            source.execute("truncate parts");
-            long end = rig.logEnd();
+        source.execute("truncate parts");
+        cluster.killLeader(() -> {
+            long end = cluster.logEnd();
             change(source);
-            rig.awaitLogEnd(end + 2, TIMEOUT);
-            rig.process(rig.leader()).kill();
-            for (QueueDestination queue : queues.values()) {
-                change(source);
-                queue.restart();
-            }
+            cluster.awaitLogEnd(end + 2);
+        });
+        for (QueueDestination queue : queues.values()) {
             change(source);
-            awaitSinks(client);
-
-            List<JsonNode> written = eventsAt("redis");
-            assertThat(written)
-                    .map(QueueSinksClusterIT::offsetOf)
-                    .isEqualTo(LongStream.range(
-                                    0, Long.parseLong(client.group("redis").floor()))
-                            .boxed()
-                            .toList());
-            assertThat(byRow(eventsAt("nats"))).isEqualTo(byRow(written));
-            for (String type : List.of("rabbitmq", "sqs", "sns")) {
-                assertThat(byRow(eventsAt(type).stream().distinct().toList()))
-                        .as(type)
-                        .isEqualTo(byRow(written));
-            }
-            assertCacheEquals(source);
-
-            source.execute(
-                    "alter table items rename version to revision", "update items set revision = 0 where id = 1");
-            await().atMost(TIMEOUT).untilAsserted(() -> assertCacheEquals(source));
+            queue.restart();
         }
+        change(source);
+        awaitSinks(client);
+
+        List<JsonNode> written = eventsAt("redis");
+        assertThat(written)
+                .map(QueueSinksClusterIT::offsetOf)
+                .isEqualTo(
+                        LongStream.range(0, Long.parseLong(client.group("redis").floor()))
+                                .boxed()
+                                .toList());
+        assertThat(byRow(eventsAt("nats"))).isEqualTo(byRow(written));
+        for (String type : List.of("rabbitmq", "sqs", "sns")) {
+            assertThat(byRow(eventsAt(type).stream().distinct().toList()))
+                    .as(type)
+                    .isEqualTo(byRow(written));
+        }
+        assertCacheEquals(source);
+
+        source.execute("alter table items rename version to revision", "update items set revision = 0 where id = 1");
+        await().atMost(TIMEOUT).untilAsserted(() -> assertCacheEquals(source));
     }
 
-    private PenstockClient start(TestPostgres source, ClusterRig rig) throws Exception {
+    private PenstockClient start(TestPostgres source, Witness cluster) throws Exception {
         for (String table : TABLES) {
             source.execute(
                     "create table " + table + " (id int primary key, version int, body text)",
                     "alter table " + table + " alter body set storage external");
         }
-        source.execute("alter publication " + rig.names().publication() + " set table " + String.join(", ", TABLES));
-        rig.start();
-        PenstockClient client = new PenstockClient(
-                rig.nodes().stream().map(node -> URI.create(node.url())).toList(),
-                rig.plan().key().token(),
-                ClientOptions.defaults().withRetryFor(TIMEOUT));
-        queues.forEach((type, queue) ->
-                client.sinks().create(GroupSpec.named(type).on(ClusterRig.STREAM), type, queue.settings()));
-        client.sinks().create(GroupSpec.named("cache").on(ClusterRig.STREAM), "redis", redis().cacheSettings());
+        source.execute("alter publication " + TestCluster.PUBLICATION + " set table " + String.join(", ", TABLES));
+        cluster.openSource();
+        PenstockClient client = cluster.client();
+        queues.forEach((type, queue) -> client.sinks().create(cluster.group(type), type, queue.settings()));
+        client.sinks().create(cluster.group("cache"), "redis", redis().cacheSettings());
         return client;
     }
 

@@ -3,10 +3,8 @@ package dev.penstock.cluster.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.penstock.client.ClientOptions;
 import dev.penstock.client.PenstockClient;
-import dev.penstock.cluster.rig.ClusterRig;
-import java.net.URI;
+import dev.penstock.testkit.TestPostgres;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Random migrations between random writes, while readers lag and leaders die. {@code -Dseeds=3,4,5} chooses other histories. */
 @Tag("slow")
-@OnOwnCluster
+@OnSharedProcesses
 class RandomMigrationsClusterIT {
 
     private static final int STEPS_PER_PHASE = 3;
@@ -25,29 +23,29 @@ class RandomMigrationsClusterIT {
     private final List<MigratedSchema> schemas = new ArrayList<>();
 
     @Test
+    @WitnessOf(WitnessOf.Name.COPIES)
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    void shouldHideEverySecretAndKeepTheCopiesEqual(TestPostgres postgres, ClusterRig rig) throws Exception {
-        PenstockClient client = new PenstockClient(
-                rig.nodes().stream().map(node -> URI.create(node.url())).toList(),
-                rig.plan().key().token(),
-                ClientOptions.defaults().withRetryFor(MigratedSchema.TIMEOUT));
+    void shouldHideEverySecretAndKeepTheCopiesEqual(Witness cluster) throws Exception {
+        cluster.openSource();
+        TestPostgres postgres = cluster.postgres();
+        PenstockClient client = cluster.client();
         for (String seed : System.getProperty("seeds", "1,2").split(",", -1)) {
-            MigratedSchema schema = new MigratedSchema(Long.parseLong(seed), postgres, client);
-            schema.create(rig);
+            MigratedSchema schema = new MigratedSchema(Long.parseLong(seed), cluster);
+            schema.create();
             schemas.add(schema);
         }
 
         migrate();
 
-        client.sources().pause(ClusterRig.STREAM);
+        client.sources().pause(cluster.stream());
         migrate();
-        client.sources().resume(ClusterRig.STREAM);
-        migrateWithoutTheLeader(rig);
+        client.sources().resume(cluster.stream());
+        migrateWithoutTheLeader(cluster);
 
         schemas.forEach(MigratedSchema::pauseCopies);
         migrate();
         schemas.forEach(MigratedSchema::resumeCopies);
-        migrateWithoutTheLeader(rig);
+        migrateWithoutTheLeader(cluster);
         schemas.forEach(schema -> schema.consume("eager"));
         schemas.get(0).step();
 
@@ -56,14 +54,13 @@ class RandomMigrationsClusterIT {
                 .atMost(MigratedSchema.TIMEOUT)
                 .until(() -> postgres.query("select confirmed_flush_lsn >= '" + written + "' from pg_replication_slots")
                         .equals(List.of("t")));
-        long end = rig.logEnd();
+        long end = cluster.logEnd();
         assertThat(schemas).allSatisfy(schema -> schema.verify(end));
     }
 
-    private void migrateWithoutTheLeader(ClusterRig rig) throws Exception {
-        rig.process(rig.leader()).kill();
+    private void migrateWithoutTheLeader(Witness cluster) throws Exception {
+        cluster.killLeader(() -> {});
         migrate();
-        rig.start();
     }
 
     private void migrate() throws SQLException {

@@ -3,13 +3,14 @@ package dev.penstock.cluster.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.cluster.process.BrokerProgram;
-import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -23,12 +24,12 @@ final class RecipePage implements AutoCloseable {
     private static final String TABLES = "recipes.orders, recipes.users";
 
     private final TestPostgres postgres;
-    private final ClusterRig rig;
+    private final TestCluster cluster;
     private final Path directory;
 
-    RecipePage(TestPostgres postgres, ClusterRig rig, Path directory) throws SQLException, IOException {
-        this.postgres = postgres;
-        this.rig = rig;
+    RecipePage(TestCluster cluster, Path directory) throws SQLException, IOException {
+        this.cluster = cluster;
+        this.postgres = cluster.postgres();
         this.directory = directory;
         Files.createSymbolicLink(
                 directory.resolve("penstock"), BrokerProgram.home().resolve("penstock"));
@@ -36,9 +37,9 @@ final class RecipePage implements AutoCloseable {
                 "create schema recipes",
                 "create table recipes.orders (id int primary key, status text, amount numeric(12,2), note text)",
                 "create table recipes.users (id int primary key, name text, email text, password_hash text)",
-                "grant usage on schema recipes to " + rig.names().role(),
-                "grant select on " + TABLES + " to " + rig.names().role(),
-                "alter publication " + rig.names().publication() + " add table " + TABLES);
+                "grant usage on schema recipes to " + TestCluster.ROLE,
+                "grant select on " + TABLES + " to " + TestCluster.ROLE,
+                "alter publication " + TestCluster.PUBLICATION + " add table " + TABLES);
     }
 
     /** Returns the code in this language under the heading. */
@@ -71,25 +72,19 @@ final class RecipePage implements AutoCloseable {
         if (!sql.isEmpty()) {
             postgres.execute(sql);
         }
-        Path output = Files.createTempFile(directory, "recipe-", ".txt");
-        ProcessBuilder shell = new ProcessBuilder(
-                        "sh", "-euc", code(heading, "sh").replace("https:/", receiver))
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile());
-        shell.environment().putAll(variables);
-        shell.environment().put("PENSTOCK_NO_BUILD", "1");
-        shell.environment().put("PENSTOCK_URL", rig.node(rig.followers().get(0)).url());
-        shell.environment().put("PENSTOCK_TOKEN", rig.plan().key().token());
-        Process process = shell.start();
-        try {
-            assertThat(process.waitFor(Operator.PATIENCE.toSeconds(), TimeUnit.SECONDS))
-                    .isTrue();
-        } finally {
-            process.destroyForcibly();
+        Map<String, String> all = new HashMap<>(variables);
+        all.putAll(Map.of(
+                "PENSTOCK_NO_BUILD",
+                "1",
+                "PENSTOCK_URL",
+                cluster.urls().get(cluster.follower()).toString(),
+                "PENSTOCK_TOKEN",
+                cluster.token()));
+        try (Application shell = Application.start(
+                directory, all, "sh", "-euc", code(heading, "sh").replace("https:/", receiver))) {
+            shell.awaitExit(0);
+            assertThat(shell.printed()).doesNotContain("warning");
         }
-        assertThat(process.exitValue()).as(Files.readString(output)).isZero();
-        assertThat(Files.readString(output)).doesNotContain("warning");
     }
 
     @Override

@@ -3,31 +3,29 @@ package dev.penstock.cluster.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.sun.net.httpserver.Headers;
-import com.sun.net.httpserver.HttpServer;
 import dev.penstock.client.Message;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.ReceiveOptions;
-import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.OnSharedCluster;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestEndpoint;
+import dev.penstock.testkit.TestEndpoint.Request;
+import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The recipes of {@code docs/recipes/recipes.md} that need no server of a sink. A local receiver stands for each service. */
-@OnSharedCluster
+@OnSharedCluster(SampleTables.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class RecipesClusterIT {
 
@@ -42,40 +40,22 @@ class RecipesClusterIT {
     private static final String ORDER =
             "{\"id\":1,\"status\":\"new\",\"amount\":\"1999.90\",\"note\":\"<!channel> \\\"é\\\"\"}";
 
-    private record Request(String method, String path, Headers headers, String body) {
-        String id() {
-            return headers.getFirst("webhook-id");
-        }
-    }
-
     private final TestPostgres postgres;
-    private final ClusterRig rig;
+    private final TestCluster cluster;
     private final PenstockClient client;
-    private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
-    private final HttpServer receiver;
-    private RecipePage page;
+    private final TestEndpoint receiver = new TestEndpoint();
 
-    RecipesClusterIT(TestPostgres postgres, ClusterRig rig) throws IOException {
-        this.postgres = postgres;
-        this.rig = rig;
-        client = new PenstockClient(
-                URI.create(rig.nodes().get(0).url()), rig.plan().key().token());
-        receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        receiver.createContext("/", exchange -> {
-            String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-            String path = exchange.getRequestURI().toString();
-            requests.add(new Request(exchange.getRequestMethod(), path, exchange.getRequestHeaders(), body));
-            exchange.sendResponseHeaders(200, -1);
-            exchange.close();
-        });
+    RecipesClusterIT(TestCluster cluster) throws IOException {
+        this.cluster = cluster;
+        this.postgres = cluster.postgres();
+        client = cluster.client(0);
     }
 
     @BeforeAll
     void followTheRecipes(@TempDir Path directory) throws Exception {
-        rig.start();
-        receiver.start();
-        page = new RecipePage(postgres, rig, directory);
-        String url = "http://127.0.0.1:" + receiver.getAddress().getPort();
+
+        RecipePage page = new RecipePage(cluster, directory);
+        String url = receiver.url("");
         Map<String, String> secrets = Map.of(
                 "INNGEST_EVENT_KEY", "key",
                 "TRIGGER_SECRET_KEY", "tr_prod_key",
@@ -93,21 +73,19 @@ class RecipesClusterIT {
 
     @AfterAll
     void cleanUp() throws Exception {
-        GROUPS.values().forEach(client::deleteGroup);
-        receiver.stop(0);
-        page.close();
+        receiver.close();
     }
 
     private Request requestTo(String path) {
         Request request = await().atMost(Operator.PATIENCE)
                 .until(
-                        () -> requests.stream()
+                        () -> receiver.requests().stream()
                                 .filter(one -> one.path().equals(path))
                                 .findFirst(),
                         Optional::isPresent)
                 .orElseThrow();
         assertThat(request.method()).isEqualTo("POST");
-        assertThat(request.headers().getFirst("content-type")).isEqualTo("application/json");
+        assertThat(request.header("content-type")).isEqualTo("application/json");
         return request;
     }
 
@@ -138,13 +116,13 @@ class RecipesClusterIT {
     void shouldSendAnEventToInngest() {
         Request request = requestTo("/inn.gs/e/key");
 
-        long committed = client.search(ClusterRig.STREAM)
-                .event(request.id())
+        long committed = client.search(TestCluster.STREAM)
+                .event(request.header("webhook-id"))
                 .commitTimestamp()
                 .toEpochMilli();
         assertThat(request.body())
-                .isEqualTo("{\"name\":\"shop/order.created\",\"id\":\"" + request.id() + "\",\"ts\":" + committed
-                        + ",\"data\":" + ORDER + "}");
+                .isEqualTo("{\"name\":\"shop/order.created\",\"id\":\"" + request.header("webhook-id") + "\",\"ts\":"
+                        + committed + ",\"data\":" + ORDER + "}");
     }
 
     @Test
@@ -153,9 +131,10 @@ class RecipesClusterIT {
         Request user = requestTo("/api.trigger.dev/api/v1/tasks/users-created/trigger");
 
         assertThat(order.body())
-                .isEqualTo("{\"payload\":" + ORDER + ",\"options\":{\"idempotencyKey\":\"" + order.id() + "\"}}");
+                .isEqualTo("{\"payload\":" + ORDER + ",\"options\":{\"idempotencyKey\":\"" + order.header("webhook-id")
+                        + "\"}}");
         assertThat(user.body()).startsWith("{\"payload\":{\"id\":7,").doesNotContain("secret");
-        assertThat(user.headers().getFirst("authorization")).isEqualTo("Bearer tr_prod_key");
+        assertThat(user.header("authorization")).isEqualTo("Bearer tr_prod_key");
     }
 
     @Test
@@ -166,8 +145,8 @@ class RecipesClusterIT {
                 .isEqualTo(
                         "{\"from\":\"Shop <hello@example.com>\",\"to\":[\"ada@example.com\"],\"subject\":\"Welcome\","
                                 + "\"html\":\"<p>Hello &lt;Ada&gt;</p>\"}");
-        assertThat(request.headers().getFirst("authorization")).isEqualTo("Bearer re_key");
-        assertThat(request.headers().getFirst("idempotency-key")).isEqualTo(request.id());
+        assertThat(request.header("authorization")).isEqualTo("Bearer re_key");
+        assertThat(request.header("idempotency-key")).isEqualTo(request.header("webhook-id"));
     }
 
     @Test

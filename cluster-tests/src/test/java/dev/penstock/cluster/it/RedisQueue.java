@@ -2,8 +2,8 @@ package dev.penstock.cluster.it;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.penstock.cluster.process.FreePorts;
 import dev.penstock.sinks.QueueProcess;
+import dev.penstock.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.IdentityHashMap;

@@ -7,12 +7,14 @@ import dev.penstock.cluster.load.LogReader;
 import dev.penstock.cluster.process.ManagedProcess;
 import dev.penstock.cluster.process.NodeSpec;
 import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.Directories;
+import dev.penstock.testkit.TestPostgres;
+import dev.penstock.testkit.Weight;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -27,8 +29,9 @@ import org.junit.jupiter.api.TestInstance;
 
 /** Nodes that were down for long, or lost their data. The cluster keeps little Raft log, so that they need a snapshot. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Order(1)
 @Tag("slow")
+@Order(3)
+@Weight(Weight.Kind.BUSY_PROCESSES)
 class RejoinClusterIT {
     private static final Duration CATCH_UP = Duration.ofSeconds(60);
 
@@ -36,24 +39,22 @@ class RejoinClusterIT {
     private static final double ROWS_PER_SECOND_TO_PURGE = 100;
 
     private TestPostgres postgres;
-    private TestCluster cluster;
+    private ProcessCluster cluster;
 
     @BeforeAll
     void startCluster() throws Exception {
-        postgres = TestPostgres.embedded(Map.of());
-        cluster = TestCluster.start(
-                postgres,
+        cluster = ProcessCluster.start(
                 "storage:",
                 "  snapshot_bytes: 1MiB",
                 "  snapshot_interval: 2s",
                 "  preserve_log_bytes: 1MiB",
                 "  min_free: 16MiB");
+        postgres = cluster.postgres();
     }
 
     @AfterAll
     void stopCluster() throws Exception {
         cluster.close();
-        postgres.close();
     }
 
     @BeforeEach
@@ -71,7 +72,7 @@ class RejoinClusterIT {
         String follower = rig().followers().get(0);
         NodeSpec spec = rig().cluster().spec(follower);
         for (int i = 0; i < 3; i++) {
-            Rows.insertLarge(rig(), postgres, 4_000);
+            Rows.insertLarge(cluster, 4_000);
         }
         new Trial(rig(), postgres, ROWS_PER_SECOND_TO_PURGE).run(() -> {
             rig().process(follower).stop(Duration.ofSeconds(10));
@@ -84,7 +85,7 @@ class RejoinClusterIT {
                     .orElseThrow();
             // More than a segment, 4 MiB.
             for (int i = 0; i < 2; i++) {
-                Rows.insertLarge(rig(), postgres, 4_000);
+                Rows.insertLarge(cluster, 4_000);
             }
             Awaitility.await("the log begins behind what the follower has")
                     .atMost(CATCH_UP)
@@ -152,7 +153,7 @@ class RejoinClusterIT {
     /** Promise 9: Any one node may fail. */
     @Test
     void shouldTakeAnEmptiedNodeBackOnAnIdleCluster() throws Exception {
-        Rows.insert(rig(), postgres, 1_000);
+        Rows.insert(cluster, 1_000);
         String follower = rig().followers().get(1);
         NodeSpec spec = rig().cluster().spec(follower);
         empty(spec);
@@ -168,7 +169,7 @@ class RejoinClusterIT {
                 .findFirst()
                 .orElseThrow();
         rig().process(other).kill();
-        Rows.insert(rig(), postgres, 100);
+        Rows.insert(cluster, 100);
         assertThat(rig().leader()).isEqualTo(leader);
     }
 

@@ -8,10 +8,11 @@ import dev.penstock.cluster.api.BrokerApi;
 import dev.penstock.cluster.process.ClusterPlan;
 import dev.penstock.cluster.process.NodeSpec;
 import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestPostgres;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.awaitility.Awaitility;
 
 /** A cluster that an earlier release has formed, on a Postgres of its own. Each node can change between it and this version. */
@@ -21,24 +22,27 @@ final class ReleasedCluster implements AutoCloseable {
 
     private final PreviousRelease release;
     private final TestPostgres postgres;
-    private final TestCluster cluster;
+    private final ProcessCluster cluster;
 
-    private ReleasedCluster(PreviousRelease release, TestPostgres postgres, TestCluster cluster) {
+    private ReleasedCluster(PreviousRelease release, ProcessCluster cluster) {
         this.release = release;
-        this.postgres = postgres;
+        this.postgres = cluster.postgres();
         this.cluster = cluster;
     }
 
     /** @param settings further lines of each node's configuration */
     static ReleasedCluster start(String commit, String... settings) throws Exception {
         PreviousRelease release = PreviousRelease.unpack(commit);
-        TestPostgres postgres = TestPostgres.embedded(Map.of());
-        TestCluster cluster = TestCluster.prepare(postgres, settings);
+        ProcessCluster cluster = ProcessCluster.prepare(settings);
         for (NodeSpec spec : cluster.rig().cluster().specs()) {
             cluster.rig().cluster().start(release.running(spec), List.of());
         }
         cluster.rig().awaitReady();
-        return new ReleasedCluster(release, postgres, cluster);
+        return new ReleasedCluster(release, cluster);
+    }
+
+    TestCluster nodes() {
+        return cluster;
     }
 
     ClusterRig rig() {
@@ -123,6 +127,5 @@ final class ReleasedCluster implements AutoCloseable {
     @Override
     public void close() throws java.io.IOException, java.sql.SQLException {
         cluster.close();
-        postgres.close();
     }
 }

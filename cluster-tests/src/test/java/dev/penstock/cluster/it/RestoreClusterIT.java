@@ -10,6 +10,7 @@ import dev.penstock.client.Message;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.PenstockException;
 import dev.penstock.client.ReceiveOptions;
+import dev.penstock.testkit.TestCluster;
 import java.nio.file.Files;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -143,8 +144,8 @@ class RestoreClusterIT extends OnBackedUpCluster {
                 "create table stock (id int primary key, v bigint)",
                 "create table visits (v bigint)",
                 "insert into stock select generate_series(1, " + ROWS + "), 0",
-                "grant select on stock, visits to " + rig.names().role(),
-                "alter publication " + rig.names().publication() + " add table stock, visits",
+                "grant select on stock, visits to " + TestCluster.ROLE,
+                "alter publication " + TestCluster.PUBLICATION + " add table stock, visits",
                 "select pg_create_logical_replication_slot('oracle', 'test_decoding')");
         client = client();
         client.createGroup(GroupSpec.named(GROUP));
@@ -162,7 +163,7 @@ class RestoreClusterIT extends OnBackedUpCluster {
                         "postgres",
                         Map.of(
                                 "database",
-                                postgres.server().url(),
+                                postgres.url(),
                                 "write_mode",
                                 mode,
                                 "target_schema",
@@ -188,7 +189,7 @@ class RestoreClusterIT extends OnBackedUpCluster {
     }
 
     private long logins() throws Exception {
-        return Files.readAllLines(postgres.embedded().log()).stream()
+        return Files.readAllLines(postgres.log()).stream()
                 .filter(line -> line.contains("application_name=penstock"))
                 .count();
     }

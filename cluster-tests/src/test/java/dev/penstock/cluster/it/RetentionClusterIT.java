@@ -4,73 +4,58 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.penstock.client.Alert;
-import dev.penstock.client.ClientOptions;
 import dev.penstock.client.GroupInfo;
-import dev.penstock.client.GroupSpec;
 import dev.penstock.client.GroupUpdate;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.PenstockException;
 import dev.penstock.client.ReceiveOptions;
 import dev.penstock.client.StartAt;
 import dev.penstock.client.StreamInfo;
-import dev.penstock.cluster.api.BrokerApi;
-import dev.penstock.cluster.rig.ClusterRig;
-import java.net.URI;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestPostgres;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Retention deletes the same on all nodes, and reports it to groups that had not read it. */
-@OnSharedCluster
 @Tag("slow")
+@OnSharedProcesses
 class RetentionClusterIT {
 
     private static final long KEPT_BYTES = 1 << 20;
 
     private final TestPostgres postgres;
-    private final ClusterRig rig;
+    private final Witness cluster;
 
-    RetentionClusterIT(TestPostgres postgres, ClusterRig rig) {
-        this.postgres = postgres;
-        this.rig = rig;
-    }
-
-    /** Other tests read the stream after this one. */
-    @AfterEach
-    void keepAll() throws Exception {
-        client(rig.node(rig.leader())).retain(ClusterRig.STREAM, null, null, null);
-    }
-
-    private PenstockClient client(BrokerApi node) {
-        return new PenstockClient(
-                List.of(URI.create(node.url())),
-                rig.plan().key().token(),
-                ClientOptions.defaults().withRetryFor(Duration.ofSeconds(20)));
+    RetentionClusterIT(Witness cluster) {
+        this.cluster = cluster;
+        this.postgres = cluster.postgres();
     }
 
     private List<PenstockClient> nodes() {
-        return rig.nodes().stream().map(this::client).toList();
+        return IntStream.range(0, 3).mapToObj(cluster::client).toList();
     }
 
-    private static StreamInfo main(PenstockClient node) {
-        return node.stream(ClusterRig.STREAM);
+    private StreamInfo main(PenstockClient node) {
+        return node.stream(cluster.stream());
     }
 
     private void insert(int rows) throws Exception {
-        long from = rig.logEnd();
+        long from = cluster.logEnd();
         postgres.execute("insert into orders (status, note) select 'kept', md5(i::text) || md5((-i)::text)"
                 + " from generate_series(1, " + rows + ") i");
-        rig.awaitLogEnd(from + rows, Duration.ofMinutes(1));
+        cluster.awaitLogEnd(from + rows);
     }
 
     /** Waits until every node's log is within the limit and starts at the same offset. */
     private long awaitTrimmed(List<PenstockClient> nodes) {
-        Awaitility.await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
-            List<StreamInfo> seen = nodes.stream().map(RetentionClusterIT::main).toList();
+        Awaitility.await().atMost(TestCluster.TIMEOUT).untilAsserted(() -> {
+            List<StreamInfo> seen = nodes.stream().map(this::main).toList();
             assertThat(seen).allSatisfy(stream -> assertThat(stream.bytes()).isLessThanOrEqualTo(KEPT_BYTES));
             assertThat(seen.stream().map(StreamInfo::earliest).distinct()).hasSize(1);
         });
@@ -79,7 +64,7 @@ class RetentionClusterIT {
 
     private static void awaitLossAlerts(List<PenstockClient> nodes, String... groups) {
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
+                .atMost(TestCluster.TIMEOUT)
                 .untilAsserted(() -> assertThat(nodes)
                         .allSatisfy(node -> assertThat(node.alerts().list())
                                 .filteredOn(alert -> alert.code().equals("messages_lost")
@@ -90,19 +75,21 @@ class RetentionClusterIT {
 
     /** Promise 6: Unsettled comes back. Or it was trimmed, and is counted. */
     @Test
+    @WitnessOf(WitnessOf.Name.COPIES)
     void shouldTrimOnAllNodesAlikeAndTellWhoWasOvertaken() throws Exception {
         // given: a group that nobody reads, and one that holds the log
+        cluster.openSource();
         List<PenstockClient> nodes = nodes();
         PenstockClient any = nodes.get(0);
         String start = main(any).earliest();
-        any.createGroup(GroupSpec.named("slow").from(StartAt.earliest()));
-        any.createGroup(GroupSpec.named("holder").from(StartAt.earliest()).holdingTheLog());
+        any.createGroup(cluster.group("slow").from(StartAt.earliest()));
+        any.createGroup(cluster.group("holder").from(StartAt.earliest()).holdingTheLog());
         insert(60_000);
         long stored = main(any).bytes();
         assertThat(stored).isGreaterThan(2 * KEPT_BYTES);
 
         // when, then: what is held stays
-        any.retain(ClusterRig.STREAM, null, KEPT_BYTES, null);
+        any.retain(cluster.stream(), null, KEPT_BYTES, null);
         Awaitility.await()
                 .during(Duration.ofSeconds(3))
                 .atMost(Duration.ofSeconds(20))
@@ -122,7 +109,7 @@ class RetentionClusterIT {
         assertThat(any.alerts().acceptLoss("holder")).isEqualTo(earliest - first);
         awaitLossAlerts(nodes, "slow");
         for (PenstockClient node : nodes) {
-            assertThatThrownBy(() -> node.events(ClusterRig.STREAM, "0", 1, Duration.ZERO))
+            assertThatThrownBy(() -> node.events(cluster.stream(), "0", 1, Duration.ZERO))
                     .isInstanceOfSatisfying(PenstockException.class, refused -> {
                         assertThat(refused.status()).isEqualTo(410);
                         assertThat(refused.code()).isEqualTo("OFFSET_TRIMMED");
@@ -136,10 +123,8 @@ class RetentionClusterIT {
                 .isEqualTo(main(any).earliest());
 
         // and it goes on over a change of the leader
-        String leader = rig.leader();
-        List<PenstockClient> left =
-                rig.followers().stream().map(id -> client(rig.node(id))).toList();
-        rig.process(leader).kill();
+        List<PenstockClient> left = new ArrayList<>(nodes);
+        left.remove(cluster.killLeader(() -> {}));
         insert(20_000);
         long later = awaitTrimmed(left);
         assertThat(later).isGreaterThan(earliest);

@@ -1,6 +1,6 @@
 package dev.penstock.cluster.it;
 
-import dev.penstock.cluster.process.ClusterPlan;
+import dev.penstock.testkit.TestCluster;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,27 +34,31 @@ final class SdkDrains implements AutoCloseable {
     private final AtomicBoolean stop = new AtomicBoolean();
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
-    SdkDrains(URI endpoint, ClusterPlan.Key key) {
-        sync = SqsClient.builder()
-                .httpClient(UrlConnectionHttpClient.create())
-                .endpointOverride(endpoint)
-                .region(Region.US_EAST_1)
-                .credentialsProvider(credentials(key))
-                .build();
-        async = asyncClient(endpoint, key);
+    SdkDrains(URI endpoint, TestCluster cluster) {
+        sync = client(endpoint, cluster);
+        async = asyncClient(endpoint, cluster);
         batches = async.batchManager();
     }
 
-    static SqsAsyncClient asyncClient(URI endpoint, ClusterPlan.Key key) {
-        return SqsAsyncClient.builder()
+    static SqsClient client(URI endpoint, TestCluster cluster) {
+        return SqsClient.builder()
+                .httpClient(UrlConnectionHttpClient.create())
                 .endpointOverride(endpoint)
                 .region(Region.US_EAST_1)
-                .credentialsProvider(credentials(key))
+                .credentialsProvider(credentials(cluster))
                 .build();
     }
 
-    private static StaticCredentialsProvider credentials(ClusterPlan.Key key) {
-        return StaticCredentialsProvider.create(AwsBasicCredentials.create(key.id(), key.secret()));
+    static SqsAsyncClient asyncClient(URI endpoint, TestCluster cluster) {
+        return SqsAsyncClient.builder()
+                .endpointOverride(endpoint)
+                .region(Region.US_EAST_1)
+                .credentialsProvider(credentials(cluster))
+                .build();
+    }
+
+    private static StaticCredentialsProvider credentials(TestCluster cluster) {
+        return StaticCredentialsProvider.create(AwsBasicCredentials.create(cluster.keyId(), cluster.secret()));
     }
 
     /** One pass of an application's loop. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.sinks.SearchProcess;
+import dev.penstock.testkit.Directories;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

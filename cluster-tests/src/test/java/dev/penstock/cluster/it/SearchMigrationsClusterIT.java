@@ -7,8 +7,10 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
-import dev.penstock.cluster.rig.ClusterRig;
 import dev.penstock.sinks.SearchProcess;
+import dev.penstock.testkit.OnSharedCluster;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -16,17 +18,17 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Searches in OpenSearch find what SQL finds, before and after a migration, or an alert says why not. */
 @Tag("sinks")
-@OnSharedCluster
+@OnSharedCluster(SampleTables.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SearchMigrationsClusterIT {
 
     private static final String SINK = "searched";
@@ -34,22 +36,16 @@ class SearchMigrationsClusterIT {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final TestPostgres postgres;
-    private final ClusterRig rig;
+    private final TestCluster cluster;
     private final PenstockClient client;
 
     @TempDir
     private Path directory;
 
-    SearchMigrationsClusterIT(TestPostgres postgres, ClusterRig rig) {
-        this.postgres = postgres;
-        this.rig = rig;
-        this.client = new PenstockClient(
-                URI.create(rig.nodes().get(0).url()), rig.plan().key().token());
-    }
-
-    @AfterEach
-    void dropTables() throws SQLException {
-        postgres.execute("drop schema searched cascade");
+    SearchMigrationsClusterIT(TestCluster cluster) {
+        this.cluster = cluster;
+        this.postgres = cluster.postgres();
+        this.client = cluster.client(0);
     }
 
     @Test
@@ -57,20 +53,16 @@ class SearchMigrationsClusterIT {
         postgres.execute(
                 "create schema searched",
                 "create table searched.items (id int primary key, price numeric, stock int, doc jsonb)",
-                "grant usage on schema searched to " + rig.names().role(),
-                "grant select on searched.items to " + rig.names().role(),
-                "alter publication " + rig.names().publication() + " add table searched.items");
+                "grant usage on schema searched to " + TestCluster.ROLE,
+                "grant select on searched.items to " + TestCluster.ROLE,
+                "alter publication " + TestCluster.PUBLICATION + " add table searched.items");
         try (SearchProcess server = SearchProcess.openSearch(directory)) {
             client.sinks()
                     .create(
                             GroupSpec.named(SINK).ofTables(List.of("searched.items")),
                             "opensearch",
                             Map.of("endpoint", server.url().toString()));
-            try {
-                migrate(server.url());
-            } finally {
-                client.sinks().delete(SINK);
-            }
+            migrate(server.url());
         }
     }
 
@@ -105,8 +97,7 @@ class SearchMigrationsClusterIT {
     }
 
     private String alerts() throws IOException, InterruptedException {
-        return get(HttpRequest.newBuilder(URI.create(rig.node(rig.leader()).url() + "/v1/alerts"))
-                .header("authorization", "Bearer " + rig.plan().key().token()));
+        return cluster.get(cluster.leader(), "/v1/alerts");
     }
 
     private String get(HttpRequest.Builder request) throws IOException, InterruptedException {

@@ -1,6 +1,7 @@
 package dev.penstock.cluster.it;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

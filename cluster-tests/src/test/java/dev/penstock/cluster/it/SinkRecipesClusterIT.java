@@ -6,18 +6,16 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.client.PenstockClient;
-import dev.penstock.cluster.process.FreePorts;
 import dev.penstock.cluster.process.KafkaProcess;
-import dev.penstock.cluster.rig.ClusterRig;
 import dev.penstock.sinks.SearchProcess;
-import java.net.URI;
+import dev.penstock.testkit.FreePorts;
+import dev.penstock.testkit.OnSharedCluster;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestPostgres;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,33 +30,34 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The recipes of {@code docs/recipes/recipes.md} that write to a sink's server. */
 @Tag("sinks")
-@OnSharedCluster
+@OnSharedCluster(SampleTables.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SinkRecipesClusterIT {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final TestPostgres postgres;
-    private final ClusterRig rig;
+    private final TestCluster cluster;
     private final PenstockClient client;
     private RecipePage page;
 
     @TempDir
     private Path directory;
 
-    SinkRecipesClusterIT(TestPostgres postgres, ClusterRig rig) {
-        this.postgres = postgres;
-        this.rig = rig;
-        client = new PenstockClient(
-                URI.create(rig.nodes().get(0).url()), rig.plan().key().token());
+    SinkRecipesClusterIT(TestCluster cluster) {
+        this.cluster = cluster;
+        this.postgres = cluster.postgres();
+        client = cluster.client(0);
     }
 
     @BeforeEach
     void haveTables() throws Exception {
-        page = new RecipePage(postgres, rig, directory);
+        page = new RecipePage(cluster, directory);
     }
 
     @AfterEach
@@ -69,9 +68,9 @@ class SinkRecipesClusterIT {
     @Test
     void shouldIndexExistingAndNewRows() throws Exception {
         Assumptions.assumeTrue(SearchProcess.findMeilisearch().isPresent(), "meilisearch is not on the PATH");
-        long end = rig.logEnd();
+        long end = cluster.logEnd();
         postgres.execute("insert into recipes.users values (1, 'Ada', 'ada@example.com', 'secret')");
-        rig.awaitLogEnd(end + 1, Operator.PATIENCE);
+        cluster.awaitLogEnd(end + 1);
         try (SearchProcess search = SearchProcess.meilisearch(directory)) {
             page.run(
                     "A search index with the existing rows",
@@ -95,21 +94,16 @@ class SinkRecipesClusterIT {
     @Test
     void shouldAppendEachChangeToTheAuditTable() throws Exception {
         postgres.execute("create database history");
-        String url = postgres.server().url().replaceFirst("/shop\\b", "/history");
+        String url = postgres.url("postgres", "history");
         page.run("An audit table", Map.of("AUDIT_DATABASE_URL", url));
 
         changeAnOrder();
 
-        String jdbc = postgres.server().jdbcUrl().replaceFirst("/shop\\b", "/history");
-        await().atMost(Operator.PATIENCE).ignoreExceptions().untilAsserted(() -> {
-            try (Connection audit = DriverManager.getConnection(jdbc);
-                    ResultSet rows = audit.createStatement()
-                            .executeQuery("select string_agg(concat_ws(' ', action, record->>'status'), ', '"
-                                    + " order by event_offset) from penstock_audit")) {
-                assertThat(rows.next()).isTrue();
-                assertThat(rows.getString(1)).isEqualTo("insert new, update paid, delete paid");
-            }
-        });
+        String actions = "select concat_ws(' ', action, record->>'status') from penstock_audit order by event_offset";
+        await().atMost(Operator.PATIENCE)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(postgres.queryIn("history", actions))
+                        .containsExactly("insert new", "update paid", "delete paid"));
         client.sinks().delete("history");
     }
 

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.penstock.client.ClientOptions;
 import dev.penstock.client.GroupInfo;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestPostgres;
 import java.math.BigDecimal;
-import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,31 +38,29 @@ final class SinkScenario {
     /** A batch that a restarted destination never answers fails after this time. */
     private static final String TIMEOUT = "5s";
 
+    private final Witness cluster;
     private final TestPostgres source;
     private final ClusterRig rig;
     private final SinkWorkload workload;
     private final List<SinkDestination> destinations;
     private final PenstockClient client;
 
-    private SinkScenario(TestPostgres source, ClusterRig rig, SinkWorkload workload, List<SinkDestination> all) {
-        this.source = source;
-        this.rig = rig;
+    private SinkScenario(Witness cluster, SinkWorkload workload, List<SinkDestination> all) {
+        this.cluster = cluster;
+        this.source = cluster.postgres();
+        this.rig = cluster.rig();
         this.workload = workload;
         this.destinations = all;
-        this.client = new PenstockClient(
-                rig.nodes().stream().map(node -> URI.create(node.url())).toList(),
-                rig.plan().key().token(),
-                ClientOptions.defaults().withRetryFor(PATIENCE));
+        this.client = cluster.client();
     }
 
-    static void run(long seed, List<SinkDestination> destinations) throws Exception {
-        try (TestPostgres source = TestPostgres.embedded(Map.of());
-                SinkWorkload workload = new SinkWorkload(source, seed);
-                TestCluster cluster = TestCluster.prepare(source, SharedCluster.ALLOW_LOCAL_WEBHOOKS)) {
-            source.execute("alter publication " + cluster.rig().names().publication() + " set table "
-                    + String.join(", ", SinkWorkload.TABLES));
-            cluster.rig().start();
-            new SinkScenario(source, cluster.rig(), workload, destinations).run();
+    static void run(Witness cluster, long seed, List<SinkDestination> destinations) throws Exception {
+        try (SinkWorkload workload = new SinkWorkload(cluster.postgres(), seed)) {
+            cluster.postgres()
+                    .execute("alter publication " + TestCluster.PUBLICATION + " set table "
+                            + String.join(", ", SinkWorkload.TABLES));
+            cluster.openSource();
+            new SinkScenario(cluster, workload, destinations).run();
         }
     }
 
@@ -71,7 +69,7 @@ final class SinkScenario {
         workload.start();
         for (String table : SinkWorkload.TABLES) {
             client.sources()
-                    .backfill(ClusterRig.STREAM, "public." + table, null, SinkWorkload.FIRST_ROWS / BACKFILL_SECONDS);
+                    .backfill(cluster.stream(), "public." + table, null, SinkWorkload.FIRST_ROWS / BACKFILL_SECONDS);
         }
         awaitDeliveries();
         killLeader();
@@ -82,7 +80,7 @@ final class SinkScenario {
         freezeLeader();
         await("the backfills")
                 .atMost(PATIENCE)
-                .until(() -> client.sources().backfills(ClusterRig.STREAM).stream()
+                .until(() -> client.sources().backfills(cluster.stream()).stream()
                         .allMatch(backfill -> backfill.state().equals("done")));
         workload.alsoChangeKeysWithoutTheLargeValue();
         awaitDeliveries();
@@ -91,7 +89,7 @@ final class SinkScenario {
         awaitSettled();
         for (SinkDestination destination : destinations) {
             compare(destination);
-            destination.verify(source, rig.logEnd());
+            destination.verify(source, cluster.logEnd());
         }
     }
 
@@ -102,13 +100,13 @@ final class SinkScenario {
     private void create(SinkDestination.Sink sink) {
         Map<String, Object> settings = new HashMap<>(sink.settings());
         settings.putIfAbsent("timeout", TIMEOUT);
-        client.sinks().create(GroupSpec.named(sink.name()).on(ClusterRig.STREAM), sink.type(), settings);
+        client.sinks().create(GroupSpec.named(sink.name()).on(cluster.stream()), sink.type(), settings);
     }
 
     /** Waits until each sink has written past the present end of the log, so that the next fault hits it at work. */
     private void awaitDeliveries() throws Exception {
         workload.awaitChanges(CHANGES_BETWEEN_FAULTS);
-        long end = rig.logEnd();
+        long end = cluster.logEnd();
         for (SinkDestination.Sink sink : sinks()) {
             awaitGroup(sink, group -> Long.parseLong(group.scan()) >= end);
         }
@@ -125,14 +123,13 @@ final class SinkScenario {
     }
 
     private void killLeader() throws Exception {
-        String leader = rig.leader();
-        rig.process(leader).kill();
+        cluster.killLeader(() -> {});
         workload.awaitChanges(CHANGES_BETWEEN_FAULTS);
-        rig.start();
     }
 
     /** The leader wakes up with whatever it was writing, after its successor has written. */
     private void freezeLeader() throws Exception {
+        rig.start();
         String leader = rig.leader();
         String other = rig.followers().get(0);
         rig.process(leader).signal("STOP");
@@ -154,7 +151,7 @@ final class SinkScenario {
         await("the last change in the log")
                 .atMost(PATIENCE)
                 .until(() -> source.query(stored).equals(List.of("t")));
-        long end = rig.logEnd();
+        long end = cluster.logEnd();
         for (SinkDestination.Sink sink : sinks()) {
             awaitGroup(sink, group -> Long.parseLong(group.floor()) >= end);
             assertThat(client.group(sink.name()).deadLetters())

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -97,8 +97,7 @@ final class SinkWorkload implements AutoCloseable {
 
     void start() {
         running = thread.submit(() -> {
-            try (Connection connection =
-                            DriverManager.getConnection(postgres.server().jdbcUrl());
+            try (Connection connection = postgres.connect();
                     Statement sql = connection.createStatement()) {
                 while (!stopped) {
                     sql.execute(next() + "; " + next() + "; select pg_sleep(0.02)");

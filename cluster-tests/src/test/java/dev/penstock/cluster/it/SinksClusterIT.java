@@ -13,11 +13,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.Isolated;
 
-/** Runs the {@link SinkScenario} once, for all destinations side by side. Their servers leave no room for other tests. */
+/** Runs the {@link SinkScenario} once, for all destinations side by side.  */
 @Tag("sinks")
-@Isolated
+@OnSharedProcesses
 class SinksClusterIT {
 
     /** {@code -Ddestinations=postgres,kafka} chooses some, and {@code -Dseed} another workload. */
@@ -42,8 +41,9 @@ class SinksClusterIT {
     }
 
     @Test
+    @WitnessOf(WitnessOf.Name.SINK_SERVERS)
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    void shouldMakeEachDestinationEqualToTheSourceDespiteFaults() throws Exception {
+    void shouldMakeEachDestinationEqualToTheSourceDespiteFaults(Witness cluster) throws Exception {
         Map<String, Callable<SinkDestination>> all = destinations();
         String chosen = System.getProperty("destinations", String.join(",", all.keySet()));
         for (String name : chosen.split(",", -1)) {
@@ -51,6 +51,6 @@ class SinksClusterIT {
             started.add(all.get(name).call());
         }
 
-        SinkScenario.run(Long.getLong("seed", 1), started);
+        SinkScenario.run(cluster, Long.getLong("seed", 1), started);
     }
 }

@@ -3,16 +3,10 @@ package dev.penstock.cluster.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.penstock.client.ClientOptions;
-import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
-import dev.penstock.cluster.rig.ClusterRig;
-import java.net.URI;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.ResultSet;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestPostgres;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -23,14 +17,13 @@ import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Runs two Postgres sinks beside a logical subscription, through a backfill, killed leaders and a crashed destination. One sink has the
  * default settings, and the other skips triggers and has batches that are smaller than many transactions. {@code -Dseed} chooses the workload.
  */
 @Tag("sinks")
-@Isolated
+@OnSharedProcesses
 class SubscriptionClusterIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -45,38 +38,38 @@ class SubscriptionClusterIT {
     private boolean isFilled;
 
     @Test
+    @WitnessOf(WitnessOf.Name.COPIES)
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    void shouldShowOnlyStatesOfTheSourceAndEndLikeTheSubscription() throws Exception {
-        try (TestPostgres from = TestPostgres.embedded(Map.of());
-                TestPostgres to = TestPostgres.embedded(Map.of());
-                TestCluster cluster = TestCluster.prepare(from, SharedCluster.ALLOW_LOCAL_WEBHOOKS)) {
-            source = from;
+    void shouldShowOnlyStatesOfTheSourceAndEndLikeTheSubscription(Witness cluster) throws Exception {
+        try (TestPostgres to = TestPostgres.started()) {
+            source = cluster.postgres();
             destination = to;
-            ClusterRig rig = cluster.rig();
-            start(rig);
+
+            start(cluster);
             await("the backfills").atMost(TIMEOUT).pollInSameThread().until(() -> {
                 write(3);
-                return client.sources().backfills(ClusterRig.STREAM).stream()
+                return client.sources().backfills(cluster.stream()).stream()
                         .allMatch(one -> one.state().equals("done"));
             });
             awaitCopies();
             isFilled = true;
 
-            killLeader(rig);
+            killLeader(cluster);
             write(20);
-            destination.embedded().kill();
-            destination.embedded().start();
-            killLeader(rig);
+            destination.kill();
+            destination.start();
+            killLeader(cluster);
 
             await("the subscription")
                     .atMost(TIMEOUT)
                     .until(() -> destination.query(STATE).equals(source.query(STATE)));
-            assertThat(client.json("/v1/alerts")).doesNotContain("sink_stale");
+            assertThat(client.alerts().list())
+                    .noneMatch(alert -> alert.code().equals("sink_stale") && SINKS.contains(alert.subject()));
         }
     }
 
-    private void start(ClusterRig rig) throws Exception {
-        String publication = rig.names().publication();
+    private void start(Witness cluster) throws Exception {
+        String publication = TestCluster.PUBLICATION;
         source.execute(
                 ShopWorkload.SCHEMA,
                 ShopWorkload.ROWS,
@@ -84,46 +77,31 @@ class SubscriptionClusterIT {
                 "alter publication " + publication + " set table " + ShopWorkload.TABLES);
         destination.execute(
                 ShopWorkload.SCHEMA,
-                "create subscription beside connection '" + source.server().url() + "' publication " + publication);
-        rig.start();
-        client = new PenstockClient(
-                rig.nodes().stream().map(node -> URI.create(node.url())).toList(),
-                rig.plan().key().token(),
-                ClientOptions.defaults().withRetryFor(TIMEOUT));
+                "create subscription beside connection '" + source.url() + "' publication " + publication);
+        cluster.openSource();
+        client = cluster.client();
         for (String name : SINKS) {
             destination.execute("create database " + name);
-            try (Connection copy = connect(name);
-                    Statement sql = copy.createStatement()) {
-                sql.execute(ShopWorkload.SCHEMA);
-            }
-            String url = withDatabase(destination.server().url(), name);
+            destination.executeIn(name, ShopWorkload.SCHEMA);
+            String url = destination.url("postgres", name);
             client.sinks()
                     .create(
-                            GroupSpec.named(name).on(ClusterRig.STREAM),
+                            cluster.group(name),
                             "postgres",
                             name.equals("skipping")
                                     ? Map.of("database", url, "skip_triggers", true, "batch_size", 20)
                                     : Map.of("database", url));
             for (String table : ShopWorkload.TABLES.split(", ", -1)) {
-                client.sources().backfillForGroup(ClusterRig.STREAM, name, "public." + table, null, 150);
+                client.sources().backfillForGroup(cluster.stream(), name, "public." + table, null, 150);
             }
         }
     }
 
-    private static String withDatabase(String url, String name) {
-        return url.replaceFirst("(:\\d+)/\\w+", "$1/" + name);
-    }
-
-    private Connection connect(String name) throws SQLException {
-        return DriverManager.getConnection(withDatabase(destination.server().jdbcUrl(), name));
-    }
-
-    private void killLeader(ClusterRig rig) throws Exception {
-        write(30);
-        rig.process(rig.leader()).kill();
+    private void killLeader(Witness cluster) throws Exception {
+        write(27);
+        cluster.killLeader(() -> write(3));
         write(30);
         awaitCopies();
-        rig.start();
     }
 
     private void write(int transactions) throws SQLException {
@@ -135,15 +113,11 @@ class SubscriptionClusterIT {
     }
 
     private String read(String sink) throws SQLException {
-        try (Connection copy = connect(sink);
-                Statement sql = copy.createStatement();
-                ResultSet row = sql.executeQuery(STATE)) {
-            String state = row.next() ? row.getString(1) : "";
-            if (isFilled) {
-                assertThat(state).as("a state of " + sink).isIn(statesOfSource);
-            }
-            return state;
+        String state = String.join("", destination.queryIn(sink, STATE));
+        if (isFilled) {
+            assertThat(state).as("a state of " + sink).isIn(statesOfSource);
         }
+        return state;
     }
 
     private void awaitCopies() throws SQLException {

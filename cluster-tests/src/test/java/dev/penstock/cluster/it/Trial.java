@@ -2,6 +2,8 @@ package dev.penstock.cluster.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.client.GroupSpec;
+import dev.penstock.client.PenstockClient;
 import dev.penstock.cluster.api.BrokerApi;
 import dev.penstock.cluster.check.Settlement;
 import dev.penstock.cluster.load.Consumer;
@@ -10,6 +12,9 @@ import dev.penstock.cluster.load.Ledger;
 import dev.penstock.cluster.load.LogReader;
 import dev.penstock.cluster.load.Workload;
 import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.Seed;
+import dev.penstock.testkit.TestPostgres;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -48,6 +53,7 @@ public final class Trial {
     private final TestPostgres postgres;
     private final double rowsPerSecond;
     private final boolean busy;
+    private final boolean alsoOrdered;
     private final Ledger ledger = new Ledger(true);
     private final Map<Group, ConsumerRecord> records = new LinkedHashMap<>();
     private final List<Consumer> consumers = new ArrayList<>();
@@ -73,26 +79,40 @@ public final class Trial {
     }
 
     public Trial(ClusterRig rig, TestPostgres postgres, double rowsPerSecond) {
-        this(rig, postgres, rowsPerSecond, false);
+        this(rig, postgres, rowsPerSecond, false, false);
     }
 
-    private Trial(ClusterRig rig, TestPostgres postgres, double rowsPerSecond, boolean busy) {
+    private Trial(ClusterRig rig, TestPostgres postgres, double rowsPerSecond, boolean busy, boolean alsoOrdered) {
         this.rig = rig;
         this.postgres = postgres;
         this.rowsPerSecond = rowsPerSecond;
         this.busy = busy;
+        this.alsoOrdered = alsoOrdered;
     }
 
     /** The fault strikes while consumers work off a backlog. On a quiet machine they get prefetched messages. */
     public static Trial ofBusyGroup(ClusterRig rig, TestPostgres postgres) {
-        return new Trial(rig, postgres, ROWS_PER_SECOND, true);
+        return new Trial(rig, postgres, ROWS_PER_SECOND, true, false);
+    }
+
+    /** An ordered group is consumed beside the plain one. */
+    static Trial withOrderedGroup(ClusterRig rig, TestPostgres postgres) {
+        return new Trial(rig, postgres, ROWS_PER_SECOND, false, true);
     }
 
     /** Runs load, the fault in its midst, and all checks. */
     public void run(Fault fault) throws Exception {
         String group = "trial-" + COUNTER.incrementAndGet();
         createGroup(rig, group, "latest", VISIBILITY);
-        Outcome outcome = observe(List.of(new Group(group, false)), System.nanoTime(), fault);
+        List<Group> groups = new ArrayList<>(List.of(new Group(group, false)));
+        if (alsoOrdered) {
+            groups.add(new Group(group + "-ordered", true));
+            new PenstockClient(
+                            URI.create(rig.nodes().get(0).url()),
+                            rig.plan().key().token())
+                    .createGroup(GroupSpec.named(group + "-ordered").inOrder().visibleAfter(VISIBILITY));
+        }
+        Outcome outcome = observe(groups, Seed.VALUE + COUNTER.get(), fault);
         assertThat(outcome.violations()).as("broken promises").isEmpty();
     }
 

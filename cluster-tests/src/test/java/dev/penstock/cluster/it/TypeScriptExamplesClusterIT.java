@@ -2,28 +2,22 @@ package dev.penstock.cluster.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
-import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.OnSharedCluster;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestEndpoint;
+import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -31,30 +25,28 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the programs in {@code client/typescript/examples}, which send to a server in this process. */
-@OnSharedCluster
+@OnSharedCluster(SampleTables.class)
 @Tag("slow")
 class TypeScriptExamplesClusterIT {
     private static final Path PAGE = Path.of("../docs/recipes/typescript.md");
     private static final Pattern PROGRAM = Pattern.compile("(?s)```ts\n(.*?)```");
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final TestPostgres postgres;
-    private final ClusterRig rig;
+    private final TestCluster cluster;
     private final PenstockClient client;
-    private final List<String> requests = new CopyOnWriteArrayList<>();
-    private final HttpServer server;
+
+    /** Responds to the first request with an error. */
+    private final TestEndpoint server = new TestEndpoint(number -> number == 1 ? 500 : 200);
+
+    private Application program;
 
     @TempDir
     private Path directory;
 
-    TypeScriptExamplesClusterIT(TestPostgres postgres, ClusterRig rig) throws IOException {
-        this.postgres = postgres;
-        this.rig = rig;
-        client = new PenstockClient(
-                URI.create(rig.nodes().get(0).url()), rig.plan().key().token());
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", this::take);
-        server.start();
+    TypeScriptExamplesClusterIT(TestCluster cluster) throws IOException {
+        this.cluster = cluster;
+        this.postgres = cluster.postgres();
+        client = cluster.client(0);
     }
 
     @BeforeAll
@@ -63,18 +55,9 @@ class TypeScriptExamplesClusterIT {
         NpmProject.TYPESCRIPT_CLIENT.install();
     }
 
-    @AfterAll
+    @AfterEach
     void stopServer() {
-        server.stop(0);
-    }
-
-    /** Responds to the first request with an error. */
-    private void take(HttpExchange exchange) throws IOException {
-        String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-        String key = exchange.getRequestHeaders().getFirst("idempotency-key");
-        requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " " + key + " " + body);
-        exchange.sendResponseHeaders(requests.size() == 1 ? 500 : 200, -1);
-        exchange.close();
+        server.close();
     }
 
     @Test
@@ -95,48 +78,46 @@ class TypeScriptExamplesClusterIT {
     void shouldFollowAStream() throws Exception {
         run("follow", Map.of(), () -> {
             // It begins at the end, wherever that is when it has connected.
-            Rows.insert(rig, postgres, 1);
-            return printed("follow").contains("order ");
+            Rows.insert(cluster, 1);
+            return program.printed().contains("order ");
         });
     }
 
     @Test
     void shouldConsumeAGroup() throws Exception {
         client.createGroup(GroupSpec.named("shipping").ofTables(List.of("public.orders")));
-        Rows.insert(rig, postgres, 1);
+        Rows.insert(cluster, 1);
 
-        run("consume", Map.of(), () -> printed("consume").contains("delivery 1") && isFinished("shipping"));
+        run("consume", Map.of(), () -> program.printed().contains("delivery 1") && isFinished("shipping"));
     }
 
     @Test
     void shouldSendAMessageAndHandleIt() throws Exception {
-        run("queue", Map.of(), () -> printed("queue").equals("{\"resize\":\"photo-42.jpg\"}\n"));
+        run("queue", Map.of(), () -> program.printed().equals("{\"resize\":\"photo-42.jpg\"}\n"));
     }
 
     @Test
     void shouldSendAnEmailForEachRow() throws Exception {
         client.createGroup(
                 GroupSpec.named("emails").ofTables(List.of("public.orders")).ofActions(List.of("insert")));
-        Rows.insert(rig, postgres, 3);
-        requests.clear();
+        Rows.insert(cluster, 3);
 
-        run("email", Map.of("MAIL_URL", url("/emails")), () -> isFinished("emails"));
+        run("email", Map.of("MAIL_URL", server.url("/emails")), () -> isFinished("emails"));
 
-        assertThat(requests).hasSize(4).allMatch(request -> request.contains("\"subject\":\"Order "));
-        assertThat(requests.stream().distinct()).hasSize(3);
+        assertThat(requests()).hasSize(4).allMatch(request -> request.contains("\"subject\":\"Order "));
+        assertThat(requests().stream().distinct()).hasSize(3);
     }
 
     @Test
     void shouldKeepASearchIndex() throws Exception {
         client.createGroup(GroupSpec.named("search").ofTables(List.of("public.orders")));
-        long offset = Rows.insert(rig, postgres, 1);
+        long offset = Rows.insert(cluster, 1);
         postgres.execute("delete from orders where id = (select max(id) from orders)");
-        rig.awaitLogEnd(offset + 2, PATIENCE);
-        requests.clear();
+        cluster.awaitLogEnd(offset + 2);
 
-        run("search", Map.of("SEARCH_URL", url("/orders")), () -> isFinished("search"));
+        run("search", Map.of("SEARCH_URL", server.url("/orders")), () -> isFinished("search"));
 
-        assertThat(requests)
+        assertThat(requests())
                 .anyMatch(request -> request.matches("PUT /orders/_doc/\\d+\\?version_type=external&version=" + offset
                         + " null \\{\"status\":\"new\",\"amount\":\"[\\d.]+\"}"))
                 .anyMatch(request -> request.matches(
@@ -146,10 +127,10 @@ class TypeScriptExamplesClusterIT {
     @Test
     void shouldKeepAReadModelOverARestart() throws Exception {
         Path model = directory.resolve("orders.json");
-        long before = Rows.insert(rig, postgres, 1);
+        long before = Rows.insert(cluster, 1);
         Files.writeString(model, "{\"position\":\"" + before + "\",\"orders\":[]}");
         for (int start = 0; start < 2; start++) {
-            long offset = Rows.insert(rig, postgres, 2) + 1;
+            long offset = Rows.insert(cluster, 2) + 1;
             run(
                     "read-model",
                     Map.of("MODEL_FILE", model.toString()),
@@ -166,14 +147,13 @@ class TypeScriptExamplesClusterIT {
     void shouldStartAWorkflowForEachPaidOrder() throws Exception {
         client.createGroup(
                 GroupSpec.named("workflows").ofTables(List.of("public.orders")).matching("record.status == 'paid'"));
-        long offset = Rows.insert(rig, postgres, 2);
+        long offset = Rows.insert(cluster, 2);
         postgres.execute("update orders set status = 'paid' where id = (select max(id) from orders)");
-        rig.awaitLogEnd(offset + 3, PATIENCE);
-        requests.clear();
+        cluster.awaitLogEnd(offset + 3);
 
-        run("workflow", Map.of("WORKFLOW_URL", url("/workflows")), () -> isFinished("workflows"));
+        run("workflow", Map.of("WORKFLOW_URL", server.url("/workflows")), () -> isFinished("workflows"));
 
-        assertThat(requests)
+        assertThat(requests())
                 .hasSize(2)
                 .allMatch(request -> request.matches("POST /workflows/order-(\\d+) null"
                         + " \\{\"workflow\":\"ship-order\",\"input\":\\{\"order\":\\1,\"amount\":\"[\\d.]+\"}}"));
@@ -182,11 +162,11 @@ class TypeScriptExamplesClusterIT {
     @Test
     void shouldLogWhoChangedWhat() throws Exception {
         Path log = directory.resolve("audit.jsonl");
-        long before = Rows.insert(rig, postgres, 1);
+        long before = Rows.insert(cluster, 1);
         Files.writeString(log, "{\"offset\":\"" + before + "\"}\n");
         postgres.execute("do $$ begin perform pg_logical_emit_message(true, 'user', 'alice');"
                 + " update orders set status = 'sent' where id = (select max(id) from orders); end $$");
-        rig.awaitLogEnd(before + 3, PATIENCE);
+        cluster.awaitLogEnd(before + 3);
 
         run(
                 "audit",
@@ -197,39 +177,25 @@ class TypeScriptExamplesClusterIT {
                 .contains("\"user\":\"alice\"", "\"action\":\"update\"", "\"table\":\"orders\"", "\"status\":\"sent\"");
     }
 
-    private String url(String path) {
-        return "http://127.0.0.1:" + server.getAddress().getPort() + path;
+    private List<String> requests() {
+        return server.requests().stream()
+                .map(one -> String.join(" ", one.method(), one.path(), one.header("idempotency-key"), one.body()))
+                .toList();
     }
 
     private boolean isFinished(String group) throws InterruptedException {
-        return Long.parseLong(client.group(group).floor()) >= rig.logEnd();
+        return Long.parseLong(client.group(group).floor()) >= cluster.logEnd();
     }
 
     /** Such programs run until they are stopped. */
-    private void run(String program, Map<String, String> environment, Callable<Boolean> done) throws Exception {
-        ProcessBuilder node = new ProcessBuilder("node", "build/examples/" + program + ".js")
-                .directory(NpmProject.TYPESCRIPT_CLIENT.directory().toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output(program).toFile());
+    private void run(String name, Map<String, String> environment, Callable<Boolean> done) throws Exception {
         Map<String, String> variables = new HashMap<>(environment);
-        variables.put("PENSTOCK_URL", rig.nodes().get(0).url());
-        variables.put("PENSTOCK_TOKEN", rig.plan().key().token());
-        node.environment().putAll(variables);
-        Process process = node.start();
-        try {
-            Awaitility.await(program).atMost(PATIENCE).until(() -> !process.isAlive() || done.call());
-            assertThat(process.isAlive()).as(printed(program)).isTrue();
-        } finally {
-            process.destroy();
-            process.waitFor();
+        variables.put("PENSTOCK_URL", cluster.urls().get(0).toString());
+        variables.put("PENSTOCK_TOKEN", cluster.token());
+        try (Application node = Application.start(
+                NpmProject.TYPESCRIPT_CLIENT.directory(), variables, "node", "build/examples/" + name + ".js")) {
+            program = node;
+            node.runUntil(done);
         }
-    }
-
-    private Path output(String program) {
-        return directory.resolve(program + ".txt");
-    }
-
-    private String printed(String program) throws IOException {
-        return Files.readString(output(program));
     }
 }

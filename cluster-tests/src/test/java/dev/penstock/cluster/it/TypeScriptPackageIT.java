@@ -95,7 +95,7 @@ class TypeScriptPackageIT {
     private static void compile(Path project, String options) throws Exception {
         List<String> command =
                 new ArrayList<>(List.of(CLIENT.resolve("node_modules/.bin/tsc").toString()));
-        command.addAll(List.of(("--strict --noEmit --target es2022 " + options).split(" ", -1)));
+        command.addAll(List.of(("--strict --noEmit --skipDefaultLibCheck --target es2022 " + options).split(" ", -1)));
         NpmProject.runIn(project, command.toArray(String[]::new));
     }
 }

@@ -2,13 +2,14 @@ package dev.penstock.cluster.it;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.OnSharedCluster;
+import dev.penstock.testkit.TestCluster;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs {@code client/typescript/test/read-ahead.cluster.ts}, the tests of the consumer's WebSocket. */
-@OnSharedCluster
+@OnSharedCluster(SampleTables.class)
 @Tag("slow")
 class TypeScriptReadAheadClusterIT {
     private static final int ROWS = 120;
@@ -17,7 +18,7 @@ class TypeScriptReadAheadClusterIT {
     private static final String WEBSOCKETS = "--experimental-websocket";
 
     @Test
-    void shouldPassTheTestsThatNeedACluster(TestPostgres postgres, ClusterRig rig) throws Exception {
+    void shouldPassTheTestsThatNeedACluster(TestCluster cluster) throws Exception {
         NpmProject.missing().ifPresent(reason -> Assumptions.abort(reason));
         assumeTrue(
                 new ProcessBuilder("node", WEBSOCKETS, "-e", "WebSocket")
@@ -26,13 +27,13 @@ class TypeScriptReadAheadClusterIT {
                         == 0,
                 "this version of Node.js has no WebSocket");
         NpmProject.TYPESCRIPT_CLIENT.install();
-        long from = Rows.insert(rig, postgres, ROWS);
+        long from = Rows.insert(cluster, ROWS);
 
         NpmProject.TYPESCRIPT_CLIENT.run(
                 "env",
                 // Only the leader responds in the compact form.
-                "PENSTOCK_URL=" + rig.node(rig.leader()).url(),
-                "PENSTOCK_TOKEN=" + rig.plan().key().token(),
+                "PENSTOCK_URL=" + cluster.uri(cluster.leader(), ""),
+                "PENSTOCK_TOKEN=" + cluster.token(),
                 "PENSTOCK_FROM=" + from,
                 "PENSTOCK_ROWS=" + ROWS,
                 "node",

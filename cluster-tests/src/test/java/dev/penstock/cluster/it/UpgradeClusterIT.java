@@ -9,6 +9,7 @@ import dev.penstock.client.Webhooks;
 import dev.penstock.cluster.process.BrokerProgram;
 import dev.penstock.cluster.process.ManagedProcess;
 import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.Weight;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,8 +28,9 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 /** A cluster of the first release becomes one of this version node by node, while it works. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Order(1)
 @Tag("slow")
+@Order(3)
+@Weight(Weight.Kind.BUSY_PROCESSES)
 class UpgradeClusterIT {
 
     private ReleasedCluster cluster;
@@ -84,14 +86,14 @@ class UpgradeClusterIT {
 
         assertThat(cluster.finishUpgrade()).isGreaterThan(2);
         createQueue();
-        Rows.insert(rig(), cluster.postgres(), 100);
+        Rows.insert(cluster.nodes(), 100);
         cluster.assertSameState();
     }
 
     /** Creates a queue with an attribute that the first release cannot store. */
     private void createQueue() {
         URI anyNode = URI.create(rig().nodes().get(0).url());
-        try (SqsAsyncClient sqs = SdkDrains.asyncClient(anyNode, rig().plan().key())) {
+        try (SqsAsyncClient sqs = SdkDrains.asyncClient(anyNode, cluster.nodes())) {
             sqs.createQueue(request -> request.queueName("encrypted")
                             .attributes(Map.of(QueueAttributeName.SQS_MANAGED_SSE_ENABLED, "true")))
                     .join();

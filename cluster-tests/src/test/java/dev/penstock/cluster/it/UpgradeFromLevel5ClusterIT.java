@@ -13,8 +13,10 @@ import dev.penstock.client.PenstockClient;
 import dev.penstock.client.StartAt;
 import dev.penstock.client.Transform;
 import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestPostgres;
+import dev.penstock.testkit.Weight;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
@@ -29,8 +31,9 @@ import org.junit.jupiter.api.Test;
  * A cluster of the release 56aa7724 becomes one of this version node by node, while a sink works and this version's client consumes a
  * group with a transform.
  */
-@Order(1)
 @Tag("slow")
+@Order(3)
+@Weight(Weight.Kind.BUSY_PROCESSES)
 class UpgradeFromLevel5ClusterIT {
     private static final String RELEASE = "56aa7724";
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -42,8 +45,8 @@ class UpgradeFromLevel5ClusterIT {
 
     @Test
     void shouldUpgradeNodeByNodeUnderLoadAndGoBackUntilItIsFinished() throws Exception {
-        try (TestPostgres destination = TestPostgres.embedded(Map.of());
-                ReleasedCluster cluster = ReleasedCluster.start(RELEASE, SharedCluster.ALLOW_LOCAL_WEBHOOKS);
+        try (TestPostgres destination = TestPostgres.started();
+                ReleasedCluster cluster = ReleasedCluster.start(RELEASE, TestCluster.LOCAL_WEBHOOKS);
                 GroupConsumer consumer = cluster.client().consumer(GROUP, this::handle, ConsumeOptions.defaults())) {
             // given
             PenstockClient client = cluster.client();
@@ -81,11 +84,11 @@ class UpgradeFromLevel5ClusterIT {
             cluster.upgrade(follower);
         }
         lead(cluster, released);
-        try (Connection lock = DriverManager.getConnection(destination.server().jdbcUrl());
+        try (Connection lock = destination.connect();
                 Statement sql = lock.createStatement()) {
             lock.setAutoCommit(false);
             sql.execute("lock table penstock_audit");
-            Rows.insert(rig, cluster.postgres(), 100);
+            Rows.insert(cluster.nodes(), 100);
             await().atMost(TIMEOUT).until(() -> client.sinks().show(SINK).inFlight() > 0);
             rig.process(released).kill();
         }
@@ -134,7 +137,7 @@ class UpgradeFromLevel5ClusterIT {
                         "postgres",
                         Map.of(
                                 "database",
-                                destination.server().url(),
+                                destination.url(),
                                 "create_tables",
                                 true,
                                 "write_mode",
@@ -149,7 +152,7 @@ class UpgradeFromLevel5ClusterIT {
     }
 
     private static void insertAndAwaitDelivery(ReleasedCluster cluster) throws Exception {
-        Rows.insert(cluster.rig(), cluster.postgres(), 100);
+        Rows.insert(cluster.nodes(), 100);
         long end = cluster.rig().logEnd();
         PenstockClient client = cluster.client();
         for (String name : List.of(SINK, GROUP)) {

@@ -8,7 +8,7 @@ import dev.penstock.cluster.check.HistoryChecker;
 import dev.penstock.cluster.load.Ledger;
 import dev.penstock.cluster.load.Tables;
 import dev.penstock.cluster.load.Workload;
-import dev.penstock.cluster.process.FreePorts;
+import dev.penstock.testkit.FreePorts;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

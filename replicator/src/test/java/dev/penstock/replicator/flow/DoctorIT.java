@@ -13,7 +13,7 @@ import dev.penstock.replicator.setup.Doctor;
 import dev.penstock.replicator.setup.FixResult;
 import dev.penstock.replicator.setup.SetupProblem;
 import dev.penstock.replicator.setup.SourcePreflight;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -34,13 +34,13 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class DoctorIT {
 
-    private static EmbeddedPostgres postgres;
+    private static TestPostgres postgres;
 
     private SourceHarness source;
 
     @BeforeAll
     static void start() throws IOException {
-        postgres = SharedPostgres.builder().start();
+        postgres = TestPostgres.started();
     }
 
     @AfterAll
@@ -388,16 +388,13 @@ class DoctorIT {
 
     @Test
     void shouldSeeAWalLevelThatIsNotEnough() throws IOException, SQLException {
-        try (EmbeddedPostgres replica = SharedPostgres.builder()
-                        .setServerConfig("wal_level", "replica")
-                        .start();
-                Connection connection = replica.getPostgresDatabase().getConnection();
+        try (TestPostgres replica = TestPostgres.started("wal_level=replica");
+                Connection connection = replica.connect();
                 Statement statement = connection.createStatement()) {
             statement.execute("create table public.t(id int primary key)");
             statement.execute("create publication penstock for table public.t");
             SourceConfig elsewhere = source.config("public.t")
-                    .withAccount(
-                            "jdbc:postgresql://localhost:" + replica.getPort() + "/postgres", "postgres", () -> "");
+                    .withAccount("jdbc:postgresql://localhost:" + replica.port() + "/postgres", "postgres", () -> "");
             Report report = Doctor.examine(elsewhere);
             List<SetupProblem> problems = SourcePreflight.check(elsewhere);
             if (isAtLeast(190_000)) {

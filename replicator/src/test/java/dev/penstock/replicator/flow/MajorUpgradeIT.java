@@ -9,7 +9,7 @@ import dev.penstock.replicator.doctor.Check;
 import dev.penstock.replicator.doctor.Finding;
 import dev.penstock.replicator.setup.Doctor;
 import dev.penstock.storage.model.Action;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -70,9 +70,7 @@ class MajorUpgradeIT extends PostgresTestBase {
     void shouldGoOnWithoutLossOnTheNewServer() throws Exception {
         Optional<Path> jar = oldServer();
         assumeTrue(jar.isPresent(), "the older server is there from the phase pre-integration-test on");
-        try (EmbeddedPostgres server = SharedPostgres.builder()
-                        .setPgBinaryResolver((system, machine) -> binaries(jar.get()))
-                        .start();
+        try (TestPostgres server = new TestPostgres((system, machine) -> binaries(jar.get())).start();
                 SourceHarness old = new SourceHarness(server)) {
             assertThat(old.ask("show server_version")).startsWith("14.");
             old.sql("create table t(id int primary key, v text)");

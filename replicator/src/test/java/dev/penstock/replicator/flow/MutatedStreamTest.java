@@ -18,6 +18,7 @@ import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.TransactionContext;
+import dev.penstock.testkit.Seed;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -57,7 +58,7 @@ class MutatedStreamTest {
         0, 1, 0x7f, -128, -1, '"', '\\', '{', '}', '[', ',', ' ', 'n', 'u', 't', 'N', 'O', 'K'
     };
 
-    private final long seed = Long.getLong("penstock.seed", System.nanoTime());
+    private final long seed = Seed.VALUE;
     private final SplittableRandom random = new SplittableRandom(seed);
     private final List<byte[]> captured = captured();
     private final JsonBytes out = new JsonBytes(1 << 20);

@@ -1,12 +1,12 @@
 package dev.penstock.replicator.flow;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.penstock.testkit.TestPostgres;
 
 /** Address of a Postgres for tests. Its superuser is {@code postgres}, without a password. */
 record PostgresAddress(String host, int port) {
 
-    static PostgresAddress of(EmbeddedPostgres postgres) {
-        return new PostgresAddress("localhost", postgres.getPort());
+    static PostgresAddress of(TestPostgres postgres) {
+        return new PostgresAddress("localhost", postgres.port());
     }
 
     String jdbcUrl(String database) {

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.model.Lsn;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.penstock.testkit.TestPostgres;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -59,7 +59,7 @@ class RecoveryIT {
     private SourceHarness source;
 
     @BeforeEach
-    void open(EmbeddedPostgres postgres) throws SQLException {
+    void open(TestPostgres postgres) throws SQLException {
         source = new SourceHarness(postgres, transport);
         source.sql("create table t(id int primary key, a text)");
     }
@@ -164,7 +164,7 @@ class RecoveryIT {
     }
 
     @Test
-    void shouldConfirmWalThatHoldsNothingForIt(EmbeddedPostgres postgres) throws SQLException {
+    void shouldConfirmWalThatHoldsNothingForIt(TestPostgres postgres) throws SQLException {
         // given
         source.stream("x.t");
         source.sql("create table elsewhere(a text)");

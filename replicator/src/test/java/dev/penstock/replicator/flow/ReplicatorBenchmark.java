@@ -1,7 +1,7 @@
 package dev.penstock.replicator.flow;
 
 import dev.penstock.replicator.SourceConfig;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.penstock.testkit.TestPostgres;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
@@ -28,11 +28,8 @@ public final class ReplicatorBenchmark {
     private ReplicatorBenchmark() {}
 
     public static void main(String[] arguments) throws Exception {
-        try (EmbeddedPostgres postgres = SharedPostgres.builder()
-                .setServerConfig("fsync", "off")
-                .setServerConfig("max_wal_size", "4GB")
-                .start()) {
-            String url = "jdbc:postgresql://localhost:" + postgres.getPort() + "/postgres";
+        try (TestPostgres postgres = TestPostgres.started("max_wal_size=4GB")) {
+            String url = "jdbc:postgresql://localhost:" + postgres.port() + "/postgres";
             try (Connection connection = DriverManager.getConnection(url, "postgres", "");
                     Statement statement = connection.createStatement()) {
                 statement.execute(

@@ -8,15 +8,11 @@ import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceState;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -27,26 +23,20 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Stops of Postgres: a fast shutdown, which must not wait for the replicator, and a crash. */
 @Tag("slow")
 class RestartIT {
 
-    @TempDir
-    private Path directory;
-
     private final Halting transport = new Halting();
     private final FakeReplicatedLog log = new FakeReplicatedLog("main", transport);
-    private EmbeddedPostgres postgres;
+    private TestPostgres postgres;
     private Replicator replicator;
-    private int port;
 
     @BeforeEach
     void stream() throws Exception {
-        postgres = start(0);
-        port = postgres.getPort();
-        sql("create table t(id int primary key)", "create publication penstock for table t");
+        postgres = TestPostgres.started();
+        postgres.execute("create table t(id int primary key)", "create publication penstock for table t");
         lead(1);
         SourceHarness.awaitState(replicator, SourceStatus.State.STREAMING);
     }
@@ -62,32 +52,14 @@ class RestartIT {
         replicator.start();
     }
 
-    /** @param at port; 0 = any free one */
-    private EmbeddedPostgres start(int at) throws IOException {
-        EmbeddedPostgres.Builder builder = SharedPostgres.builder()
-                .setDataDirectory(directory.resolve("data"))
-                .setCleanDataDirectory(false);
-        return at == 0 ? builder.start() : builder.setPort(at).start();
-    }
-
-    private void sql(String... statements) throws SQLException {
-        try (Connection connection = DriverManager.getConnection(
-                        "jdbc:postgresql://localhost:" + port + "/postgres", "postgres", "");
-                Statement statement = connection.createStatement()) {
-            for (String sql : statements) {
-                statement.execute(sql);
-            }
-        }
-    }
-
     /** A fast shutdown waits until the client of each walsender has confirmed everything. */
     @Test
     @Tag("faults")
     void shouldNotDelayAFastShutdown() throws Exception {
-        sql("insert into t values (1)", "create table other(a int)", "insert into other values (1)");
+        postgres.execute("insert into t values (1)", "create table other(a int)", "insert into other values (1)");
 
         long began = System.nanoTime();
-        postgres.close();
+        postgres.stop();
 
         assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(5));
     }
@@ -95,23 +67,23 @@ class RestartIT {
     @Test
     void shouldLetPostgresStopAndGoOnAfterwards() throws Exception {
         // given
-        sql("insert into t values (1)", "create table other(a int)", "insert into other values (1)");
+        postgres.execute("insert into t values (1)", "create table other(a int)", "insert into other values (1)");
 
         // when: a fast shutdown
-        postgres.close();
-        postgres = start(port);
-        sql("insert into t values (2)");
+        postgres.stop();
+        postgres.start();
+        postgres.execute("insert into t values (2)");
 
         // then
         awaitEvents(2);
 
         // when: the postmaster gets an immediate shutdown
-        sql("insert into t values (3)");
+        postgres.execute("insert into t values (3)");
         crash();
         SourceHarness.awaitState(replicator, SourceStatus.State.RETRYING);
-        postgres.close();
-        postgres = start(port);
-        sql("insert into t values (4)");
+        postgres.stop();
+        postgres.start();
+        postgres.execute("insert into t values (4)");
 
         // then
         awaitEvents(4);
@@ -127,22 +99,22 @@ class RestartIT {
     @Test
     void shouldGoOnAfterAPromotion() throws Exception {
         // given
-        sql("insert into t values (1)");
+        postgres.execute("insert into t values (1)");
         awaitEvents(1);
 
         // when: it restarts as a standby without a primary, and is promoted
-        postgres.close();
-        postgres = promoted();
-        sql("insert into t values (2)");
+        postgres.stop();
+        promote();
+        postgres.execute("insert into t values (2)");
         awaitEvents(2);
-        sql("insert into t values (3)");
+        postgres.execute("insert into t values (3)");
 
         // then: it continues, also for the next leader
         awaitEvents(3);
         awaitConfirmed();
         replicator.close();
         lead(2);
-        sql("insert into t values (4)");
+        postgres.execute("insert into t values (4)");
         awaitEvents(4);
         assertThat(EventText.lines(log.events()))
                 .containsExactly(
@@ -159,22 +131,22 @@ class RestartIT {
     @Test
     void shouldGoOnAfterAPromotionWhoseFirstEventIsNotConfirmed() throws Exception {
         // given
-        sql("insert into t values (1)");
+        postgres.execute("insert into t values (1)");
         awaitEvents(1);
-        postgres.close();
-        postgres = promoted();
-        sql("insert into t values (2)");
+        postgres.stop();
+        promote();
+        postgres.execute("insert into t values (2)");
         awaitEvents(2);
 
         // when: Postgres and the leader crash; the slot is as last written to disk
         replicator.close();
         crash();
-        postgres.close();
-        postgres = start(port);
+        postgres.stop();
+        postgres.start();
         assertThat(confirmed()).isLessThan(log.state().orElseThrow().last().commitLsn());
         assertThat(confirmed()).isLessThanOrEqualTo(switchPoint());
         lead(2);
-        sql("insert into t values (3)");
+        postgres.execute("insert into t values (3)");
 
         // then
         awaitEvents(3);
@@ -193,15 +165,15 @@ class RestartIT {
     void shouldGoOnWithinATransactionAfterAPromotion() throws Exception {
         // given: half of a transaction is stored
         transport.isHalted = () -> log.eventCount() > 0;
-        sql("insert into t select g from generate_series(1, 60000) g");
+        postgres.execute("insert into t select g from generate_series(1, 60000) g");
         awaitEvents(1);
         SourceState half = log.state().orElseThrow();
         assertThat(half.endsTransaction()).isFalse();
 
         // when
         replicator.close();
-        postgres.close();
-        postgres = promoted();
+        postgres.stop();
+        promote();
         transport.isHalted = () -> false;
         lead(2);
 
@@ -230,18 +202,15 @@ class RestartIT {
     }
 
     /** Restarts it as a standby without a primary, with everything that it had, and promotes it. */
-    private EmbeddedPostgres promoted() throws IOException, SQLException {
-        Files.createFile(directory.resolve("data").resolve("standby.signal"));
-        EmbeddedPostgres standby = start(port);
-        sql("select pg_promote()");
-        return standby;
+    private void promote() throws IOException, SQLException {
+        Files.createFile(postgres.dataDirectory().resolve("standby.signal"));
+        postgres.start();
+        postgres.execute("select pg_promote()");
     }
 
     /** Sends the postmaster an immediate shutdown. */
     private void crash() throws Exception {
-        List<String> pidFile = Files.readAllLines(directory.resolve("data").resolve("postmaster.pid"));
-        ProcessHandle postmaster =
-                ProcessHandle.of(Long.parseLong(pidFile.get(0).strip())).orElseThrow();
+        ProcessHandle postmaster = postgres.postmaster();
         new ProcessBuilder("kill", "-QUIT", String.valueOf(postmaster.pid()))
                 .start()
                 .waitFor();
@@ -249,18 +218,13 @@ class RestartIT {
     }
 
     private Lsn confirmed() throws SQLException {
-        try (Connection connection = DriverManager.getConnection(
-                        "jdbc:postgresql://localhost:" + port + "/postgres", "postgres", "");
-                Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("select confirmed_flush_lsn from pg_replication_slots")) {
-            row.next();
-            return Lsn.parse(row.getString(1));
-        }
+        return Lsn.parse(postgres.query("select confirmed_flush_lsn from pg_replication_slots")
+                .get(0));
     }
 
     /** End of the first timeline. */
     private Lsn switchPoint() throws IOException {
-        Path history = directory.resolve("data").resolve("pg_wal").resolve("00000002.history");
+        Path history = postgres.dataDirectory().resolve("pg_wal").resolve("00000002.history");
         return Lsn.parse(Files.readAllLines(history).get(0).split("\\s+", 3)[1]);
     }
 
@@ -282,7 +246,7 @@ class RestartIT {
     private SourceConfig config() {
         return new SourceConfig(
                 "main",
-                "jdbc:postgresql://localhost:" + port + "/postgres",
+                "jdbc:postgresql://localhost:" + postgres.port() + "/postgres",
                 "postgres",
                 () -> "",
                 "penstock",

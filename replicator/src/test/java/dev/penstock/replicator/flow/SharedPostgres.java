@@ -2,7 +2,7 @@ package dev.penstock.replicator.flow;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.penstock.testkit.TestPostgres;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,23 +36,12 @@ public final class SharedPostgres implements BeforeAllCallback, ParameterResolve
     private static final String IMAGE = System.getProperty("penstock.postgres.image", "");
 
     /** @param address empty if there is no server */
-    private record Running(Optional<PostgresAddress> address, Optional<EmbeddedPostgres> embedded, Closeable server)
+    private record Running(Optional<PostgresAddress> address, Optional<TestPostgres> embedded, Closeable server)
             implements AutoCloseable {
         @Override
         public void close() throws IOException {
             server.close();
         }
-    }
-
-    static EmbeddedPostgres.Builder builder() {
-        return EmbeddedPostgres.builder()
-                // The library's default is off: decoding would then miss the latest commits.
-                .setServerConfig("synchronous_commit", "on")
-                .setServerConfig("wal_level", "logical")
-                .setServerConfig("max_replication_slots", "30")
-                .setServerConfig("max_wal_senders", "30")
-                .setServerConfig("max_prepared_transactions", "10")
-                .setServerConfig("max_connections", "100");
     }
 
     /** With its slots. Postgres refuses while one of them is active, which it is for a moment after its reader has gone. */
@@ -71,8 +60,8 @@ public final class SharedPostgres implements BeforeAllCallback, ParameterResolve
 
     private static Running embedded() {
         try {
-            EmbeddedPostgres postgres = builder().start();
-            return new Running(Optional.of(PostgresAddress.of(postgres)), Optional.of(postgres), postgres);
+            TestPostgres postgres = TestPostgres.started();
+            return new Running(Optional.of(PostgresAddress.of(postgres)), Optional.of(postgres), postgres::close);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -111,7 +100,7 @@ public final class SharedPostgres implements BeforeAllCallback, ParameterResolve
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
         Class<?> type = parameter.getParameter().getType();
-        return type == PostgresAddress.class || type == EmbeddedPostgres.class;
+        return type == PostgresAddress.class || type == TestPostgres.class;
     }
 
     @Override

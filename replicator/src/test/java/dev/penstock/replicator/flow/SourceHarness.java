@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.model.ChangeEvent;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.penstock.testkit.TestPostgres;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -35,11 +35,11 @@ final class SourceHarness implements AutoCloseable {
     final FakeReplicatedLog log;
     private final List<Replicator> replicators = new ArrayList<>();
 
-    SourceHarness(EmbeddedPostgres postgres) throws SQLException {
+    SourceHarness(TestPostgres postgres) throws SQLException {
         this(postgres, FakeReplicatedLog.DIRECT);
     }
 
-    SourceHarness(EmbeddedPostgres postgres, FakeReplicatedLog.Transport transport) throws SQLException {
+    SourceHarness(TestPostgres postgres, FakeReplicatedLog.Transport transport) throws SQLException {
         this(PostgresAddress.of(postgres), transport, "");
     }
 

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.setup.SetupProblem;
 import dev.penstock.replicator.setup.SourcePreflight;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,14 +61,14 @@ class SourcePreflightIT extends PostgresTestBase {
 
     /** The driver takes a server with read-only transactions for a standby. */
     @Test
-    void shouldFindThePrimaryAmongSeveralHosts(EmbeddedPostgres postgres) throws SQLException {
+    void shouldFindThePrimaryAmongSeveralHosts(TestPostgres postgres) throws SQLException {
         // given
         source.sql(
                 "create publication penstock for table t",
                 "alter role " + SourceHarness.ROLE + " in database " + source.database
                         + " set default_transaction_read_only = on");
         SourceConfig config = source.config();
-        String url = "jdbc:postgresql://localhost:1,localhost:" + postgres.getPort() + "/" + source.database;
+        String url = "jdbc:postgresql://localhost:1,localhost:" + postgres.port() + "/" + source.database;
         SourceConfig several = with(config, url, config.user(), SourceHarness.PASSWORD);
 
         // then
@@ -79,9 +79,9 @@ class SourcePreflightIT extends PostgresTestBase {
     }
 
     @Test
-    void shouldNameAMissingDatabase(EmbeddedPostgres postgres) {
+    void shouldNameAMissingDatabase(TestPostgres postgres) {
         SourceConfig config = source.config("x.t");
-        String url = "jdbc:postgresql://localhost:" + postgres.getPort() + "/no_such";
+        String url = "jdbc:postgresql://localhost:" + postgres.port() + "/no_such";
         only(SourcePreflight.check(with(config, url, config.user(), "")), "database_missing", "create the database");
     }
 
@@ -162,7 +162,7 @@ class SourcePreflightIT extends PostgresTestBase {
     }
 
     @Test
-    void shouldTrustOnlyTheServerThatItsCertificateNames(@TempDir Path directory, EmbeddedPostgres postgres)
+    void shouldTrustOnlyTheServerThatItsCertificateNames(@TempDir Path directory, TestPostgres postgres)
             throws SQLException, IOException, GeneralSecurityException {
         // given: a server with a certificate for "localhost", the certificate of its issuer, and one of another issuer
         Path certificate = directory.resolve("server.crt");
@@ -173,7 +173,7 @@ class SourcePreflightIT extends PostgresTestBase {
         Path foreign = Files.writeString(directory.resolve("foreign.crt"), TestCertificate.ofAnAuthority());
         source.sql("create publication penstock for table t");
         SourceConfig config = source.config();
-        String query = ":" + postgres.getPort() + "/" + source.database + "?sslmode=verify-full&sslrootcert=";
+        String query = ":" + postgres.port() + "/" + source.database + "?sslmode=verify-full&sslrootcert=";
         String right = "jdbc:postgresql://localhost" + query + certificate;
         only(SourcePreflight.check(with(config, right, config.user(), "")), "tls_failed", "ssl = on");
         try {

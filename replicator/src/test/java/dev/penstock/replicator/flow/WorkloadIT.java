@@ -7,11 +7,8 @@ import dev.penstock.replicator.SourceConfig;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BackfillState.Phase;
 import dev.penstock.storage.model.ChangeEvent;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
+import dev.penstock.testkit.TestPostgres;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -34,7 +31,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Random workload while backfills run, leaders change and Postgres is killed. Afterwards the events alone rebuild every
@@ -56,30 +52,11 @@ class WorkloadIT {
 
     private static final Pattern MEMBER = Pattern.compile("\"(\\w+)\":\"?(-?\\d+|null)");
 
-    @TempDir
-    private Path directory;
-
     private final FakeReplicatedLog log = new FakeReplicatedLog("main", FakeReplicatedLog.DIRECT);
-    private int port;
-
-    private EmbeddedPostgres start() throws IOException {
-        EmbeddedPostgres.Builder builder = SharedPostgres.builder()
-                .setDataDirectory(directory.resolve("data"))
-                .setCleanDataDirectory(false);
-        return port == 0 ? builder.start() : builder.setPort(port).start();
-    }
+    private TestPostgres postgres;
 
     private String url() {
-        return "jdbc:postgresql://localhost:" + port + "/postgres";
-    }
-
-    private void sql(String... statements) throws SQLException {
-        try (Connection connection = DriverManager.getConnection(url(), "postgres", "");
-                Statement statement = connection.createStatement()) {
-            for (String sql : statements) {
-                statement.execute(sql);
-            }
-        }
+        return "jdbc:postgresql://localhost:" + postgres.port() + "/postgres";
     }
 
     private Replicator lead(int term) {
@@ -114,22 +91,21 @@ class WorkloadIT {
     }
 
     private void run() throws Exception {
-        EmbeddedPostgres postgres = start();
-        port = postgres.getPort();
+        postgres = TestPostgres.started();
         for (String table : TABLES) {
-            sql(
+            postgres.execute(
                     "create table " + table + "(id bigint primary key, v int not null, big text)",
                     "alter table " + table + " alter column big set storage external",
                     "insert into " + table + " select n, 0 from generate_series(1, 1500) n");
         }
-        sql(
+        postgres.execute(
                 "alter table t1 replica identity full",
                 "create unique index t2_id on t2 (id)",
                 "alter table t2 replica identity using index t2_id");
-        sql("create publication penstock for table " + String.join(", ", TABLES));
+        postgres.execute("create publication penstock for table " + String.join(", ", TABLES));
         Replicator replicator = lead(1);
         SourceHarness.awaitState(replicator, SourceStatus.State.STREAMING);
-        sql("select pg_create_logical_replication_slot('oracle', 'test_decoding')");
+        postgres.execute("select pg_create_logical_replication_slot('oracle', 'test_decoding')");
         AtomicBoolean stop = new AtomicBoolean();
         AtomicInteger committed = new AtomicInteger();
         ExecutorService sessions = Executors.newFixedThreadPool(Workload.SESSIONS);
@@ -145,9 +121,8 @@ class WorkloadIT {
             for (int kill = 1; kill <= 2; kill++) {
                 int until = TRANSACTIONS * kill / 3;
                 await().atMost(Duration.ofMinutes(2)).until(() -> committed.get() >= until);
-                kill();
-                postgres.close();
-                postgres = start();
+                postgres.kill();
+                postgres.start();
                 replicator.close();
                 replicator = lead(kill + 1);
             }
@@ -160,7 +135,7 @@ class WorkloadIT {
             }
             await().atMost(Duration.ofMinutes(2))
                     .until(() -> log.backfills().stream().allMatch(one -> one.phase() == Phase.DONE));
-            sql("insert into t0 (id, v) values (9000000, 1)");
+            postgres.execute("insert into t0 (id, v) values (9000000, 1)");
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> events().stream()
                             .anyMatch(event -> text(event.key()).equals("{\"id\":9000000}")));
@@ -179,20 +154,6 @@ class WorkloadIT {
             sessions.shutdownNow();
             replicator.close();
             postgres.close();
-        }
-    }
-
-    /** Kills Postgres and all its processes with SIGKILL. */
-    private void kill() throws Exception {
-        List<String> pidFile = Files.readAllLines(directory.resolve("data").resolve("postmaster.pid"));
-        ProcessHandle postmaster =
-                ProcessHandle.of(Long.parseLong(pidFile.get(0).strip())).orElseThrow();
-        List<ProcessHandle> all = new ArrayList<>(postmaster.children().toList());
-        postmaster.destroyForcibly();
-        all.forEach(ProcessHandle::destroyForcibly);
-        postmaster.onExit().get(20, TimeUnit.SECONDS);
-        for (ProcessHandle one : all) {
-            one.onExit().get(20, TimeUnit.SECONDS);
         }
     }
 

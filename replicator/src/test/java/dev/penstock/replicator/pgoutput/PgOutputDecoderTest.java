@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.testkit.Seed;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -126,7 +127,7 @@ class PgOutputDecoderTest {
     @Test
     void shouldOnlyFailTypedWhateverTheBytesAre() {
         // given
-        long seed = Long.getLong("penstock.seed", System.nanoTime());
+        long seed = Seed.VALUE;
         SplittableRandom random = new SplittableRandom(seed);
         List<byte[]> messages = List.of(
                 PgOutputBytes.begin(COMMIT, 1, 2),

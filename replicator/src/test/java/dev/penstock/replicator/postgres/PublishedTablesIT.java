@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.replicator.doctor.DatabaseState.Table;
 import dev.penstock.replicator.doctor.Target;
 import dev.penstock.replicator.flow.SharedPostgres;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.penstock.testkit.TestPostgres;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -66,8 +66,8 @@ class PublishedTablesIT {
     };
 
     @Test
-    void shouldSayOfEachTableWhatTheServerSays(EmbeddedPostgres postgres) throws SQLException {
-        try (Connection connection = postgres.getPostgresDatabase().getConnection();
+    void shouldSayOfEachTableWhatTheServerSays(TestPostgres postgres) throws SQLException {
+        try (Connection connection = postgres.connect();
                 Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
             for (String sql : TABLES) {
@@ -106,8 +106,8 @@ class PublishedTablesIT {
 
     /** The doctor must find the tables whose updates Postgres refuses once they are published. */
     @Test
-    void shouldFindWhatMakesTheServerRefuseUpdates(EmbeddedPostgres postgres) throws SQLException {
-        try (Connection connection = postgres.getPostgresDatabase().getConnection();
+    void shouldFindWhatMakesTheServerRefuseUpdates(TestPostgres postgres) throws SQLException {
+        try (Connection connection = postgres.connect();
                 Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
             statement.execute("create schema pc");

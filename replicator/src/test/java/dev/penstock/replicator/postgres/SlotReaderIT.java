@@ -9,7 +9,7 @@ import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession;
 import dev.penstock.replicator.flow.SharedPostgres;
 import dev.penstock.storage.model.Lsn;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.penstock.testkit.TestPostgres;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -46,10 +46,10 @@ class SlotReaderIT {
     }
 
     @Test
-    void shouldSleepUntilSomethingArrivesOrTheConnectionEnds(EmbeddedPostgres postgres) throws Exception {
-        PgSettings settings = new PgSettings(
-                postgres.getJdbcUrl("postgres", "postgres"), "postgres", () -> "", NAME, NAME, NAME, 60_000);
-        try (Connection connection = postgres.getPostgresDatabase().getConnection();
+    void shouldSleepUntilSomethingArrivesOrTheConnectionEnds(TestPostgres postgres) throws Exception {
+        PgSettings settings =
+                new PgSettings(postgres.jdbcUrl("postgres"), "postgres", () -> "", NAME, NAME, NAME, 60_000);
+        try (Connection connection = postgres.connect();
                 Statement sql = connection.createStatement();
                 SourceSession session = new PgServer(settings).connect()) {
             // given
@@ -79,16 +79,15 @@ class SlotReaderIT {
 
     /** As every connection to a database gets one after an update of the system's collations. */
     @Test
-    void shouldNotTakeAWarningOfItsConnectionForOneOfTheStream(EmbeddedPostgres postgres) throws Exception {
+    void shouldNotTakeAWarningOfItsConnectionForOneOfTheStream(TestPostgres postgres) throws Exception {
         String database = NAME + "_of_another_version";
-        PgSettings settings = new PgSettings(
-                postgres.getJdbcUrl("postgres", database), "postgres", () -> "", NAME, NAME, NAME, 60_000);
-        try (Connection server = postgres.getPostgresDatabase().getConnection();
+        PgSettings settings =
+                new PgSettings(postgres.jdbcUrl(database), "postgres", () -> "", NAME, NAME, NAME, 60_000);
+        try (Connection server = postgres.connect();
                 Statement sql = server.createStatement()) {
             sql.execute("create database " + database + " template template0");
             sql.execute("update pg_database set datcollversion = '0' where datname = '" + database + "'");
-            try (Connection connection =
-                            postgres.getDatabase("postgres", database).getConnection();
+            try (Connection connection = postgres.connect(database);
                     Statement inside = connection.createStatement();
                     SourceSession session = new PgServer(settings).connect()) {
                 assertThat(connection.getWarnings().getMessage()).contains(NAME);

@@ -8,6 +8,7 @@ import dev.penstock.replicator.pgoutput.TypeDefinition.Attribute;
 import dev.penstock.storage.json.EventTooLargeException;
 import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.json.JsonSyntax;
+import dev.penstock.testkit.Seed;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -284,7 +285,7 @@ class ValueRenderersTest {
     @Test
     void shouldAlwaysGiveOneJsonValue() throws EventTooLargeException {
         // given
-        long seed = Long.getLong("penstock.seed", System.nanoTime());
+        long seed = Seed.VALUE;
         SplittableRandom random = new SplittableRandom(seed);
         int[] types = {16, 20, 25, 700, 114, 1114, 1184, 1007, 1009, 3807, 1020, 22, 1700};
         byte[] deadLetters = "{}[],;\"\\:= +-.0123456789eEtfNULnulrasT\n\u0001é".getBytes(StandardCharsets.UTF_8);

@@ -10,6 +10,7 @@ import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
+import dev.penstock.testkit.Seed;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class BatchCodecTest {
 
-    private final long seed = Long.getLong("penstock.seed", System.nanoTime());
+    private final long seed = Seed.VALUE;
     private final Random random = new Random(seed);
 
     /** Random batch with few subjects, and with holes and repetitions in all columns. */

@@ -12,6 +12,7 @@ import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.TaggedFields;
+import dev.penstock.testkit.Seed;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 class CommandCodecTest {
 
-    private final long seed = Long.getLong("penstock.seed", System.nanoTime());
+    private final long seed = Seed.VALUE;
     private final Random random = new Random(seed);
 
     private static final List<Command> ALL = Stream.of(

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.storage.kv.Transaction.Checks;
 import dev.penstock.storage.kv.rocks.RocksStore;
 import dev.penstock.storage.kv.rocks.RocksTuning;
+import dev.penstock.testkit.Seed;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -93,7 +94,7 @@ class BufferedStoreTest extends StoreContract {
     /** The store itself, and views of several ages, against a store without a buffer. */
     @Test
     void shouldReadAsAStoreWithoutABuffer() {
-        long seed = Long.getLong("penstock.seed", System.nanoTime());
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         InMemoryStore plain = new InMemoryStore();
         Deque<List<ReadView>> views = new ArrayDeque<>();

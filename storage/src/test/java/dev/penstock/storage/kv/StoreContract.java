@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.penstock.storage.kv.Transaction.Checks;
+import dev.penstock.testkit.Seed;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -187,7 +188,7 @@ public abstract class StoreContract {
     /** Random transactions against a plain map: reads, cursors, floors, digest, net changes. */
     @Test
     void shouldLayATransactionOverTheStore() {
-        long seed = Long.getLong("penstock.seed", System.nanoTime());
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         TreeMap<byte[], byte[]> model = new TreeMap<>(Arrays::compareUnsigned);
         long digest = 0;

@@ -18,6 +18,7 @@ import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.table.Invariants;
 import dev.penstock.storage.table.RowPage;
 import dev.penstock.storage.table.StateCopy;
+import dev.penstock.testkit.Seed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,7 +94,7 @@ class StateCopyTest {
     /** One history at several moments: a newer, an older and an interrupted copy become any other one. */
     @Test
     void shouldMakeAnyStateOfAHistoryToAnyOther() throws Exception {
-        long seed = Long.getLong("penstock.seed", System.nanoTime());
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         Replica replica = new Replica(
                 "r",

@@ -15,6 +15,7 @@ import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StreamState;
+import dev.penstock.testkit.Seed;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -84,7 +85,7 @@ class RangeManifestTest {
 
     @Test
     void shouldFailOnlyWithTypedErrors() {
-        long seed = Long.getLong("penstock.seed", System.nanoTime());
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         batch(0, 7, 10);
         stream(7);

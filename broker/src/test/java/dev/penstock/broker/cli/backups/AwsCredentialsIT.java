@@ -5,18 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
-import dev.penstock.broker.FreePorts;
 import dev.penstock.broker.base.aws.AwsStandIn;
 import dev.penstock.broker.cli.CliRun;
 import dev.penstock.broker.cli.common.ExitCode;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
@@ -33,19 +30,16 @@ class AwsCredentialsIT {
     @TempDir
     Path directory;
 
-    private EmbeddedPostgres postgres;
+    private TestPostgres postgres;
     private AwsStandIn agent;
     private RdsStandIn rds;
 
     @BeforeEach
     void start() throws IOException, SQLException {
-        postgres = EmbeddedPostgres.builder()
-                .setPort(FreePorts.one())
-                .setServerConfig("wal_level", "logical")
-                .start();
-        sql("create table notes (id int primary key); insert into notes values (1); create schema copy;"
+        postgres = TestPostgres.started();
+        postgres.execute("create table notes (id int primary key); insert into notes values (1); create schema copy;"
                 + " create publication penstock for table notes");
-        rds = new RdsStandIn(postgres.getPort());
+        rds = new RdsStandIn(postgres.port());
         agent = new AwsStandIn();
     }
 
@@ -56,18 +50,11 @@ class AwsCredentialsIT {
         postgres.close();
     }
 
-    private void sql(String text) throws SQLException {
-        try (Connection connection = postgres.getPostgresDatabase().getConnection();
-                Statement statement = connection.createStatement()) {
-            statement.execute(text);
-        }
-    }
-
     private void awaitCopyOf(int id) {
         await().atMost(Duration.ofMinutes(2))
                 .ignoreExceptionsInstanceOf(SQLException.class)
-                .untilAsserted(
-                        () -> sql("do $$ begin assert exists (select from copy.notes where id = " + id + "); end $$"));
+                .untilAsserted(() -> postgres.execute(
+                        "do $$ begin assert exists (select from copy.notes where id = " + id + "); end $$"));
     }
 
     private String url() {
@@ -115,10 +102,11 @@ class AwsCredentialsIT {
             await().atMost(Duration.ofMinutes(2))
                     .pollInterval(Duration.ofSeconds(1))
                     .until(() -> {
-                        sql("select pg_terminate_backend(pid) from pg_stat_replication");
+                        postgres.execute("select pg_terminate_backend(pid) from pg_stat_replication");
                         return Set.copyOf(rds.tokens).size() > 1;
                     });
-            assertThatCode(() -> sql("insert into notes values (2)")).doesNotThrowAnyException();
+            assertThatCode(() -> postgres.execute("insert into notes values (2)"))
+                    .doesNotThrowAnyException();
             awaitCopyOf(2);
         });
 

@@ -51,8 +51,8 @@ class SetupIT {
 
     /** A new database with a role of its name, and the source that is to read it. */
     private Sources.NewSource database(String name, String... tables) throws SQLException {
-        node.sql("postgres", "create database " + name, "create role " + name + " login");
-        String url = "psql 'postgresql://" + name + ":s3cret@localhost:" + node.postgres.getPort() + "/" + name
+        node.postgres.executeIn("postgres", "create database " + name, "create role " + name + " login");
+        String url = "psql 'postgresql://" + name + ":s3cret@localhost:" + node.postgres.port() + "/" + name
                 + "?sslmode=prefer&channel_binding=prefer'";
         return new Sources.NewSource(name, url, null, null, null, null, List.of(tables));
     }
@@ -68,7 +68,7 @@ class SetupIT {
     void shouldCheckFixAndAddADatabaseAndThenATable() throws SQLException {
         // given
         Sources.NewSource shop = database("shop", "public.orders", "public.log");
-        node.sql(
+        node.postgres.executeIn(
                 "shop",
                 "create table orders(id int primary key)",
                 "create table log(line text)",
@@ -85,7 +85,7 @@ class SetupIT {
             assertThatThrownBy(() -> databases.fix(shop, List.of(full, sql), OWNER))
                     .hasMessageContaining("statement 2 is not one of them");
         }
-        String missing = "postgresql://shop@localhost:" + node.postgres.getPort() + "/missing";
+        String missing = "postgresql://shop@localhost:" + node.postgres.port() + "/missing";
         assertThatThrownBy(() -> databases.fix(
                         new Sources.NewSource("shop", missing, null, null, null, null, List.of()),
                         List.of(full),
@@ -125,7 +125,7 @@ class SetupIT {
                 .containsPattern("public.keyless +no");
         assertThat(CliRun.of(node.cli, "sources", "check", "shop").out())
                 .contains("with 3 tables", "SKIP  20 dry run", "0 failed");
-        node.sql("shop", "insert into items values (42)");
+        node.postgres.executeIn("shop", "insert into items values (42)");
         await().atMost(Duration.ofSeconds(60))
                 .until(() -> client.json("/v1/streams/shop/events").contains("\"id\":42"));
         Audit changes = client.audit().administrative().outcome("allowed").since(Instant.EPOCH);
@@ -146,7 +146,7 @@ class SetupIT {
     void shouldListTablesOfEveryKind() throws SQLException {
         // given
         Sources.NewSource crm = database("crm");
-        node.sql(
+        node.postgres.executeIn(
                 "crm",
                 "create table leads(b int, a bigint, note varchar(20), primary key (a, b))",
                 "insert into leads select i, i from generate_series(1, 7) i",
@@ -182,7 +182,7 @@ class SetupIT {
 
     @Test
     void shouldSayWhyItCannotAskADatabase() {
-        String missing = "postgresql://postgres@localhost:" + node.postgres.getPort() + "/missing";
+        String missing = "postgresql://postgres@localhost:" + node.postgres.port() + "/missing";
         Sources.NewSource source = new Sources.NewSource("x", missing, null, null, null, null, List.of());
         Sources.NewSource pasted = new Sources.NewSource(
                 "x", missing.replace("postgres@", "postgres:[YOUR-PASSWORD]@"), null, null, null, null, List.of());

@@ -6,13 +6,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.broker.cli.CliRun;
 import dev.penstock.broker.cli.common.CliEnvironment;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,32 +25,19 @@ class DoctorCommandIT {
     @TempDir
     Path home;
 
-    private EmbeddedPostgres postgres;
+    private TestPostgres postgres;
     private String place;
 
     @BeforeEach
     void start() throws IOException, SQLException {
-        postgres = EmbeddedPostgres.builder()
-                .setServerConfig("wal_level", "logical")
-                .setServerConfig("synchronous_commit", "on")
-                .setServerConfig("max_slot_wal_keep_size", "2GB")
-                .start();
-        place = "localhost:" + postgres.getPort() + "/postgres";
-        sql("create table public.orders(id int primary key)", "create role app login");
+        postgres = TestPostgres.started("max_slot_wal_keep_size=2GB");
+        place = "localhost:" + postgres.port() + "/postgres";
+        postgres.execute("create table public.orders(id int primary key)", "create role app login");
     }
 
     @AfterEach
     void stop() throws IOException {
         postgres.close();
-    }
-
-    private void sql(String... statements) throws SQLException {
-        try (Connection connection = postgres.getPostgresDatabase().getConnection();
-                Statement statement = connection.createStatement()) {
-            for (String sql : statements) {
-                statement.execute(sql);
-            }
-        }
     }
 
     @Test
@@ -94,7 +79,7 @@ class DoctorCommandIT {
     @Test
     void shouldExamineTheSourceOfAConfiguration() throws IOException, SQLException {
         // given
-        sql("alter role app replication", "create publication penstock for table public.orders");
+        postgres.execute("alter role app replication", "create publication penstock for table public.orders");
         Path password = Files.writeString(home.resolve("password"), "trusted-anyway\n");
         CliRun init = CliRun.of(
                 home,
@@ -137,7 +122,7 @@ class DoctorCommandIT {
 
     @Test
     void shouldDeclareTheRowsOfPublishedTables() throws SQLException {
-        sql(
+        postgres.execute(
                 "create type public.place as (x int, y float8)",
                 "create domain public.amount as numeric(12,2) not null",
                 "create table public.\"Odd one\"(id bigint primary key, tags text[], doc jsonb, place public.place,"
@@ -149,7 +134,8 @@ class DoctorCommandIT {
                     assertThat(run.err()).contains("no publication 'penstock'");
                 });
 
-        sql("create publication mine for table public.orders, public.\"Odd one\" (id, tags, doc, place, total)");
+        postgres.execute(
+                "create publication mine for table public.orders, public.\"Odd one\" (id, tags, doc, place, total)");
         CliRun run =
                 CliRun.of(home, "types", "--typescript", "--publication", "mine", "postgresql://postgres@" + place);
 
@@ -172,7 +158,7 @@ class DoctorCommandIT {
 
     @Test
     void shouldDeclareAnEnumAsTheUnionOfItsLabels() throws SQLException {
-        sql(
+        postgres.execute(
                 "create type public.state as enum ('new', 'it''s paid')",
                 "alter type public.state add value 'draft' before 'new'",
                 "create type public.size as enum ('S', 'L')",

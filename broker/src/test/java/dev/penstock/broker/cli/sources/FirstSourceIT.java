@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.penstock.broker.cli.CliRun;
 import dev.penstock.broker.cli.NewNode;
-import dev.penstock.broker.node.api.AcceptingEndpoint;
 import dev.penstock.client.DatabaseReport;
 import dev.penstock.client.DatabaseReport.Finding;
 import dev.penstock.client.Databases;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.Sources;
+import dev.penstock.testkit.TestEndpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,8 +44,8 @@ class FirstSourceIT {
         node = new NewNode(home);
         client = node.client;
         databases = client.sources().databases();
-        url = "postgresql://app@localhost:" + node.postgres.getPort() + "/shop";
-        node.sql("postgres", "create role app login replication", "create database shop owner app");
+        url = "postgresql://app@localhost:" + node.postgres.port() + "/shop";
+        node.postgres.executeIn("postgres", "create role app login replication", "create database shop owner app");
         sql(
                 "create table orders(id bigint primary key, amount numeric)",
                 "create table other(n int)",
@@ -76,7 +76,7 @@ class FirstSourceIT {
     }
 
     private void sql(String... statements) throws SQLException {
-        node.sql(
+        node.postgres.executeIn(
                 "shop",
                 Stream.concat(Stream.of("set role app"), Stream.of(statements)).toArray(String[]::new));
     }
@@ -190,8 +190,8 @@ class FirstSourceIT {
 
     @Test
     void shouldReachAWebhookOnThisMachine() throws Exception {
-        try (AcceptingEndpoint endpoint = new AcceptingEndpoint()) {
-            assertThat(said("webhooks", "add", "hook", endpoint.url().replace("127.0.0.1", "localhost")))
+        try (TestEndpoint endpoint = new TestEndpoint()) {
+            assertThat(said("webhooks", "add", "hook", endpoint.url("/hook").replace("127.0.0.1", "localhost")))
                     .contains("exit 0");
             assertThat(said("webhooks", "test", "hook")).contains("exit 0");
             assertThat(said("webhooks", "pause", "hook")).contains("exit 0");
@@ -200,7 +200,7 @@ class FirstSourceIT {
 
     @Test
     void shouldFailTheTestOfASinkUntilItsTableCanBeWritten() throws SQLException {
-        node.sql("postgres", "create database reports owner app");
+        node.postgres.executeIn("postgres", "create database reports owner app");
         String test = "sinks add postgres copy --dry-run --table public.orders --database "
                 + url.replace("/shop", "/reports?sslmode=disable");
         assertThat(said((test + " --create-tables").split(" "))).contains("exit 0");
@@ -216,7 +216,7 @@ class FirstSourceIT {
                 List.of("needs a value for \"note\"", "alter table orders alter note set default ''"),
                 List.of("no unique index", "alter table orders add primary key (id)"))) {
             assertThat(said(test.split(" "))).contains("exit 1", faultAndFix.get(0));
-            node.sql("reports", faultAndFix.get(1));
+            node.postgres.executeIn("reports", faultAndFix.get(1));
         }
 
         assertThat(said(test.split(" "))).contains("exit 0");

@@ -1,6 +1,6 @@
 package dev.penstock.broker.features.backups;
 
-import dev.penstock.broker.FreePorts;
+import dev.penstock.testkit.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

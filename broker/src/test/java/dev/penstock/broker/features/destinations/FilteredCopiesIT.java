@@ -5,19 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.penstock.broker.protocols.sqs.QueueCluster;
 import dev.penstock.client.Message;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.ReceiveOptions;
 import dev.penstock.client.Waited;
-import java.io.IOException;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
+import dev.penstock.testkit.TestCluster;
 import java.net.http.HttpResponse;
-import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +23,6 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,31 +31,28 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Filtered copies and waits on real nodes, through a follower. No comparison polls, so a wait that ends too early fails it. */
 @Tag("slow")
+@OnSharedCluster
 class FilteredCopiesIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final List<String> TABLES = List.of("by_key", "by_all", "by_index");
     private static final String LARGE = "repeat('x', 3000)";
 
-    private static QueueCluster cluster;
+    private static InProcessCluster cluster;
     private static int follower;
     private static PenstockClient client;
 
     @BeforeAll
-    static void start() throws Exception {
-        cluster = new QueueCluster();
-        follower = (cluster.leader() + 1) % 3;
-        client = new PenstockClient(cluster.uri(follower, ""), "ADMIN." + QueueCluster.SECRET);
-        cluster.sql(
-                "create database reports",
-                "alter database postgres set synchronous_commit = off",
-                "alter default privileges grant select on tables to " + QueueCluster.ROLE,
-                "alter default privileges grant usage on schemas to " + QueueCluster.ROLE);
-    }
-
-    @AfterAll
-    static void stop() throws IOException {
-        cluster.close();
+    static void start(InProcessCluster shared) throws Exception {
+        cluster = shared;
+        follower = cluster.follower();
+        client = cluster.client(follower);
+        cluster.postgres()
+                .execute(
+                        "create database reports",
+                        "alter database postgres set synchronous_commit = off",
+                        "alter default privileges grant select on tables to " + TestCluster.ROLE,
+                        "alter default privileges grant usage on schemas to " + TestCluster.ROLE);
     }
 
     @ParameterizedTest
@@ -68,9 +61,10 @@ class FilteredCopiesIT {
         // given
         String schema = "random" + seed;
         createTables(schema, TABLES);
-        cluster.sql(
-                "alter table " + schema + ".by_all replica identity full",
-                "alter table " + schema + ".by_index replica identity using index by_index_code_key");
+        cluster.postgres()
+                .execute(
+                        "alter table " + schema + ".by_all replica identity full",
+                        "alter table " + schema + ".by_index replica identity using index by_index_code_key");
         createCopy(schema, "record.shown");
         createCopy(schema + "_large", schema, "record.shown or record.body like `1%`");
         send(
@@ -83,7 +77,10 @@ class FilteredCopiesIT {
 
         for (int round = 0; round < 4; round++) {
             // when
-            cluster.sql(Stream.generate(() -> change(schema, random)).limit(120).toArray(String[]::new));
+            cluster.postgres()
+                    .execute(Stream.generate(() -> change(schema, random))
+                            .limit(120)
+                            .toArray(String[]::new));
 
             // then
             assertCopy(schema, schema, TABLES, "shown");
@@ -94,7 +91,8 @@ class FilteredCopiesIT {
                     .containsExactlyInAnyOrderElementsOf(rows("postgres", schema, TABLES, "id || ' ' || n", "shown"));
         }
         send("PATCH", "/v1/sinks/" + schema, "{" + filter(schema, "record.n < 50") + "}");
-        cluster.sql(Stream.generate(() -> change(schema, random)).limit(20).toArray(String[]::new));
+        cluster.postgres()
+                .execute(Stream.generate(() -> change(schema, random)).limit(20).toArray(String[]::new));
         // No backfill can read the table whose identity lacks its key, so the wait fails until the copy is repaired.
         assertThatThrownBy(() -> client.waitFor(schema, TIMEOUT)).hasMessageContainingAll("WAIT_FAILED", "by_index");
         client.sinks().verify(schema, true, OptionalInt.empty());
@@ -169,7 +167,7 @@ class FilteredCopiesIT {
         createTables("split", List.of("t"));
         createCopy("low", "split", "record.n < 5");
         createCopy("high", "split", "record.n > 5");
-        cluster.sql("insert into split.t (id, n) values (1, 1)");
+        cluster.postgres().execute("insert into split.t (id, n) values (1, 1)");
         client.waitFor("low", TIMEOUT);
         assertThat(cluster.get(cluster.leader(), "/v1/sinks/low")).doesNotContain("same place");
 
@@ -181,18 +179,20 @@ class FilteredCopiesIT {
 
     @Test
     void shouldLetRowsWithoutAKeyEnterAndLeave() throws Exception {
-        cluster.sql(
-                "create schema loose",
-                "create table loose.t (n int, shown bool)",
-                "alter table loose.t replica identity full",
-                "alter publication penstock add table loose.t");
+        cluster.postgres()
+                .execute(
+                        "create schema loose",
+                        "create table loose.t (n int, shown bool)",
+                        "alter table loose.t replica identity full",
+                        "alter publication penstock add table loose.t");
         createCopy("loose", "record.shown");
 
-        cluster.sql(
-                "insert into loose.t values (1, true), (1, true), (2, false), (3, false), (4, true)",
-                "update loose.t set shown = not shown where n < 3",
-                "update loose.t set n = n + 10",
-                "delete from loose.t where n = 13");
+        cluster.postgres()
+                .execute(
+                        "insert into loose.t values (1, true), (1, true), (2, false), (3, false), (4, true)",
+                        "update loose.t set shown = not shown where n < 3",
+                        "update loose.t set n = n + 10",
+                        "delete from loose.t where n = 13");
 
         assertCopy("loose", "loose", List.of("t"), "shown");
     }
@@ -202,15 +202,17 @@ class FilteredCopiesIT {
         List<String> tables = List.of("t");
         createTables("waits", tables);
         createCopy("waits", "record.n > 0");
-        cluster.sql(
-                "insert into waits.t (id, n) values (1, 1), (2, 2), (3, 3)", "create table unpublished as select 1");
+        cluster.postgres()
+                .execute(
+                        "insert into waits.t (id, n) values (1, 1), (2, 2), (3, 3)",
+                        "create table unpublished as select 1");
         assertCopy("waits", "waits", tables, "n > 0");
 
-        cluster.sql("alter table waits.t alter n type bigint using n - 1");
+        cluster.postgres().execute("alter table waits.t alter n type bigint using n - 1");
         assertCopy("waits", "waits", tables, "n > 0");
 
         send("POST", "/v1/sources/main/pause", "{}");
-        cluster.sql("update waits.t set n = 2 - n");
+        cluster.postgres().execute("update waits.t set n = 2 - n");
         assertThatThrownBy(() -> client.waitFor("waits", Duration.ofSeconds(1)))
                 .hasMessageContainingAll("WAIT_TIMEOUT", "source 'main' is paused");
         send("POST", "/v1/sinks/waits/pause", "{}");
@@ -218,7 +220,7 @@ class FilteredCopiesIT {
         CompletableFuture<Waited> wait = CompletableFuture.supplyAsync(() -> client.waitFor("waits", TIMEOUT));
         int leader = cluster.leader();
         cluster.stop(leader);
-        cluster.start(leader);
+        cluster.startStopped();
         cluster.leader();
         assertThat(wait).isNotDone();
         send("POST", "/v1/sinks/waits/resume", "{}");
@@ -227,13 +229,15 @@ class FilteredCopiesIT {
     }
 
     private static void createTables(String schema, List<String> tables) throws SQLException {
-        cluster.sql("create schema " + schema);
+        cluster.postgres().execute("create schema " + schema);
         for (String name : tables) {
             String table = schema + "." + name;
-            cluster.sql(
-                    "create table " + table + " (id int primary key, code serial unique, shown bool, n int, body text)",
-                    "alter table " + table + " alter body set storage external",
-                    "alter publication penstock add table " + table);
+            cluster.postgres()
+                    .execute(
+                            "create table " + table
+                                    + " (id int primary key, code serial unique, shown bool, n int, body text)",
+                            "alter table " + table + " alter body set storage external",
+                            "alter publication penstock add table " + table);
         }
     }
 
@@ -242,7 +246,7 @@ class FilteredCopiesIT {
     }
 
     private static void createCopy(String name, String schema, String where) throws Exception {
-        String url = cluster.url().replaceFirst("//.*@", "//postgres@").replaceFirst("/postgres$", "/reports");
+        String url = cluster.postgres().url("postgres", "reports");
         assertThat(send(
                         "POST",
                         "/v1/sinks",
@@ -280,14 +284,6 @@ class FilteredCopiesIT {
                 .map(table -> "select '" + table + " ' || " + value + " from " + schema + "." + table + " r where "
                         + condition)
                 .collect(Collectors.joining(" union all ", "", " order by 1"));
-        List<String> rows = new ArrayList<>();
-        try (Connection connection = cluster.connect(database);
-                Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(query)) {
-            while (row.next()) {
-                rows.add(row.getString(1));
-            }
-        }
-        return rows;
+        return cluster.postgres().queryIn(database, query);
     }
 }

@@ -8,11 +8,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.broker.cli.CliRun;
 import dev.penstock.broker.cli.common.ExitCode;
-import dev.penstock.broker.protocols.sqs.QueueCluster;
 import dev.penstock.client.Documents;
 import dev.penstock.client.Documents.Tree;
 import dev.penstock.client.PenstockClient;
-import java.io.IOException;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -24,7 +24,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,9 +34,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Definitions of documents and their readers, against real nodes and a real Postgres. */
 @Tag("slow")
+@OnSharedCluster
 class DocumentsIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-    private static final String TOKEN = "ADMIN." + QueueCluster.SECRET;
+    private static final String TOKEN = InProcessCluster.TOKEN;
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String SCHEMA = """
             create schema billing;
@@ -66,7 +66,7 @@ class DocumentsIT {
             insert into payments values (3, 1), (13, 1)
             """;
 
-    private static QueueCluster cluster;
+    private static InProcessCluster cluster;
     private static int follower;
     private static PenstockClient client;
 
@@ -74,22 +74,17 @@ class DocumentsIT {
     static Path home;
 
     @BeforeAll
-    static void start() throws Exception {
-        cluster = new QueueCluster();
-        follower = (cluster.leader() + 1) % 3;
-        client = new PenstockClient(cluster.uri(follower, ""), TOKEN);
-        cluster.sql(SCHEMA);
+    static void start(InProcessCluster shared) throws Exception {
+        cluster = shared;
+        follower = cluster.follower();
+        client = cluster.client(follower);
+        cluster.postgres().execute(SCHEMA);
         output("documents add order_docs --root public.orders --with customers --with items.products");
         awaitLive("order_docs");
-        cluster.sql("insert into documents.scans values (1)");
+        cluster.postgres().execute("insert into documents.scans values (1)");
         await().atMost(TIMEOUT)
                 .until(() -> cluster.get(follower, "/v1/streams/main/events?tables=documents.scans")
                         .contains("insert"));
-    }
-
-    @AfterAll
-    static void stop() throws IOException {
-        cluster.close();
     }
 
     private static CliRun run(String command) {
@@ -268,7 +263,7 @@ class DocumentsIT {
 
     @Test
     void shouldGiveTheSqlThatEndsEachFinding() throws Exception {
-        cluster.sql("""
+        cluster.postgres().execute("""
                 create schema fleet;
                 create table fleet.cars (id int primary key);
                 create table fleet.trips (id int primary key, car_id int not null references fleet.cars);
@@ -283,13 +278,16 @@ class DocumentsIT {
                 .containsOnly("publication", "privilege", "row_security", "index", "replica_identity");
         assertThat(run("documents add cars --root fleet.cars").err())
                 .containsIgnoringWhitespaces("ADD TABLE \"fleet\".\"cars\"");
-        cluster.sql(findings.stream().flatMap(finding -> finding.sql().stream()).toArray(String[]::new));
+        cluster.postgres()
+                .execute(findings.stream()
+                        .flatMap(finding -> finding.sql().stream())
+                        .toArray(String[]::new));
         assertThat(preview("fleet.cars", "trips.stops").findings()).isEmpty();
     }
 
     @Test
     void shouldApplyAFileAndAlertUntilItFollowsAMigration() throws Exception {
-        cluster.sql("""
+        cluster.postgres().execute("""
                 create table books (id int primary key);
                 create table pages (id int primary key, book_id int references books, body text);
                 grant select on books, pages to public;
@@ -306,7 +304,7 @@ class DocumentsIT {
         output("plan -f " + file);
         assertThat(output("export")).contains("pages (body)");
 
-        cluster.sql("alter table pages drop column body");
+        cluster.postgres().execute("alter table pages drop column body");
         await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(cluster.get(follower, "/v1/alerts")).contains("documents_broken"));

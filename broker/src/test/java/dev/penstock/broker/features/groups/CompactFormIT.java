@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.penstock.broker.protocols.sqs.QueueCluster;
 import dev.penstock.client.ConsumeOptions;
 import dev.penstock.client.GroupConsumer;
 import dev.penstock.client.GroupSpec;
@@ -14,7 +13,8 @@ import dev.penstock.client.PenstockClient;
 import dev.penstock.client.ReceiveOptions;
 import dev.penstock.client.StartAt;
 import dev.penstock.client.Transform;
-import java.io.IOException;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -24,7 +24,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,10 +32,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares what the Java consumer makes of compact responses with the events of ordinary ones. */
 @Tag("slow")
+@OnSharedCluster
 class CompactFormIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-    private static final String KEY = "ADMIN." + QueueCluster.SECRET;
+    private static final String KEY = InProcessCluster.TOKEN;
 
     private static final String TRANSACTION = """
             begin;
@@ -52,27 +52,23 @@ class CompactFormIT {
             truncate one, two;
             commit""";
 
-    private static QueueCluster cluster;
+    private static InProcessCluster cluster;
     private static PenstockClient client;
 
     @BeforeAll
-    static void start() throws Exception {
-        cluster = new QueueCluster();
-        client = new PenstockClient(cluster.uri(cluster.leader(), ""), KEY);
+    static void start(InProcessCluster shared) throws Exception {
+        cluster = shared;
+        client = cluster.client(cluster.leader());
         client.createGroup(GroupSpec.named("marker").matching("false"));
-        cluster.sql(
-                "create table one (id int primary key, pw text, n float8, body text)",
-                "create table two (like one, list int[])",
-                "alter table one alter body set storage external",
-                "alter table two replica identity full",
-                "alter publication penstock add table one, two");
-        cluster.sql(Stream.generate(() -> TRANSACTION).limit(40).toArray(String[]::new));
+        cluster.postgres()
+                .execute(
+                        "create table one (id int primary key, pw text, n float8, body text)",
+                        "create table two (like one, list int[])",
+                        "alter table one alter body set storage external",
+                        "alter table two replica identity full",
+                        "alter publication penstock add table one, two");
+        cluster.postgres().execute(Stream.generate(() -> TRANSACTION).limit(40).toArray(String[]::new));
         client.waitFor("marker", TIMEOUT);
-    }
-
-    @AfterAll
-    static void stop() throws IOException {
-        cluster.close();
     }
 
     @ParameterizedTest

@@ -22,7 +22,7 @@ import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TableName;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -79,7 +79,7 @@ abstract class DocumentsTestBase {
             insert into items values (10, 1, 1), (9, 1, 2), (200, 2, 1)
             """;
 
-    private EmbeddedPostgres postgres;
+    private TestPostgres postgres;
     private Connection connection;
     private Replicator replicator;
     private List<ChangeEvent> events;
@@ -90,11 +90,7 @@ abstract class DocumentsTestBase {
 
     @BeforeAll
     final void startPostgres() throws IOException {
-        postgres = EmbeddedPostgres.builder()
-                .setServerConfig("wal_level", "logical")
-                .setServerConfig("synchronous_commit", "local")
-                .setServerConfig("synchronous_standby_names", "nobody")
-                .start();
+        postgres = TestPostgres.started("synchronous_commit=local", "synchronous_standby_names=nobody");
     }
 
     @AfterAll
@@ -104,7 +100,7 @@ abstract class DocumentsTestBase {
 
     @BeforeEach
     final void createShop() throws SQLException {
-        try (Connection admin = postgres.getPostgresDatabase().getConnection();
+        try (Connection admin = postgres.connect();
                 Statement statement = admin.createStatement()) {
             statement.execute("select pg_terminate_backend(pid, 30000) from pg_stat_activity where datname = 'shop'");
             statement.execute("drop database if exists shop with (force)");
@@ -116,7 +112,7 @@ abstract class DocumentsTestBase {
         submit(new Command.RaiseFeatureLevel(DocumentDefinition.FEATURE_LEVEL));
         config = new SourceConfig(
                 "main",
-                "jdbc:postgresql://localhost:" + postgres.getPort() + "/shop",
+                "jdbc:postgresql://localhost:" + postgres.port() + "/shop",
                 "postgres",
                 () -> "",
                 "penstock",
@@ -161,7 +157,7 @@ abstract class DocumentsTestBase {
     }
 
     Connection connect() throws SQLException {
-        return postgres.getDatabase("postgres", "shop").getConnection();
+        return postgres.connect("shop");
     }
 
     void sql(String... statements) throws SQLException {

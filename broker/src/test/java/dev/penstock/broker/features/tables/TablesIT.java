@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.penstock.broker.cli.CliRun;
-import dev.penstock.broker.protocols.sqs.QueueCluster;
 import dev.penstock.client.Event;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.Message;
@@ -12,6 +11,8 @@ import dev.penstock.client.PenstockClient;
 import dev.penstock.client.ReceiveOptions;
 import dev.penstock.client.TableVersions;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URL;
@@ -25,7 +26,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,12 +33,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands {@code tables} and {@code types} against real nodes and a real Postgres. */
 @Tag("slow")
+@OnSharedCluster
 class TablesIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-    private static final String TOKEN = "ADMIN." + QueueCluster.SECRET;
+    private static final String TOKEN = InProcessCluster.TOKEN;
 
-    private static QueueCluster cluster;
+    private static InProcessCluster cluster;
     private static int follower;
     private static PenstockClient client;
 
@@ -46,15 +47,10 @@ class TablesIT {
     Path home;
 
     @BeforeAll
-    static void start() throws Exception {
-        cluster = new QueueCluster();
-        follower = (cluster.leader() + 1) % 3;
-        client = new PenstockClient(cluster.uri(follower, ""), TOKEN);
-    }
-
-    @AfterAll
-    static void stop() throws IOException {
-        cluster.close();
+    static void start(InProcessCluster shared) throws Exception {
+        cluster = shared;
+        follower = cluster.follower();
+        client = cluster.client(follower);
     }
 
     private CliRun run(String... arguments) {
@@ -69,7 +65,8 @@ class TablesIT {
     }
 
     private static void publish(String table, String columns) throws Exception {
-        cluster.sql("create table " + table + " (" + columns + "); alter publication penstock add table " + table);
+        cluster.postgres()
+                .execute("create table " + table + " (" + columns + "); alter publication penstock add table " + table);
     }
 
     private static List<Event> events(String table, int count) {
@@ -118,8 +115,9 @@ class TablesIT {
                 .ofActions(List.of("insert", "schema"))
                 .matching("record.id > 0"));
 
-        cluster.sql(
-                "insert into carts values (1); alter table carts rename to baskets; insert into baskets values (2)");
+        cluster.postgres()
+                .execute(
+                        "insert into carts values (1); alter table carts rename to baskets; insert into baskets values (2)");
 
         Event row = events("baskets", 1).get(0);
         assertThat(row.metadata().path("commit_ordinal").asInt()).isEqualTo(1);
@@ -155,14 +153,14 @@ class TablesIT {
 
     @Test
     void shouldShowTheDropOfAShortLivedTableAndTellItFromItsSuccessor() throws Exception {
-        cluster.sql("""
+        cluster.postgres().execute("""
         create table coupons (id int primary key, code text); alter publication penstock add table coupons;
         insert into coupons values (1, 'a'); drop table coupons""");
         events("coupons", 1);
 
         await().atMost(TIMEOUT).until(() -> output("tables", "coupons").contains("The table was dropped."));
         publish("coupons", "id int primary key, code text");
-        cluster.sql("insert into coupons values (2, 'b')");
+        cluster.postgres().execute("insert into coupons values (2, 'b')");
         events("coupons", 2);
 
         assertThat(output("tables", "coupons"))
@@ -172,11 +170,12 @@ class TablesIT {
 
     @Test
     void shouldNameAPartitionWhenAskedForItsParent() throws Exception {
-        cluster.sql(
-                "create table visits (id int primary key) partition by range (id)",
-                "create table visits_rest partition of visits default",
-                "alter publication penstock add table visits_rest",
-                "insert into visits values (1)");
+        cluster.postgres()
+                .execute(
+                        "create table visits (id int primary key) partition by range (id)",
+                        "create table visits_rest partition of visits default",
+                        "alter publication penstock add table visits_rest",
+                        "insert into visits values (1)");
         events("visits_rest", 1);
 
         assertThat(run("tables", "visits").err()).contains("partitions", "public.visits_rest");
@@ -184,19 +183,21 @@ class TablesIT {
 
     @Test
     void shouldWriteRecordsThatTakeEveryEventOfTheirTable() throws Exception {
-        cluster.sql(
-                "create type mood as enum ('ok'); create type spot as (x int, at date); create domain price as numeric(7,2)");
+        cluster.postgres()
+                .execute(
+                        "create type mood as enum ('ok'); create type spot as (x int, at date); create domain price as numeric(7,2)");
         publish("order_lines", """
                 shop text, id bigint, total price not null, made_at timestamptz, u uuid, f real, mood mood, spot spot, grid int[][],
                 doc jsonb, raw bytea, span interval, note text, primary key (shop, id) include (f)""");
-        cluster.sql(
-                "alter table order_lines alter note set storage external",
-                """
+        cluster.postgres()
+                .execute(
+                        "alter table order_lines alter note set storage external",
+                        """
                 insert into order_lines values ('a', 9007199254740993, 19.9, '2026-01-02 03:04:05+00', gen_random_uuid(), 0.1, 'ok',
                     '(1,2026-01-02)', '{{1,2},{3,NULL}}', '{"a":1}', '\\xff', '1 day', repeat('x', 9000))""",
-                "update order_lines set total = 1",
-                "delete from order_lines",
-                "insert into order_lines values ('b', 2, 0)");
+                        "update order_lines set total = 1",
+                        "delete from order_lines",
+                        "insert into order_lines values ('b', 2, 0)");
         List<Event> events = events("order_lines", 4);
 
         try (URLClassLoader loader = compileRecords()) {
@@ -228,7 +229,8 @@ class TablesIT {
                         .mapToObj(i -> "c" + i + " bigint not null default " + i)
                         .collect(Collectors.joining(", ")));
         publish("\"Tables\"", "id int primary key");
-        cluster.sql("insert into list values (1, 2, 3, 4, 5, 6, 7, 8, 9)", "insert into tables default values");
+        cluster.postgres()
+                .execute("insert into list values (1, 2, 3, 4, 5, 6, 7, 8, 9)", "insert into tables default values");
 
         try (URLClassLoader loader = compileRecords()) {
             assertThat(events("list", 1).get(0).row(record(loader, "ListRow")).toString())
@@ -258,9 +260,9 @@ class TablesIT {
     @Test
     void shouldShowTheMigrationsOfATableUnderItsOldNameToo() throws Exception {
         publish("people", "id int primary key, mail text, score numeric(5,2)");
-        cluster.sql("insert into people values (1)");
+        cluster.postgres().execute("insert into people values (1)");
         events("people", 1);
-        cluster.sql("""
+        cluster.postgres().execute("""
         alter table people rename mail to email;
         alter table people alter score type numeric(9,2), add plan text default 'a default';
         alter table people rename to "our/people";
@@ -287,12 +289,12 @@ class TablesIT {
     @Test
     void shouldShowADoubt() throws Exception {
         publish("logins", "id int primary key, pw text");
-        cluster.sql("insert into logins values (1)");
+        cluster.postgres().execute("insert into logins values (1)");
         events("logins", 1);
 
         // When the source reads the second row, the catalog cannot say any more which of two dropped columns was called
         // hash.
-        cluster.sql("""
+        cluster.postgres().execute("""
         alter table logins rename pw to hash; insert into logins values (2);
         alter table logins drop hash, add other text; alter table logins drop other; insert into logins values (3)""");
         events("logins", 3);
@@ -304,7 +306,7 @@ class TablesIT {
     @Test
     void shouldReadAllPagesOfALongHistory() throws Exception {
         publish("growing", "id int primary key");
-        cluster.sql("""
+        cluster.postgres().execute("""
         do $$ begin for i in 1..120 loop
             execute format('alter table growing add c%s int; insert into growing values (%s)', i, i);
         end loop; end $$""");

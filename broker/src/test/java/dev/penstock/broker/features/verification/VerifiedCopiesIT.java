@@ -7,7 +7,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.broker.cli.CliRun;
 import dev.penstock.broker.cli.common.CliEnvironment;
-import dev.penstock.broker.protocols.sqs.QueueCluster;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
+import dev.penstock.testkit.TestCluster;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -23,7 +25,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Plants damage in Postgres copies of real nodes. Each test has a schema and a sink with the same name. */
 @Tag("slow")
+@OnSharedCluster
 class VerifiedCopiesIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -39,7 +41,7 @@ class VerifiedCopiesIT {
     private static final String SOURCE = "postgres";
     private static final String COPY = "reports";
 
-    private static QueueCluster cluster;
+    private static InProcessCluster cluster;
 
     @TempDir
     private Path home;
@@ -48,18 +50,14 @@ class VerifiedCopiesIT {
     private final List<String> sinks = new ArrayList<>();
 
     @BeforeAll
-    static void start() throws Exception {
-        cluster = new QueueCluster();
-        cluster.sql(
-                "create database " + COPY,
-                "alter default privileges grant select on tables to " + QueueCluster.ROLE,
-                "alter default privileges grant usage on schemas to " + QueueCluster.ROLE,
-                "alter publication penstock set (publish_via_partition_root = true)");
-    }
-
-    @AfterAll
-    static void stop() throws IOException {
-        cluster.close();
+    static void start(InProcessCluster shared) throws Exception {
+        cluster = shared;
+        cluster.postgres()
+                .execute(
+                        "create database " + COPY,
+                        "alter default privileges grant select on tables to " + TestCluster.ROLE,
+                        "alter default privileges grant usage on schemas to " + TestCluster.ROLE,
+                        "alter publication penstock set (publish_via_partition_root = true)");
     }
 
     @AfterEach
@@ -109,7 +107,7 @@ class VerifiedCopiesIT {
 
     /** Updates two rows all the time, and moves, deletes and inserts others. */
     private Void write(AtomicBoolean runs) throws SQLException {
-        try (Connection connection = cluster.connect(SOURCE);
+        try (Connection connection = cluster.postgres().connect(SOURCE);
                 Statement statement = connection.createStatement()) {
             for (int i = 0; runs.get(); i++) {
                 statement.execute("""
@@ -207,7 +205,7 @@ class VerifiedCopiesIT {
         sink(
                 "archive",
                 ",'target_schema':'archive','create_tables':true,'filter':{'tables':['closed.u'],'actions':['insert','update']}");
-        sql(SOURCE, "insert into t values (1); revoke select on t from " + QueueCluster.ROLE);
+        sql(SOURCE, "insert into t values (1); revoke select on t from " + TestCluster.ROLE);
 
         JsonNode result = verify("--repair");
 
@@ -258,7 +256,7 @@ class VerifiedCopiesIT {
         try {
             await().atMost(TIMEOUT).until(read, rows -> rows > 0);
         } finally {
-            cluster.start(former);
+            cluster.startStopped();
         }
 
         assertThat(cli("sinks", "verify", "slow", "--cancel").exitCode()).isZero();
@@ -269,7 +267,7 @@ class VerifiedCopiesIT {
     @Test
     void shouldKeepTheRowsOfASecondSourceAndShowNoKeysToAViewer() throws Exception {
         schema("merged", "create table t (id text primary key)");
-        cluster.sql("create database crm");
+        cluster.postgres().execute("create database crm");
         sql(
                 "crm",
                 "create schema merged; create table t (id text primary key); insert into t values ('of crm'); create publication crm for table t;"
@@ -277,8 +275,8 @@ class VerifiedCopiesIT {
         send(
                 "POST",
                 "/v1/sources",
-                "{'name':'crm','publication':'crm','url':'" + cluster.url().replaceFirst("/postgres$", "/crm")
-                        + "','password':'" + QueueCluster.PASSWORD + "'}");
+                "{'name':'crm','publication':'crm','url':'" + cluster.postgres().url(TestCluster.ROLE, "crm")
+                        + "','password':'" + TestCluster.PASSWORD + "'}");
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(get("/v1/streams/crm/tables")).contains("merged"));
         sink("merged", "");
@@ -312,7 +310,7 @@ class VerifiedCopiesIT {
     }
 
     private void sink(String sink, String members) throws Exception {
-        String url = cluster.url().replaceFirst("//.*@", "//postgres@").replaceFirst("/postgres$", "/" + COPY);
+        String url = cluster.postgres().url("postgres", COPY);
         String stream = members.contains("'stream'") ? "" : ",'stream':'main'";
         String filter = members.contains("'filter'") ? "" : ",'filter':{'tables':['" + name + ".*']}";
         send(
@@ -346,7 +344,7 @@ class VerifiedCopiesIT {
                                 "PENSTOCK_URL",
                                 cluster.uri(cluster.leader(), "").toString(),
                                 "PENSTOCK_TOKEN",
-                                "ADMIN." + QueueCluster.SECRET),
+                                InProcessCluster.TOKEN),
                         home),
                 arguments);
     }
@@ -373,7 +371,7 @@ class VerifiedCopiesIT {
     }
 
     private List<String> rows(String database, String table) throws SQLException {
-        try (Connection connection = cluster.connect(database);
+        try (Connection connection = cluster.postgres().connect(database);
                 Statement statement = connection.createStatement()) {
             connection.setSchema(name);
             List<String> rows = new ArrayList<>();
@@ -387,7 +385,7 @@ class VerifiedCopiesIT {
     }
 
     private void sql(String database, String statements) throws SQLException {
-        try (Connection connection = cluster.connect(database);
+        try (Connection connection = cluster.postgres().connect(database);
                 Statement statement = connection.createStatement()) {
             statement.execute("set search_path = " + name + "; " + statements);
         }

@@ -10,6 +10,7 @@ import dev.penstock.broker.http.TestNode;
 import dev.penstock.broker.node.api.ApiDocument;
 import dev.penstock.broker.node.api.Example;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.testkit.Seed;
 import java.io.IOException;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +52,7 @@ class MutatedRequestsIT {
 
     @Test
     void shouldNeverFailOnMutatedRequests() throws IOException {
-        long seed = Long.getLong("penstock.seed", System.nanoTime());
+        long seed = Seed.VALUE;
         try (TestNode node = TestNode.start(LIMITS)) {
             node.groups.with("orders", GroupConfig.Ordering.NONE).with("keyed", GroupConfig.Ordering.KEY);
             node.groups.insert(100);

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.penstock.broker.http.HttpLimits;
 import dev.penstock.broker.http.TestNode;
+import dev.penstock.testkit.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -62,10 +62,7 @@ class NginxIT {
                 .filter(Files::isExecutable)
                 .findFirst();
         assumeTrue(program.isPresent(), "nginx is not installed");
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = FreePorts.one();
         endpoint = "http://127.0.0.1:" + port + "/penstock";
         Path file = Files.writeString(directory.resolve("nginx.conf"), configuration(port));
         Path log = directory.resolve("log");

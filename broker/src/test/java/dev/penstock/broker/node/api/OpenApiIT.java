@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.penstock.broker.protocols.sqs.QueueCluster;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestEndpoint;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -41,8 +43,8 @@ import org.junit.jupiter.api.TestInstance;
 class OpenApiIT {
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String ADMIN = "Bearer ADMIN." + QueueCluster.SECRET;
-    private static final String STRANGER = "Bearer STRANGER." + QueueCluster.SECRET;
+    private static final String ADMIN = "Bearer ADMIN." + InProcessCluster.SECRET;
+    private static final String STRANGER = "Bearer STRANGER." + InProcessCluster.SECRET;
 
     /** As they stand in the examples; what is there instead is known when an example runs. */
     private static final String RECEIPT = "receipt-of-a-lease";
@@ -53,7 +55,7 @@ class OpenApiIT {
     private static final String SOURCE = "crm";
     private static final String SOURCE_URL = "postgresql://penstock@db.example:5432/crm";
     private static final String CRM =
-            "{\"name\":\"crm\",\"url\":\"" + SOURCE_URL + "\",\"password\":\"" + QueueCluster.PASSWORD + "\"}";
+            "{\"name\":\"crm\",\"url\":\"" + SOURCE_URL + "\",\"password\":\"" + TestCluster.PASSWORD + "\"}";
 
     private static final String HOOK_URL = "https://example.com/hook";
     private static final String HOOK =
@@ -69,9 +71,9 @@ class OpenApiIT {
     private final HttpClient http = HttpClient.newHttpClient();
     private final Map<String, String> live = new LinkedHashMap<>();
     /** Gets what is sent to webhooks, whatever the examples have as their address. */
-    private AcceptingEndpoint endpoint;
+    private TestEndpoint endpoint;
 
-    private QueueCluster cluster;
+    private InProcessCluster cluster;
     private ApiDocument document;
     private int node;
     private int keys;
@@ -80,17 +82,18 @@ class OpenApiIT {
     @BeforeAll
     void start() throws Exception {
         document = ApiDocument.read();
-        endpoint = new AcceptingEndpoint();
-        cluster = new QueueCluster();
-        node = (cluster.leader() + 1) % 3;
-        cluster.sql(
-                "create table orders (id int primary key, status text, amount numeric(10,2), note text)",
-                "alter publication penstock add table orders",
-                "grant select on all tables in schema public to " + QueueCluster.ROLE,
-                "insert into orders select i, 'new', i * 50, 'a note' from generate_series(1, 5) i",
-                "update orders set status = 'paid' where id = 1",
-                "delete from orders where id = 5",
-                "select pg_logical_emit_message(true, 'app', 'hello')");
+        endpoint = new TestEndpoint();
+        cluster = InProcessCluster.own();
+        node = cluster.follower();
+        cluster.postgres()
+                .execute(
+                        "create table orders (id int primary key, status text, amount numeric(10,2), note text)",
+                        "alter publication penstock add table orders",
+                        "grant select on all tables in schema public to " + TestCluster.ROLE,
+                        "insert into orders select i, 'new', i * 50, 'a note' from generate_series(1, 5) i",
+                        "update orders set status = 'paid' where id = 1",
+                        "delete from orders where id = 5",
+                        "select pg_logical_emit_message(true, 'app', 'hello')");
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> cluster.get(node, "/v1/streams/main/events").contains("hello"));
     }
@@ -177,7 +180,7 @@ class OpenApiIT {
     private void prepare(Example example) throws Exception {
         String path = example.operation().path();
         live.clear();
-        live.put(SOURCE_URL, cluster.url());
+        live.put(SOURCE_URL, cluster.sourceUrl());
         if (path.startsWith("/v1/sources")) {
             anotherSource(example);
         }
@@ -202,13 +205,13 @@ class OpenApiIT {
         send("DELETE", "/v1/webhooks/new-hook", ADMIN, "");
         send("DELETE", "/v1/webhooks/orders-hook", ADMIN, "");
         if (path.startsWith("/v1/webhooks")) {
-            live.put(HOOK_URL, endpoint.url());
+            live.put(HOOK_URL, endpoint.url("/hook"));
             expect(201, send("POST", "/v1/webhooks", ADMIN, living(HOOK)));
         }
         send("DELETE", "/v1/sinks/new-topic", ADMIN, "");
         send("DELETE", "/v1/sinks/orders-topic", ADMIN, "");
         if (path.startsWith("/v1/sinks")) {
-            live.put(BROKER, URI.create(endpoint.url()).getAuthority());
+            live.put(BROKER, URI.create(endpoint.url("/hook")).getAuthority());
             expect(201, send("POST", "/v1/sinks", ADMIN, living(SINK)));
         }
         if (path.endsWith("/skip") && example.status() == 200) {
@@ -222,8 +225,8 @@ class OpenApiIT {
                             "POST",
                             "/v1/sinks",
                             ADMIN,
-                            "{\"name\":\"orders-index\",\"type\":\"meilisearch\",\"endpoint\":\"" + endpoint.url()
-                                    + "\"}"));
+                            "{\"name\":\"orders-index\",\"type\":\"meilisearch\",\"endpoint\":\""
+                                    + endpoint.url("/hook") + "\"}"));
         }
         if (path.contains("/backfills")) {
             backfill(example);
@@ -279,7 +282,7 @@ class OpenApiIT {
     }
 
     private String streamWithoutASource() throws Exception {
-        String source = CRM.replace(SOURCE_URL, cluster.url()).replace("\"crm\"", "\"removed\"");
+        String source = CRM.replace(SOURCE_URL, cluster.sourceUrl()).replace("\"crm\"", "\"removed\"");
         expect(201, send("POST", "/v1/sources", ADMIN, source));
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> cluster.get(node, "/v1/sources/removed").contains("\"phase\":\"ready\""));
@@ -313,9 +316,10 @@ class OpenApiIT {
 
     private void loseTheSlot() {
         await().atMost(Duration.ofSeconds(30)).ignoreExceptions().until(() -> {
-            cluster.sql(
-                    "select pg_terminate_backend(active_pid) from pg_replication_slots where active_pid is not null",
-                    "select pg_drop_replication_slot(slot_name) from pg_replication_slots");
+            cluster.postgres()
+                    .execute(
+                            "select pg_terminate_backend(active_pid) from pg_replication_slots where active_pid is not null",
+                            "select pg_drop_replication_slot(slot_name) from pg_replication_slots");
             return true;
         });
         await().atMost(Duration.ofSeconds(30))

@@ -2,7 +2,6 @@ package dev.penstock.broker.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.broker.FreePorts;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.broker.node.cluster.SourceReachTransfer.Reach;
 import dev.penstock.broker.raft.disk.DataDirectory;
@@ -10,6 +9,7 @@ import dev.penstock.broker.raft.skip.EntryId;
 import dev.penstock.broker.raft.skip.FailedEntries;
 import dev.penstock.broker.raft.skip.SkipReport;
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.testkit.FreePorts;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;

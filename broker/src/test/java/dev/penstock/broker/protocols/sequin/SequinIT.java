@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.penstock.broker.protocols.sqs.QueueCluster;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -17,7 +18,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,25 +26,21 @@ import org.junit.jupiter.api.TestInstance;
 /** Sequin's pull API with the requests of its Go client: three nodes, a Postgres in between. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@OnSharedCluster
 class SequinIT {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpClient http = HttpClient.newHttpClient();
-    private QueueCluster cluster;
+    private InProcessCluster cluster;
 
     /** A follower: requests are forwarded. */
     private int node;
 
     @BeforeAll
-    void start() throws Exception {
-        cluster = new QueueCluster();
-        node = (cluster.leader() + 1) % 3;
-    }
-
-    @AfterAll
-    void stop() throws Exception {
-        cluster.close();
+    void start(InProcessCluster shared) throws Exception {
+        cluster = shared;
+        node = cluster.follower();
     }
 
     private HttpRequest request(String path, String body) {
@@ -52,7 +48,7 @@ class SequinIT {
         return HttpRequest.newBuilder(uri)
                 .version(HttpClient.Version.HTTP_1_1)
                 .header("User-Agent", "Go-http-client/1.1")
-                .header("Authorization", "Bearer ADMIN." + QueueCluster.SECRET)
+                .header("Authorization", "Bearer ADMIN." + InProcessCluster.SECRET)
                 .header("Content-Type", "application/json")
                 .header("Accept-Encoding", "gzip")
                 .timeout(Duration.ofSeconds(150))
@@ -100,9 +96,9 @@ class SequinIT {
                 request("/api/http_pull_consumers/waiting/receive", "{\"max_batch_size\":10,\"wait_for\":120000}"),
                 HttpResponse.BodyHandlers.ofString());
 
-        cluster.sql("insert into notes values (9001, 'a note')");
+        cluster.postgres().execute("insert into notes values (9001, 'a note')");
         JsonNode first = data(waiting.get());
-        cluster.sql("update notes set note = 'ä' where id = 9001", "delete from notes where id = 9001");
+        cluster.postgres().execute("update notes set note = 'ä' where id = 9001", "delete from notes where id = 9001");
         settle("ack", "waiting", first);
         JsonNode update = receive("waiting", 1);
         settle("nack", "waiting", update);
@@ -142,7 +138,7 @@ class SequinIT {
     void shouldKeepWhatIsAckedOverAChangeOfTheLeader() throws Exception {
         group("failover", "");
         for (int i = 0; i < 20; i++) {
-            cluster.sql("insert into notes values (" + (5_000 + i) + ", 'x')");
+            cluster.postgres().execute("insert into notes values (" + (5_000 + i) + ", 'x')");
         }
         Set<String> acked = new HashSet<>();
         while (acked.size() < 10) {
@@ -163,7 +159,7 @@ class SequinIT {
             }
             assertThat(rest).doesNotContainAnyElementsOf(acked).hasSize(10);
         } finally {
-            cluster.start(old);
+            cluster.startStopped();
         }
     }
 

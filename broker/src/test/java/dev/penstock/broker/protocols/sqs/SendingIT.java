@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.TestCluster;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
@@ -17,7 +19,11 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.SdkBytes;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
@@ -35,22 +41,36 @@ import software.amazon.awssdk.services.sqs.model.UnsupportedOperationException;
 @Tag("slow")
 class SendingIT {
 
-    private QueueCluster cluster;
+    private InProcessCluster cluster;
+    private final List<SqsClient> clients = new ArrayList<>();
     private SqsClient sqs;
     private QueueReader reader;
 
     @BeforeAll
     void start() throws Exception {
-        cluster = new QueueCluster();
+        cluster = InProcessCluster.own();
         int leader = cluster.leader();
         // A follower: requests are forwarded.
-        sqs = cluster.client((leader + 1) % 3);
+        sqs = sqsOf((leader + 1) % 3);
         reader = new QueueReader(sqs);
     }
 
     @AfterAll
     void stop() throws Exception {
+        clients.forEach(SqsClient::close);
         cluster.close();
+    }
+
+    private SqsClient sqsOf(int node) {
+        SqsClient client = SqsClient.builder()
+                .endpointOverride(cluster.uri(node, ""))
+                .region(Region.EU_CENTRAL_1)
+                .credentialsProvider(
+                        StaticCredentialsProvider.create(AwsBasicCredentials.create(cluster.keyId(), cluster.secret())))
+                .httpClientBuilder(UrlConnectionHttpClient.builder())
+                .build();
+        clients.add(client);
+        return client;
     }
 
     private String queue(String name) {
@@ -131,7 +151,7 @@ class SendingIT {
     void shouldDeliverWhatWasEmittedInSqlAndNothingThatWasRolledBack() throws Exception {
         String url = queue("outbox");
         String malformed = "{\"body\":\"b\",\"delay\":900,\"attributes\":{\"x\":\"plain\"}}";
-        try (Connection connection = cluster.connect();
+        try (Connection connection = cluster.postgres().connect();
                 Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
             statement.execute("insert into notes values (1, 'rolled back')");
@@ -181,7 +201,7 @@ class SendingIT {
                         () -> sqs.sendMessage(request -> request.queueUrl(url).messageBody("x")))
                 .isInstanceOf(UnsupportedOperationException.class);
         sqs.sendMessage(request -> request.queueUrl(queue("own")).messageBody("not for others"));
-        cluster.sql("insert into notes values (77, 'a change')");
+        cluster.postgres().execute("insert into notes values (77, 'a change')");
 
         assertThat(QueueReader.bodies(reader.drain(url, 1)))
                 .singleElement()
@@ -195,7 +215,7 @@ class SendingIT {
 
     private void addCrm(String slot) throws Exception {
         String source = "{\"name\":\"crm\",\"url\":\"%s\",\"password\":\"%s\",\"slot\":\"%s\"}"
-                .formatted(cluster.url().replace("/postgres", "/crm"), QueueCluster.PASSWORD, slot);
+                .formatted(cluster.postgres().url(TestCluster.ROLE, "crm"), TestCluster.PASSWORD, slot);
         assertThat(respond("POST", "/v1/sources", source)).isEqualTo(201);
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> cluster.get(0, "/v1/sources/crm").contains("\"phase\":\"ready\""));
@@ -204,8 +224,8 @@ class SendingIT {
     @Test
     void shouldSendByWayOfAnAddedSourceAndLetThatBeginAnew() throws Exception {
         // given
-        cluster.sql("create database crm");
-        try (Connection crm = cluster.connect("crm");
+        cluster.postgres().execute("create database crm");
+        try (Connection crm = cluster.postgres().connect("crm");
                 Statement statement = crm.createStatement()) {
             statement.execute("create table leads (id int primary key)");
             statement.execute("create publication penstock for table leads");
@@ -238,7 +258,7 @@ class SendingIT {
     void shouldFailRetryablyAndGoOnReceivingWhilePostgresIsDown() throws Exception {
         String url = queue("outage");
         sqs.sendMessage(request -> request.queueUrl(url).messageBody("before"));
-        cluster.stopPostgres();
+        cluster.postgres().stop();
         try {
             assertThatThrownBy(() ->
                             sqs.sendMessage(request -> request.queueUrl(url).messageBody("during")))
@@ -249,7 +269,7 @@ class SendingIT {
                     });
             assertThat(QueueReader.bodies(reader.drain(url, 1))).containsExactly("before");
         } finally {
-            cluster.startPostgres();
+            cluster.postgres().start();
         }
         await().atMost(Duration.ofSeconds(30))
                 .ignoreExceptionsInstanceOf(SqsException.class)
@@ -269,7 +289,7 @@ class SendingIT {
             sqs.sendMessage(request -> request.queueUrl(url).messageBody(body));
         }
         int old = cluster.leader();
-        sqs = cluster.client((old + 1) % 3);
+        sqs = sqsOf((old + 1) % 3);
         reader = new QueueReader(sqs);
         cluster.stop(old);
         try {
@@ -280,7 +300,7 @@ class SendingIT {
                             .mapToObj(i -> "message " + i)
                             .toList());
         } finally {
-            cluster.start(old);
+            cluster.startStopped();
         }
     }
 
@@ -335,9 +355,10 @@ class SendingIT {
                 sqs.sendMessage(request -> request.queueUrl(url).messageBody("to " + url));
             }
         }
-        cluster.sql(
-                "select pg_logical_emit_message(true, 'penstock:q:pair', 'raw')",
-                "select pg_logical_emit_message(true, 'penstock:q:pair.fifo', 'raw fifo')");
+        cluster.postgres()
+                .execute(
+                        "select pg_logical_emit_message(true, 'penstock:q:pair', 'raw')",
+                        "select pg_logical_emit_message(true, 'penstock:q:pair.fifo', 'raw fifo')");
 
         for (String url : urls.subList(2, 4)) {
             assertThat(QueueReader.bodies(reader.drain(url, 1))).containsExactly("to " + url);
@@ -352,10 +373,11 @@ class SendingIT {
         send(url, "a", "1", "a1");
         send(url, "b", "2", "b1");
         send(url, "a", "3", "a2");
-        cluster.sql(
-                "select pg_logical_emit_message(true, 'penstock:q:ordered', 'raw 1')",
-                "select pg_logical_emit_message(true, 'penstock:q:ordered.fifo', 'raw 2')",
-                "select pg_logical_emit_message(true, 'penstock:m:ordered.fifo', '{\"group\":\"a\",\"body\":\"a3\"}')");
+        cluster.postgres()
+                .execute(
+                        "select pg_logical_emit_message(true, 'penstock:q:ordered', 'raw 1')",
+                        "select pg_logical_emit_message(true, 'penstock:q:ordered.fifo', 'raw 2')",
+                        "select pg_logical_emit_message(true, 'penstock:m:ordered.fifo', '{\"group\":\"a\",\"body\":\"a3\"}')");
 
         Message first = sqs.receiveMessage(request -> request.queueUrl(url)
                         .waitTimeSeconds(5)
@@ -386,7 +408,7 @@ class SendingIT {
         sqs.sendMessage(request -> request.queueUrl(url).messageGroupId("g").messageBody("by content"));
         sqs.sendMessage(request -> request.queueUrl(url).messageGroupId("g").messageBody("by content"));
         int old = cluster.leader();
-        sqs = cluster.client((old + 1) % 3);
+        sqs = sqsOf((old + 1) % 3);
         reader = new QueueReader(sqs);
         cluster.stop(old);
         try {
@@ -409,7 +431,7 @@ class SendingIT {
             assertThat(messages.get(0).messageId()).isEqualTo(first.messageId());
             assertThat(reader.receiveNow(url)).isEmpty();
         } finally {
-            cluster.start(old);
+            cluster.startStopped();
         }
         sqs.purgeQueue(request -> request.queueUrl(url));
         send(url, "g", "same", "after the purge");

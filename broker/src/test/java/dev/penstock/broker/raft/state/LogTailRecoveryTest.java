@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.penstock.broker.raft.disk.DurableFiles;
 import dev.penstock.broker.raft.disk.Fsync;
 import dev.penstock.broker.raft.disk.StartRefused;
+import dev.penstock.testkit.Seed;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -71,7 +72,7 @@ class LogTailRecoveryTest {
 
     @Test
     void shouldCutGarbageOfAnySort() throws Exception {
-        long seed = System.nanoTime();
+        long seed = Seed.VALUE;
         Random random = new Random(seed);
         byte[] whole = LogFiles.segment(10, 20);
         for (int round = 0; round < 200; round++) {

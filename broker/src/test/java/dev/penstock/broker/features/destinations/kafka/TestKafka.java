@@ -4,10 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
 import dev.penstock.sinks.Relay;
+import dev.penstock.testkit.FreePorts;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -44,15 +43,15 @@ final class TestKafka implements AutoCloseable {
     private static final Path SERVER = Path.of("../sinks/servers/kafka");
     private static final String STORE_PASSWORD = "changeit";
 
-    final int plainPort = freePort();
+    final int plainPort = FreePorts.one();
     /** Demands a client certificate. */
-    final int tlsPort = freePort();
+    final int tlsPort = FreePorts.one();
     /** Has PLAIN for the users admin and writer, whose passwords are their names and "-secret", SCRAM and IAM. It has TLS too. */
-    final int saslPort = freePort();
+    final int saslPort = FreePorts.one();
     /** This listener advertises the port of the relay. */
-    final int relayedPort = freePort();
+    final int relayedPort = FreePorts.one();
 
-    private final int limitedPort = freePort();
+    private final int limitedPort = FreePorts.one();
 
     final Relay relay;
     /** Through this relay the broker seems to have neither transactions nor settings of topics. */
@@ -100,7 +99,7 @@ final class TestKafka implements AutoCloseable {
     }
 
     private List<String> command() {
-        int controllerPort = freePort();
+        int controllerPort = FreePorts.one();
         String same = "PLAINTEXT://127.0.0.1:" + plainPort + ",SSL://127.0.0.1:" + tlsPort + ",SASL_SSL://127.0.0.1:"
                 + saslPort;
         String store = directory.resolve("key.p12").toString();
@@ -171,14 +170,6 @@ final class TestKafka implements AutoCloseable {
 
     private static String javaTool(String name) {
         return Path.of(System.getProperty("java.home"), "bin", name).toString();
-    }
-
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     void createTopic(String topic, Map<String, String> config) throws ExecutionException, InterruptedException {

@@ -6,7 +6,6 @@ import static dev.penstock.broker.features.destinations.queues.TestSinks.update;
 import static dev.penstock.broker.features.destinations.queues.TestSinks.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.broker.FreePorts;
 import dev.penstock.broker.features.destinations.queues.QueueContract;
 import dev.penstock.broker.features.destinations.queues.TestSinks;
 import dev.penstock.broker.features.destinations.queues.TestTls;
@@ -15,6 +14,7 @@ import dev.penstock.sinks.Outcome.Fault;
 import dev.penstock.sinks.QueueProcess;
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkEvent;
+import dev.penstock.testkit.FreePorts;
 import io.nats.client.Connection;
 import io.nats.client.JetStreamManagement;
 import io.nats.client.JetStreamOptions;

@@ -3,23 +3,20 @@ package dev.penstock.broker.features.destinations.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.penstock.broker.protocols.sqs.QueueCluster;
-import java.io.IOException;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
+import dev.penstock.testkit.TestCluster;
 import java.net.http.HttpResponse;
-import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Real migrations on real nodes. Each test has a schema and a sink with the same name. */
 @Tag("slow")
+@OnSharedCluster
 class MigratedCopiesIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -46,20 +43,16 @@ class MigratedCopiesIT {
         drop table @; create table @ (id int primary key, w text); insert into @ values (9, 'new'); alter publication penstock add table @
         """.lines().toList();
 
-    private static QueueCluster cluster;
+    private static InProcessCluster cluster;
 
     @BeforeAll
-    static void start() throws Exception {
-        cluster = new QueueCluster();
-        cluster.sql(
-                "create database reports",
-                "alter default privileges grant select on tables to " + QueueCluster.ROLE,
-                "alter default privileges grant usage on schemas to " + QueueCluster.ROLE);
-    }
-
-    @AfterAll
-    static void stop() throws IOException {
-        cluster.close();
+    static void start(InProcessCluster shared) throws Exception {
+        cluster = shared;
+        cluster.postgres()
+                .execute(
+                        "create database reports",
+                        "alter default privileges grant select on tables to " + TestCluster.ROLE,
+                        "alter default privileges grant usage on schemas to " + TestCluster.ROLE);
     }
 
     @Test
@@ -216,8 +209,8 @@ class MigratedCopiesIT {
     }
 
     private static void start(String name, String members) throws Exception {
-        cluster.sql("create schema " + name);
-        String url = cluster.url().replaceFirst("//.*@", "//postgres@").replaceFirst("/postgres$", "/reports");
+        cluster.postgres().execute("create schema " + name);
+        String url = cluster.postgres().url("postgres", "reports");
         post(
                 "/v1/sinks",
                 "{'name':'" + name + "','type':'postgres','database':'" + url
@@ -233,7 +226,7 @@ class MigratedCopiesIT {
     }
 
     private static void run(String schema, String statements) throws SQLException {
-        cluster.sql("begin; set local search_path = " + schema + "; " + statements + "; commit");
+        cluster.postgres().execute("begin; set local search_path = " + schema + "; " + statements + "; commit");
     }
 
     private static void post(String path, String body) throws Exception {
@@ -244,12 +237,12 @@ class MigratedCopiesIT {
     /** Waits until the sink has nothing to do, and each copy has the rows and the types of its source. */
     private static void awaitEqual(String schema) throws SQLException {
         String all = String.join(" union all ", selects("postgres", schema)) + " order by 1";
-        List<String> expected = query("postgres", all);
+        List<String> expected = cluster.postgres().queryIn("postgres", all);
         await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(300)).untilAsserted(() -> {
             String sink = cluster.get(cluster.leader(), "/v1/sinks/" + schema);
             assertThat(sink).contains("\"backlog\":0", "\"in_flight\":0");
             try {
-                assertThat(query("reports", all)).as(sink).isEqualTo(expected);
+                assertThat(cluster.postgres().queryIn("reports", all)).as(sink).isEqualTo(expected);
             } catch (SQLException missing) {
                 throw new AssertionError(missing.getMessage() + sink, missing);
             }
@@ -258,22 +251,11 @@ class MigratedCopiesIT {
 
     /** Returns a query for each table of the schema. */
     private static List<String> selects(String database, String schema) throws SQLException {
-        return query(
-                database,
-                "select format('select cast((%L, %s) as text) from %I.%I', table_name, string_agg(format('%1$I, pg_typeof(%1$I)', column_name), ', ' order by column_name), table_schema, table_name)"
-                        + " from information_schema.columns where table_schema = '" + schema
-                        + "' group by table_schema, table_name order by 1");
-    }
-
-    private static List<String> query(String database, String sql) throws SQLException {
-        try (Connection connection = cluster.connect(database);
-                Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(sql)) {
-            List<String> values = new ArrayList<>();
-            while (row.next()) {
-                values.add(row.getString(1));
-            }
-            return values;
-        }
+        return cluster.postgres()
+                .queryIn(
+                        database,
+                        "select format('select cast((%L, %s) as text) from %I.%I', table_name, string_agg(format('%1$I, pg_typeof(%1$I)', column_name), ', ' order by column_name), table_schema, table_name)"
+                                + " from information_schema.columns where table_schema = '" + schema
+                                + "' group by table_schema, table_name order by 1");
     }
 }

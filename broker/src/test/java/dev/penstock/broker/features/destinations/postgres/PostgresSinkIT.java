@@ -5,8 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.penstock.broker.protocols.sqs.QueueCluster;
 import dev.penstock.replicator.flow.TestCertificate;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
+import dev.penstock.testkit.TestCluster;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -21,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Postgres sinks on real nodes, from one database to another of the same server. */
 @Tag("slow")
+@OnSharedCluster
 class PostgresSinkIT {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -87,31 +89,27 @@ class PostgresSinkIT {
             short_code | abc
             """;
 
-    private static QueueCluster cluster;
+    private static InProcessCluster cluster;
     private static int follower;
 
     @BeforeAll
-    static void start() throws Exception {
-        cluster = new QueueCluster();
-        follower = (cluster.leader() + 1) % 3;
-        cluster.sql(
-                "create database reports",
-                TYPES,
-                "create type only_at_source as enum ('on'); create domain short_code as varchar(3)",
-                "alter default privileges grant select on tables to " + QueueCluster.ROLE,
-                // A role's own settings must not change how values are read.
-                "alter database reports set intervalstyle = 'sql_standard'");
+    static void start(InProcessCluster shared) throws Exception {
+        cluster = shared;
+        follower = cluster.follower();
+        cluster.postgres()
+                .execute(
+                        "create database reports",
+                        TYPES,
+                        "create type only_at_source as enum ('on'); create domain short_code as varchar(3)",
+                        "alter default privileges grant select on tables to " + TestCluster.ROLE,
+                        // A role's own settings must not change how values are read.
+                        "alter database reports set intervalstyle = 'sql_standard'");
         query("reports", TYPES + "; select 1");
-    }
-
-    @AfterAll
-    static void stop() throws IOException {
-        cluster.close();
     }
 
     /** Returns the first column of the last statement's rows. */
     private static List<String> query(String database, String statements) throws SQLException {
-        try (Connection connection = cluster.connect(database);
+        try (Connection connection = cluster.postgres().connect(database);
                 Statement sql = connection.createStatement()) {
             boolean hasRows = sql.execute("set intervalstyle = postgres; " + statements);
             while (!hasRows) {
@@ -126,7 +124,7 @@ class PostgresSinkIT {
     }
 
     private static String url(String database) {
-        return cluster.url().replaceFirst("//.*@", "//postgres:hunter2@").replaceFirst("/postgres$", "/" + database);
+        return cluster.postgres().url("postgres:hunter2", database);
     }
 
     /** @param members further members, in which a single quote stands for a double quote */
@@ -145,7 +143,7 @@ class PostgresSinkIT {
     }
 
     private static void publish(String table) throws SQLException {
-        cluster.sql("alter publication penstock add table " + table);
+        cluster.postgres().execute("alter publication penstock add table " + table);
     }
 
     private static void awaitRows(String sink, String table, List<String> expected) {
@@ -164,9 +162,10 @@ class PostgresSinkIT {
     void shouldCreateATableAndCopyEveryTypeExactly() throws Exception {
         List<String[]> columns =
                 VALUES.lines().map(line -> line.split(" \\| ", -1)).toList();
-        cluster.sql(IntStream.range(0, columns.size())
-                .mapToObj(i -> "c" + i + " " + columns.get(i)[0])
-                .collect(Collectors.joining(", ", "create table typed (id int primary key, ", ")")));
+        cluster.postgres()
+                .execute(IntStream.range(0, columns.size())
+                        .mapToObj(i -> "c" + i + " " + columns.get(i)[0])
+                        .collect(Collectors.joining(", ", "create table typed (id int primary key, ", ")")));
         publish("typed");
         post(
                 "/v1/sinks",
@@ -175,9 +174,10 @@ class PostgresSinkIT {
 
         for (int id = 1; id <= 6; id++) {
             int row = id;
-            cluster.sql(columns.stream()
-                    .map(values -> row < values.length ? "'" + values[row].replace("'", "''") + "'" : "null")
-                    .collect(Collectors.joining(", ", "insert into typed values (" + id + ", ", ")")));
+            cluster.postgres()
+                    .execute(columns.stream()
+                            .map(values -> row < values.length ? "'" + values[row].replace("'", "''") + "'" : "null")
+                            .collect(Collectors.joining(", ", "insert into typed values (" + id + ", ", ")")));
         }
 
         awaitRows("typed", "typed", rows("postgres", "typed"));
@@ -193,7 +193,7 @@ class PostgresSinkIT {
 
     @Test
     void shouldFollowATransformAlsoForLargeValuesThatItReadsFromTheSource() throws Exception {
-        cluster.sql("""
+        cluster.postgres().execute("""
                 create table users (org text, id int, hash text, pin int, bio text, cv text, n int, primary key (id, org));
                 alter table users alter hash set storage external, alter bio set storage external,
                   alter cv set storage external;
@@ -207,7 +207,7 @@ class PostgresSinkIT {
                   'rename':{'public.users':{'id':'user id','bio':'about'}}}
                 """).put("target_table", "'all_' + metadata.table"), 201);
 
-        cluster.sql("update users set n = 1 where id = 1", "update users set id = 3 where id = 2");
+        cluster.postgres().execute("update users set n = 1 where id = 1", "update users set id = 3 where id = 2");
 
         String about = "b".repeat(3000);
         awaitRows("users", "crm.all_users", List.of("(a,1,***," + about + ",***,1)", "(a,3,***," + about + ",***,0)"));
@@ -219,7 +219,7 @@ class PostgresSinkIT {
 
     @Test
     void shouldMakeADeadLetterOfABadRowAndWaitAtANewColumnUntilItExists() throws Exception {
-        cluster.sql("create table stock (id int primary key, amount text)");
+        cluster.postgres().execute("create table stock (id int primary key, amount text)");
         query("reports", "create table stock (id int primary key, amount int); select 1");
         publish("stock");
         post(
@@ -227,9 +227,9 @@ class PostgresSinkIT {
                 sink("stock", url("reports"), "'max_deliveries':3,'filter':{'tables':['public.stock']}"),
                 201);
 
-        cluster.sql("insert into stock values (1, '1'), (2, 'many'), (3, '3')");
+        cluster.postgres().execute("insert into stock values (1, '1'), (2, 'many'), (3, '3')");
         awaitRows("stock", "stock", List.of("(1,1)", "(3,3)"));
-        cluster.sql("alter table stock add shelf text", "insert into stock values (4, '4', 'top')");
+        cluster.postgres().execute("alter table stock add shelf text", "insert into stock values (4, '4', 'top')");
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(cluster.get(follower, "/v1/sinks/stock"))
                         .contains("\"held\":{", "no column \\\"shelf\\\"", "\"dead_letters\":1"));
@@ -278,9 +278,10 @@ class PostgresSinkIT {
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
         Path rules = data.resolve("pg_hba.conf");
         Files.writeString(rules, "hostssl all copier all scram-sha-256\n" + Files.readString(rules));
-        cluster.sql(
-                "create role copier login superuser password 'hunter2'",
-                "alter system set ssl = on",
-                "select pg_reload_conf()");
+        cluster.postgres()
+                .execute(
+                        "create role copier login superuser password 'hunter2'",
+                        "alter system set ssl = on",
+                        "select pg_reload_conf()");
     }
 }

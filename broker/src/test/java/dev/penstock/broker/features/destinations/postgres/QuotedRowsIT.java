@@ -11,7 +11,9 @@ import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.AppenderBase;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.node.api.ApiDocument;
-import dev.penstock.broker.protocols.sqs.QueueCluster;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
+import dev.penstock.testkit.TestCluster;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -26,6 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /** Errors of a real Postgres reach an administrator whole, but neither the log nor the scopes {@code view} and {@code monitor}. */
 @Tag("slow")
+@OnSharedCluster
 class QuotedRowsIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -43,13 +46,13 @@ class QuotedRowsIT {
         }
     };
 
-    private QueueCluster cluster;
+    private InProcessCluster cluster;
     private int follower;
 
     @BeforeEach
-    void start() throws Exception {
-        cluster = new QueueCluster();
-        follower = (cluster.leader() + 1) % 3;
+    void start(InProcessCluster shared) throws Exception {
+        cluster = shared;
+        follower = cluster.follower();
         appender.start();
         logger.addAppender(appender);
         logger.setLevel(Level.DEBUG);
@@ -59,7 +62,6 @@ class QuotedRowsIT {
     void stop() throws Exception {
         logger.setLevel(usualLevel);
         logger.detachAppender(appender);
-        cluster.close();
     }
 
     @Test
@@ -73,10 +75,11 @@ class QuotedRowsIT {
         List<String> tokens = List.of(token("view"), token("monitor"));
 
         failSinkAndBackfill();
-        cluster.sql(
-                "alter table notes replica identity full",
-                "alter publication penstock set table notes where (cardinality(parse_ident(note)) > 0)",
-                "insert into notes values (2, '" + VALUE + "')");
+        cluster.postgres()
+                .execute(
+                        "alter table notes replica identity full",
+                        "alter publication penstock set table notes where (cardinality(parse_ident(note)) > 0)",
+                        "insert into notes values (2, '" + VALUE + "')");
         awaitAlert("not a valid identifier: \\\"" + VALUE);
 
         for (String token : tokens) {
@@ -87,7 +90,7 @@ class QuotedRowsIT {
         assertThat(String.join("\n", log))
                 .contains("SQLSTATE 22P02", "SQLSTATE 22023", "Sink copy is disabled: cannot connect")
                 .doesNotContain(VALUE, WORDS_OF_DESTINATION);
-        cluster.sql("alter role " + QueueCluster.ROLE + " nologin");
+        cluster.postgres().execute("alter role " + TestCluster.ROLE + " nologin");
         assertThat(cluster.get(follower, "/v1/sources/main/tables")).contains("not permitted to log in");
         assertThat(get(tokens.get(0), "/v1/sources/main/tables"))
                 .contains("SQLSTATE 28000")
@@ -95,8 +98,11 @@ class QuotedRowsIT {
     }
 
     private void failSinkAndBackfill() throws Exception {
-        post("/v1/sinks", "{'name':'copy','type':'postgres','database':'" + cluster.url() + "_missing'}");
-        cluster.sql("grant select on notes to " + QueueCluster.ROLE, "insert into notes values (1, '" + VALUE + "')");
+        post("/v1/sinks", "{'name':'copy','type':'postgres','database':'" + cluster.sourceUrl() + "_missing'}");
+        cluster.postgres()
+                .execute(
+                        "grant select on notes to " + TestCluster.ROLE,
+                        "insert into notes values (1, '" + VALUE + "')");
         post("/v1/sources/main/backfills", "{'table':'public.notes','where':'note::int > 0'}");
         awaitAlert(VALUE);
         awaitAlert(WORDS_OF_DESTINATION);

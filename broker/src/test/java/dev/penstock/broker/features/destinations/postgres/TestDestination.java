@@ -12,7 +12,7 @@ import dev.penstock.sinks.BatchMemory;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Sink;
 import dev.penstock.storage.model.TableName;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -76,7 +76,7 @@ final class TestDestination implements BeforeEachCallback, AfterEachCallback {
         public void disconnect() {}
     }
 
-    private record Running(EmbeddedPostgres postgres) implements AutoCloseable {
+    private record Running(TestPostgres postgres) implements AutoCloseable {
         @Override
         public void close() throws IOException {
             postgres.close();
@@ -89,7 +89,7 @@ final class TestDestination implements BeforeEachCallback, AfterEachCallback {
     String database;
 
     private final List<Sink> sinks = new ArrayList<>();
-    private EmbeddedPostgres postgres;
+    private TestPostgres postgres;
     private Connection connection;
 
     @Override
@@ -111,10 +111,7 @@ final class TestDestination implements BeforeEachCallback, AfterEachCallback {
 
     private static Running start() {
         try {
-            return new Running(EmbeddedPostgres.builder()
-                    .setServerConfig("wal_level", "logical")
-                    .setServerConfig("listen_addresses", "127.0.0.1")
-                    .start());
+            return new Running(TestPostgres.started());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -129,11 +126,11 @@ final class TestDestination implements BeforeEachCallback, AfterEachCallback {
     }
 
     Connection connect(String name) throws SQLException {
-        return postgres.getDatabase("postgres", name).getConnection();
+        return postgres.connect(name);
     }
 
     int port() {
-        return postgres.getPort();
+        return postgres.port();
     }
 
     Server server(String user) {

@@ -5,7 +5,6 @@ import static dev.penstock.broker.features.destinations.queues.TestSinks.update;
 import static dev.penstock.broker.features.destinations.queues.TestSinks.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.broker.FreePorts;
 import dev.penstock.broker.features.destinations.queues.TestSinks;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Outcome.Fault;
@@ -17,6 +16,7 @@ import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.TestEvents;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
+import dev.penstock.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

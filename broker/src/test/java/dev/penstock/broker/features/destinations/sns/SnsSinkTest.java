@@ -6,13 +6,13 @@ import static dev.penstock.broker.features.destinations.queues.TestSinks.update;
 import static dev.penstock.broker.features.destinations.queues.TestSinks.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.broker.FreePorts;
 import dev.penstock.broker.features.destinations.aws.MotoContract;
 import dev.penstock.broker.features.destinations.queues.TestSinks;
 import dev.penstock.sinks.Outcome.Fault;
 import dev.penstock.sinks.QueueProcess;
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkEvent;
+import dev.penstock.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

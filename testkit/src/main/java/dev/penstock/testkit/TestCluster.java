@@ -1,0 +1,202 @@
+package dev.penstock.testkit;
+
+import static org.awaitility.Awaitility.await;
+
+import dev.penstock.client.ClientOptions;
+import dev.penstock.client.PenstockClient;
+import dev.penstock.client.PenstockException;
+import dev.penstock.client.Sources;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A cluster as a test sees it, wherever its nodes run: their addresses, an administrator's key, and one source on a Postgres that belongs to
+ * the test. Nodes are numbered from 0. Thread-safe.
+ */
+public abstract class TestCluster {
+    /** The name of the default source, and of its stream. */
+    public static final String STREAM = "main";
+
+    /** The role with which the nodes read their source. */
+    public static final String ROLE = "penstock_sender";
+
+    public static final String PASSWORD = "not-in-any-answer";
+    public static final String PUBLICATION = "penstock";
+
+    /** A line of the configuration with which a busy machine causes no election. A killed leader is still replaced at once. */
+    public static final String LONG_TIMEOUTS = "timeouts: { election_min: 3s, election_max: 6s, leader_wait: 30s }";
+
+    public static final String LOCAL_WEBHOOKS = "webhooks: { allowed_networks: [127.0.0.1] }";
+
+    /** Only a failure takes this long. */
+    public static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+    private static final Pattern LEADER = Pattern.compile("\"leader\":\"n(\\d)\"");
+
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final Map<List<URI>, PenstockClient> clients = new ConcurrentHashMap<>();
+
+    public abstract List<URI> urls();
+
+    /** Returns the id and the secret of the key, with a dot between them. */
+    public abstract String token();
+
+    public abstract TestPostgres postgres();
+
+    /** Returns the name of the test's source, and of its stream. */
+    public String stream() {
+        return STREAM;
+    }
+
+    public final String keyId() {
+        return token().substring(0, token().indexOf('.'));
+    }
+
+    public final String secret() {
+        return token().substring(token().indexOf('.') + 1);
+    }
+
+    /** Returns the URL with which the nodes read their source. */
+    public final String sourceUrl() {
+        return postgres().url(ROLE, TestPostgres.DATABASE);
+    }
+
+    public final URI uri(int node, String path) {
+        return URI.create(urls().get(node) + path);
+    }
+
+    /** Returns a client of all nodes, which outlasts an election. */
+    public final PenstockClient client() {
+        return clientOf(urls());
+    }
+
+    public final PenstockClient client(int node) {
+        return clientOf(List.of(urls().get(node)));
+    }
+
+    private PenstockClient clientOf(List<URI> nodes) {
+        return clients.computeIfAbsent(
+                nodes,
+                urls -> new PenstockClient(
+                        urls, token(), ClientOptions.defaults().withRetryFor(TIMEOUT)));
+    }
+
+    public final String get(int node, String path) throws IOException, InterruptedException {
+        return send(node, "GET", path, "").body();
+    }
+
+    public final HttpResponse<String> send(int node, String method, String path, String body)
+            throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(uri(node, path))
+                .header("Authorization", "Bearer " + token())
+                .method(method, HttpRequest.BodyPublishers.ofString(body))
+                .timeout(TIMEOUT)
+                .build();
+        return http.send(request, HttpResponse.BodyHandlers.ofString());
+    }
+
+    /** Waits until a node leads and reads a source. */
+    public final int leader() {
+        return await("a leader that reads its source")
+                .atMost(TIMEOUT)
+                .pollDelay(Duration.ZERO)
+                .until(this::streamingLeader, OptionalInt::isPresent)
+                .orElseThrow();
+    }
+
+    public final int follower() {
+        return (leader() + 1) % urls().size();
+    }
+
+    private OptionalInt streamingLeader() throws InterruptedException {
+        for (int node = 0; node < urls().size(); node++) {
+            String report = getIfUp(node, "/v1/cluster");
+            Matcher leader = LEADER.matcher(report);
+            if (report.contains("\"state\":\"streaming\"") && leader.find()) {
+                return OptionalInt.of(Integer.parseInt(leader.group(1)) - 1);
+            }
+        }
+        return OptionalInt.empty();
+    }
+
+    private String getIfUp(int node, String path) throws InterruptedException {
+        try {
+            return get(node, path);
+        } catch (IOException down) {
+            return "";
+        }
+    }
+
+    /** Returns the offset after the last event of the stream, at the node that has most. */
+    public long logEnd() throws InterruptedException {
+        return await("the end of " + stream())
+                .atMost(TIMEOUT)
+                .pollDelay(Duration.ZERO)
+                .until(this::knownEnd, OptionalLong::isPresent)
+                .orElseThrow();
+    }
+
+    private OptionalLong knownEnd() throws InterruptedException {
+        StringBuilder copies = new StringBuilder();
+        for (int node = 0; node < urls().size(); node++) {
+            copies.append(getIfUp(node, "/v1/streams/" + stream()));
+        }
+        return Pattern.compile("\"latest\":\"(\\d+)\"")
+                .matcher(copies)
+                .results()
+                .mapToLong(end -> Long.parseLong(end.group(1)))
+                .max();
+    }
+
+    public final void awaitLogEnd(long offset) {
+        await("the end of " + stream())
+                .atMost(TIMEOUT)
+                .pollDelay(Duration.ZERO)
+                .until(this::logEnd, end -> end >= offset);
+    }
+
+    /** Adds the source, and waits until it captures changes. */
+    protected final void addSource() {
+        client().sources()
+                .add(new Sources.NewSource(stream(), sourceUrl(), PASSWORD, null, stream(), PUBLICATION, List.of()));
+        await("the source " + stream())
+                .atMost(TIMEOUT)
+                .until(
+                        () -> client().sources().show(stream()),
+                        source -> source.phase().equals("ready"));
+    }
+
+    /** Deletes a source with its stream and all that reads it. */
+    protected final void deleteSource(String name) {
+        PenstockClient client = client();
+        client.groups().stream()
+                .filter(group -> group.stream().equals(name))
+                .forEach(group -> client.deleteGroup(group.name()));
+        client.documents().list().stream()
+                .filter(documents -> documents.stream().equals(name))
+                .forEach(documents -> client.documents().delete(documents.name()));
+        client.sources().remove(name, false);
+        // The request is refused while the groups are still being deleted.
+        await("the deletion of the stream " + name)
+                .atMost(TIMEOUT)
+                .ignoreExceptionsInstanceOf(PenstockException.class)
+                .until(() -> {
+                    if (client.streams().stream().noneMatch(left -> left.name().equals(name))) {
+                        return true;
+                    }
+                    client.deleteStream(name);
+                    return false;
+                });
+    }
+}
