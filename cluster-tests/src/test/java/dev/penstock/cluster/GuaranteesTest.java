@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Holds docs/reference/guarantees.md and the tests that it names together. */
+@Tag("slow")
 class GuaranteesTest {
     private static final Path PAGE = Path.of("../docs/reference/guarantees.md");
     private static final Pattern SENTENCE = Pattern.compile("^([0-9]+)\\. \\*\\*(.+)\\*\\*$");
@@ -50,57 +52,8 @@ class GuaranteesTest {
         for (int i = 0; i < PROMISES; i++) {
             assertThat(promises.get(i).number()).isEqualTo(i + 1);
             assertThat(promises.get(i).sentence()).endsWith(".");
+            assertThat(promises.get(i).links()).isNotEmpty();
         }
-    }
-
-    @Test
-    void shouldRunTheTestsOfEachPromiseInCi() throws IOException {
-        CiSelection ci = new CiSelection(Files.readString(Path.of("../.ci/run")));
-        for (Promise promise : promises()) {
-            assertThat(promise.links()).as(promise.quote()).isNotEmpty();
-            for (Link link : promise.links()) {
-                assertThat(ci.runs(link.type(), link.method(), Files.readString(link.file())))
-                        .as(".ci/run runs %s.%s", link.type(), link.method())
-                        .isTrue();
-            }
-        }
-    }
-
-    @Test
-    void shouldNoticeATestThatCiLeavesOut() {
-        CiSelection ci = new CiSelection("""
-                mvn verify
-                # mvn verify -Pslow -Dgroups=slow
-                mvn verify -Psinks -Dgroups=browser,sinks
-                mvn verify -Pfaults -Dit.test=SomeIT#named
-                """);
-        String source = """
-                class SomeIT {
-                    @Test
-                    @Tag("slow")
-                    void slow() {}
-
-                    @Test
-                    void plain() {}
-
-                    @Tag("sinks")
-                    @Test
-                    void sinks() {}
-
-                    @Test
-                    @Tag("faults")
-                    void named() {}
-
-                    @Test
-                    @EnabledIfSystemProperty(named = "long", matches = "true")
-                    void conditional() {}
-                }
-                """;
-
-        assertThat(List.of("slow", "plain", "sinks", "named", "conditional"))
-                .filteredOn(method -> ci.runs("SomeIT", method, source))
-                .containsExactly("plain", "sinks", "named");
-        assertThat(ci.runs("SomeIT", "plain", "@Tag(\"slow\")\n" + source)).isFalse();
     }
 
     @Test

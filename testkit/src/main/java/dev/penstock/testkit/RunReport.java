@@ -1,0 +1,100 @@
+package dev.penstock.testkit;
+
+import dev.penstock.testkit.TestResult.Outcome;
+import java.io.IOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Ends a run of the CI, in the root of the checkout. It prints the slowest classes and then all that went wrong, and exits with 1 if
+ * something did. With the argument {@code --part} it requires no test to have run.
+ */
+public final class RunReport {
+    private static final int SLOWEST = 20;
+    private static final int MAX_PROBLEM_CHARS = 3_000;
+    private static final List<Path> PAGES_OF_PROMISES =
+            List.of(Path.of("docs/reference/guarantees.md"), Path.of("CONTRIBUTING.md"));
+
+    private final List<TestResult> results = new ArrayList<>();
+    private final Map<String, Long> millis = new HashMap<>();
+    private final List<String> classes = new ArrayList<>();
+
+    private RunReport() {}
+
+    public static void main(String[] arguments) throws IOException {
+        RunReport report = new RunReport();
+        report.readCheckout();
+        List<String> pages = new ArrayList<>();
+        for (Path page : PAGES_OF_PROMISES) {
+            pages.add(Files.readString(page));
+        }
+        List<String> required =
+                List.of(arguments).contains("--part") ? List.of() : RunVerdict.required(pages, report.classes);
+        List<String> problems = RunVerdict.problems(report.results, required);
+        report.print(problems);
+        System.exit(problems.isEmpty() ? 0 : 1);
+    }
+
+    private void readCheckout() throws IOException {
+        Files.walkFileTree(Path.of(""), new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+                boolean isOther = directory.endsWith("node_modules")
+                        || directory.endsWith(".git")
+                        || directory.toString().matches("(.*/)?target/(?!\\w+-reports$).*");
+                return isOther ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                read(file);
+                return FileVisitResult.CONTINUE;
+            }
+        });
+    }
+
+    private void read(Path file) throws IOException {
+        String name = String.valueOf(file.getFileName());
+        if (name.matches("TEST-.*\\.xml")) {
+            results.addAll(TestResult.read(file));
+        } else if (name.endsWith(".java")) {
+            classes.add(name.replace(".java", ""));
+        } else if (file.endsWith(ClassTimes.FILE)) {
+            for (String line : Files.readAllLines(file)) {
+                String[] words = line.split(" ", 2);
+                millis.merge(file.getName(0) + " " + words[0], Long.valueOf(words[1]), Long::sum);
+            }
+        }
+    }
+
+    private void print(List<String> problems) {
+        System.out.println("\nThe " + SLOWEST + " slowest classes:");
+        millis.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                .limit(SLOWEST)
+                .forEach(type -> System.out.printf("%6d s  %s%n", type.getValue() / 1_000, type.getKey()));
+        System.out.printf(
+                "%n%d passed, %d failed, %d skipped%n",
+                count(Outcome.PASSED), count(Outcome.FAILED), count(Outcome.SKIPPED));
+        for (String problem : problems) {
+            // The end of a long message has the failures of a suite that another program ran.
+            int half = MAX_PROBLEM_CHARS / 2;
+            System.out.println(
+                    problem.length() <= MAX_PROBLEM_CHARS
+                            ? problem
+                            : problem.substring(0, half) + "\n[...]\n" + problem.substring(problem.length() - half));
+        }
+    }
+
+    private long count(Outcome outcome) {
+        return results.stream().filter(result -> result.outcome() == outcome).count();
+    }
+}

@@ -1,0 +1,39 @@
+package dev.penstock.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RunVerdictTest {
+    @Test
+    void shouldRequireTheNamedTestsAndThoseOfReleases() {
+        assertThat(RunVerdict.required(
+                        List.of("[`SomeIT.shouldHold`](SomeIT.java), `OtherTest` and `Trial`"),
+                        List.of("ReleasedApiTest", "ReleasedCluster", "UpgradeClusterIT", "PlainTest")))
+                .containsExactly("OtherTest", "ReleasedApiTest", "SomeIT.shouldHold", "UpgradeClusterIT");
+    }
+
+    @Test
+    void shouldNameWhatFailedWasSkippedOrDidNotRun(@TempDir Path directory) throws IOException {
+        Path report = Files.writeString(directory.resolve("TEST-a.xml"), """
+                <testsuite>
+                  <testcase classname="a.SomeIT(slow)" name="shouldPass(Witness)"/>
+                  <testcase classname="a.SomeIT" name="shouldFail"><failure message="one was lost"/></testcase>
+                  <testcase classname="a.MatrixIT" name="shouldHold"><skipped message="it needs Linux and root"/></testcase>
+                  <testcase classname="a.OldIT" name="shouldWait"><skipped>needs Postgres 15 for filters</skipped></testcase>
+                </testsuite>""");
+        List<String> required = List.of("SomeIT", "SomeIT.shouldPass", "SomeIT.shouldRun", "MatrixIT.shouldHold");
+
+        assertThat(RunVerdict.problems(TestResult.read(report), required))
+                .containsExactly(
+                        "NOT PASSED SomeIT.shouldRun, which holds a promise or a release",
+                        "NOT PASSED MatrixIT.shouldHold, which holds a promise or a release",
+                        "SKIPPED MatrixIT.shouldHold: it needs Linux and root",
+                        "FAILED SomeIT.shouldFail: one was lost");
+    }
+}
