@@ -11,6 +11,8 @@ const sqs = new SQSClient({
     credentials: {accessKeyId: process.env.ACCESS_KEY_ID, secretAccessKey: process.env.SECRET_ACCESS_KEY},
 });
 const stopped = new AbortController();
+// SdkDrains.java gives the reason.
+const WAIT_SECONDS = 5;
 
 function tell(queue, event, more) {
     process.stdout.write(JSON.stringify({queue, event, ...more}) + '\n');
@@ -22,7 +24,7 @@ function bodies(messages) {
 
 async function drainWithSdk(queue, QueueUrl) {
     while (!stopped.signal.aborted) {
-        const request = {QueueUrl, MaxNumberOfMessages: 10, WaitTimeSeconds: 1};
+        const request = {QueueUrl, MaxNumberOfMessages: 10, WaitTimeSeconds: WAIT_SECONDS};
         const {Messages: messages = []} = await sqs.send(new ReceiveMessageCommand(request));
         if (messages.length === 0) {
             continue;
@@ -42,7 +44,7 @@ function drainWithConsumer(queue, queueUrl) {
             sqs,
             queueUrl,
             batchSize: 10,
-            waitTimeSeconds: 1,
+            waitTimeSeconds: WAIT_SECONDS,
             suppressFifoWarning: true,
             handleMessageBatch: async (messages) => {
                 tell(queue, 'received', {bodies: bodies(messages)});

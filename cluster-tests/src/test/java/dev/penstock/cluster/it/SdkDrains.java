@@ -26,6 +26,9 @@ import software.amazon.awssdk.services.sqs.model.Message;
  * region and key, and no failure is caught. A thread each.
  */
 final class SdkDrains implements AutoCloseable {
+    /** A receive waits this long for a leader too. The three attempts of an SDK must outlast a split vote with the tests' long timeouts. */
+    static final int WAIT_SECONDS = 5;
+
     private static final Duration STOP_PATIENCE = Duration.ofSeconds(20);
 
     private final SqsClient sync;
@@ -83,7 +86,7 @@ final class SdkDrains implements AutoCloseable {
                 sync.getQueueUrl(request -> request.queueName(queue.name())).queueUrl();
         repeat(queue, () -> {
             List<Message> messages = sync.receiveMessage(request ->
-                            request.queueUrl(url).maxNumberOfMessages(10).waitTimeSeconds(1))
+                            request.queueUrl(url).maxNumberOfMessages(10).waitTimeSeconds(WAIT_SECONDS))
                     .messages();
             if (received(queue, messages)) {
                 settled(
@@ -101,7 +104,7 @@ final class SdkDrains implements AutoCloseable {
                 .queueUrl();
         repeat(queue, () -> {
             List<Message> messages = async.receiveMessage(request ->
-                            request.queueUrl(url).maxNumberOfMessages(10).waitTimeSeconds(1))
+                            request.queueUrl(url).maxNumberOfMessages(10).waitTimeSeconds(WAIT_SECONDS))
                     .join()
                     .messages();
             if (received(queue, messages)) {

@@ -69,7 +69,7 @@ final class SpringDrains implements AutoCloseable {
             return SqsMessageListenerContainerFactory.builder()
                     .sqsAsyncClient(client)
                     // Its end waits for the last poll.
-                    .configure(options -> options.pollTimeout(Duration.ofSeconds(1)))
+                    .configure(options -> options.pollTimeout(Duration.ofSeconds(SdkDrains.WAIT_SECONDS)))
                     .acknowledgementResultCallback(new Acknowledgements(queues))
                     .build();
         }
