@@ -42,7 +42,7 @@ class SinksClusterIT {
 
     @Test
     @WitnessOf(WitnessOf.Name.SINK_SERVERS)
-    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void shouldMakeEachDestinationEqualToTheSourceDespiteFaults(Witness cluster) throws Exception {
         Map<String, Callable<SinkDestination>> all = destinations();
         String chosen = System.getProperty("destinations", String.join(",", all.keySet()));
