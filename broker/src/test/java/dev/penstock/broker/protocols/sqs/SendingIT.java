@@ -19,11 +19,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.SdkBytes;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
-import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
@@ -51,8 +47,7 @@ class SendingIT {
         cluster = InProcessCluster.own();
         int leader = cluster.leader();
         // A follower: requests are forwarded.
-        sqs = sqsOf((leader + 1) % 3);
-        reader = new QueueReader(sqs);
+        useNode((leader + 1) % 3);
     }
 
     @AfterAll
@@ -61,16 +56,10 @@ class SendingIT {
         cluster.close();
     }
 
-    private SqsClient sqsOf(int node) {
-        SqsClient client = SqsClient.builder()
-                .endpointOverride(cluster.uri(node, ""))
-                .region(Region.EU_CENTRAL_1)
-                .credentialsProvider(
-                        StaticCredentialsProvider.create(AwsBasicCredentials.create(cluster.keyId(), cluster.secret())))
-                .httpClientBuilder(UrlConnectionHttpClient.builder())
-                .build();
-        clients.add(client);
-        return client;
+    private void useNode(int node) {
+        sqs = SqsClients.at(cluster.uri(node, ""), cluster.keyId(), cluster.secret());
+        clients.add(sqs);
+        reader = new QueueReader(sqs);
     }
 
     private String queue(String name) {
@@ -289,8 +278,7 @@ class SendingIT {
             sqs.sendMessage(request -> request.queueUrl(url).messageBody(body));
         }
         int old = cluster.leader();
-        sqs = sqsOf((old + 1) % 3);
-        reader = new QueueReader(sqs);
+        useNode((old + 1) % 3);
         cluster.stop(old);
         try {
             cluster.leader();
@@ -408,8 +396,7 @@ class SendingIT {
         sqs.sendMessage(request -> request.queueUrl(url).messageGroupId("g").messageBody("by content"));
         sqs.sendMessage(request -> request.queueUrl(url).messageGroupId("g").messageBody("by content"));
         int old = cluster.leader();
-        sqs = sqsOf((old + 1) % 3);
-        reader = new QueueReader(sqs);
+        useNode((old + 1) % 3);
         cluster.stop(old);
         try {
             cluster.leader();
