@@ -53,8 +53,8 @@ final class WitnessScene extends Phaser {
     }
 
     /**
-     * Gives the process priority, where root may. Among so many others it would close its sockets one by one for some hundred
-     * milliseconds, as no crashed server does, and an SDK could use up its three attempts on them.
+     * Raises the priority of the process, which only root may do. On a busy machine a killed process otherwise takes several hundred
+     * milliseconds to close its sockets, and an SDK could use up its three attempts on these sockets.
      */
     private static void hurry(long pid) {
         try {
