@@ -1,7 +1,7 @@
 package dev.penstock.replicator;
 
+import dev.penstock.storage.model.TablePattern;
 import dev.penstock.replicator.render.NumberForms;
-import dev.penstock.storage.model.TableName;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * @param jdbcUrl {@code jdbc:postgresql://host:port/database?…}, without user and password
  * @param password read again for each connection, so that a rotated password takes effect
  * @param publication created from {@code tables} if it is missing at the first start
- * @param tables {@code schema.table} for a publication that Penstock creates; may be empty if the publication exists
+ * @param tables names and patterns for a publication that Penstock creates; may be empty if the publication exists
  * @param numbers form of numeric and bigint values
  * @param clusterId part of application_name, with the term: only a higher term terminates a predecessor
  * @param adoptsSlot true if a new source may take over an unused slot of this name that it did not create
@@ -112,9 +112,7 @@ public record SourceConfig(
     }
 
     public SourceConfig {
-        tables = tables.stream()
-                .map(table -> TableName.parseOrPublic(table).text())
-                .toList();
+        tables = tables.stream().map(TablePattern::normalized).toList();
     }
 
     /** The same source, read from this server by this role. */

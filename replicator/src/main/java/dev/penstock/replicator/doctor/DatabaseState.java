@@ -1,5 +1,7 @@
 package dev.penstock.replicator.doctor;
 
+import dev.penstock.storage.model.TableName;
+import java.util.Set;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -21,6 +23,7 @@ public record DatabaseState(
         Vendor vendor,
         Replication replication,
         Optional<Publication> publication,
+        WantedTables wanted,
         List<Table> tables,
         Optional<Slot> slot,
         List<OpenTransaction> openTransactions,
@@ -115,7 +118,12 @@ public record DatabaseState(
     public record Replication(
             Optional<Refusal> refusal, String systemId, int timeline, OptionalLong walSenderTimeoutMillis) {}
 
-    /** @param generated setting for generated columns; empty below 18 */
+    /**
+     * @param generated setting for generated columns; empty below 18
+     * @param schemas the schemas that it lists as a whole
+     * @param tables the tables that it lists by name; a partitioned one stands for its partitions
+     * @param isRestricted true if a table has a column list or a row filter
+     */
     public record Publication(
             boolean allTables,
             boolean insert,
@@ -123,7 +131,17 @@ public record DatabaseState(
             boolean delete,
             boolean truncate,
             boolean viaRoot,
-            String generated) {}
+            String generated,
+            List<String> schemas,
+            Set<TableName> tables,
+            boolean isRestricted) {
+
+        /** Also true for a partitioned table without partitions, which Postgres does not show among the published ones. */
+        public boolean lists(String table) {
+            TableName name = TableName.parse(table);
+            return allTables || schemas.contains(name.schema()) || tables.contains(name);
+        }
+    }
 
     /**
      * @param kind pg_class.relkind: r, p, …

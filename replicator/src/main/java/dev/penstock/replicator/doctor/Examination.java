@@ -84,6 +84,11 @@ public final class Examination {
         return withPossibleFixes(database, findings);
     }
 
+    /** Findings about the requested tables whose changes would not arrive, although the publication exists. */
+    public static List<Finding> ofUnpublished(Target target, DatabaseState database) {
+        return database.publication().isEmpty() ? List.of() : PublicationCheck.ofRequested(target, database);
+    }
+
     private static List<Finding> withPossibleFixes(DatabaseState database, List<Finding> findings) {
         return findings.stream()
                 .map(finding -> finding.with(database.vendor().possible(finding.fix())))

@@ -1,5 +1,6 @@
 package dev.penstock.replicator.doctor;
 
+import java.util.stream.Stream;
 import dev.penstock.replicator.doctor.DatabaseState.Publication;
 import dev.penstock.replicator.doctor.DatabaseState.Table;
 import java.util.ArrayList;
@@ -16,28 +17,15 @@ final class PublicationCheck {
     private static final String CORRECT_NAMES =
             "correct the names (schema.table, in the case in which they were created), or create the tables";
 
-    private static final String NO_PATTERNS = "name each table, because a publication takes no pattern; or create the"
-            + " publication FOR TABLES IN SCHEMA or FOR ALL TABLES, and use the pattern in the filters of groups";
-
     private PublicationCheck() {}
 
     static List<Finding> evaluate(Target target, DatabaseState database) {
         Optional<Publication> publication = database.publication();
-        List<String> unknown = unknown(target, database);
-        List<Finding> findings = new ArrayList<>();
-        if (!unknown.isEmpty()) {
-            findings.add(Finding.obstacle(
-                    publication.isEmpty() ? "table_missing" : "",
-                    Check.PUBLICATION,
-                    "no such table: " + ListText.some(unknown),
-                    "what does not exist cannot be published",
-                    Fix.byHand(unknown.stream().anyMatch(table -> table.contains("*")) ? NO_PATTERNS : CORRECT_NAMES)));
-        }
+        List<Finding> findings = new ArrayList<>(ofRequested(target, database));
         if (publication.isEmpty()) {
-            findings.add(missing(target, database, unknown));
+            findings.add(missing(target, database));
             return findings;
         }
-        lacking(target, database).ifPresent(findings::add);
         operations(target, publication.get()).ifPresent(findings::add);
         if (findings.isEmpty()) {
             findings.add(Finding.ok(Check.PUBLICATION, described(target, database, publication.get())));
@@ -45,20 +33,43 @@ final class PublicationCheck {
         return findings;
     }
 
-    private static List<String> unknown(Target target, DatabaseState database) {
-        Set<String> known = new HashSet<>();
-        database.tables().forEach(table -> known.add(table.name()));
-        return target.tables().stream().filter(table -> !known.contains(table)).toList();
+    /** Finds the requested tables that do not exist, and those that an existing publication lacks. */
+    static List<Finding> ofRequested(Target target, DatabaseState database) {
+        Optional<Publication> publication = database.publication();
+        List<String> unknown = unknown(database);
+        List<Finding> findings = new ArrayList<>();
+        if (!unknown.isEmpty()) {
+            findings.add(Finding.obstacle(
+                    publication.isEmpty() ? "table_missing" : "",
+                    Check.PUBLICATION,
+                    "no such table: " + ListText.some(unknown),
+                    "what does not exist cannot be published",
+                    Fix.byHand(CORRECT_NAMES)));
+        }
+        publication.flatMap(found -> lacking(target, database, found)).ifPresent(findings::add);
+        return findings;
     }
 
-    private static Finding missing(Target target, DatabaseState database, List<String> unknown) {
+    private static List<String> unknown(DatabaseState database) {
+        Set<String> known = new HashSet<>();
+        database.tables().forEach(table -> known.add(table.name()));
+        return Stream.concat(
+                database.wanted().tables().stream().filter(table -> !known.contains(table)),
+                database.wanted().unmatched().stream()).toList();
+    }
+
+    private static Stream<Table> wanted(DatabaseState database) {
+        Set<String> wanted = Set.copyOf(database.wanted().tables());
+        return database.tables().stream().filter(table -> wanted.contains(table.name()));
+    }
+
+    private static Finding missing(Target target, DatabaseState database) {
         String found = "publication '" + target.publication() + "' does not exist";
         String why = "the publication selects the tables whose changes are sent";
         List<Table> broken = database.tables().stream()
                 .filter(table -> !table.mayBePublished())
                 .toList();
-        List<String> notOwned = database.tables().stream()
-                .filter(table -> target.tables().contains(table.name()) && !table.owned())
+        List<String> notOwned = wanted(database).filter(table -> !table.owned())
                 .map(Table::name)
                 .toList();
         boolean may = database.role().createOnDatabase() && notOwned.isEmpty();
@@ -87,10 +98,10 @@ final class PublicationCheck {
                     Fix.byHand("name tables with --table or in source.tables, or run CREATE PUBLICATION "
                             + SqlText.identifier(target.publication()) + " FOR TABLE … as their owner"));
         }
-        if (!unknown.isEmpty()) {
+        if (!unknown(database).isEmpty()) {
             return Finding.fail(Check.PUBLICATION, found, why, Fix.byHand("correct the list of tables first"));
         }
-        String create = SqlText.createPublication(target.publication(), target.tables());
+        String create = database.wanted().create(target.publication());
         if (!broken.isEmpty()) {
             return Finding.obstacle(MISSING, Check.PUBLICATION, found, why, Fix.byHand(breaks(broken), create));
         }
@@ -116,12 +127,13 @@ final class PublicationCheck {
                 + ListText.some(broken.stream().map(Table::name).toList());
     }
 
-    private static Optional<Finding> lacking(Target target, DatabaseState database) {
-        List<String> lacking = database.tables().stream()
-                .filter(table -> target.tables().contains(table.name()) && !table.published())
+    private static Optional<Finding> lacking(Target target, DatabaseState database, Publication publication) {
+        List<String> lacking = wanted(database)
+                .filter(table -> !table.published() && !(table.kind() == 'p' && publication.lists(table.name())))
                 .map(Table::name)
                 .toList();
-        if (lacking.isEmpty()) {
+        List<String> schemas = database.wanted().schemas();
+        if (lacking.isEmpty() && schemas.isEmpty()) {
             return Optional.empty();
         }
         List<Table> broken = TableChecks.broken(database).stream()
@@ -130,13 +142,16 @@ final class PublicationCheck {
         // On an old minor release the statement itself loses changes.
         boolean safe =
                 broken.isEmpty() && ServerVersion.isSafe(database.server().version());
-        return Optional.of(Finding.fail(
+        String missing = lacking.isEmpty() ? "later tables of schema " + ListText.some(schemas) : ListText.some(lacking);
+        String by = schemas.isEmpty() ? "as the owner of the tables and of the publication" : "as a superuser";
+        return Optional.of(new Finding(
                 Check.PUBLICATION,
-                "publication '" + target.publication() + "' lacks " + ListText.some(lacking),
+                lacking.isEmpty() ? Finding.Status.WARN : Finding.Status.FAIL,
+                "publication '" + target.publication() + "' lacks " + missing,
                 "changes of a table are sent from the moment on in which it is published",
                 new Fix(
-                        broken.isEmpty() ? "as the owner of the tables and of the publication" : breaks(broken),
-                        List.of(SqlText.addTables(target.publication(), lacking)),
+                        broken.isEmpty() ? by : breaks(broken),
+                        List.of(database.wanted().add(target.publication(), lacking)),
                         safe)));
     }
 

@@ -1,13 +1,13 @@
 package dev.penstock.replicator.doctor;
 
-import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TablePattern;
 import java.util.List;
 
 /**
  * Requested settings of a source.
  *
  * @param cluster cluster in application_name; empty to accept the reader of any cluster
- * @param tables {@code schema.table} each, to be published; may be empty
+ * @param tables names and patterns of the tables that are to be published; may be empty
  * @param walSenderTimeoutMillis value that Penstock sets on its replication connection
  * @param bigintsAsNumbers true if events have every bigint as a JSON number
  */
@@ -34,9 +34,7 @@ public record Target(
     }
 
     public Target {
-        tables = tables.stream()
-                .map(table -> TableName.parseOrPublic(table).text())
-                .toList();
+        tables = tables.stream().map(TablePattern::normalized).toList();
     }
 
     /** True if the slot's reader belongs to this cluster. */

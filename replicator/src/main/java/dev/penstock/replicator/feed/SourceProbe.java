@@ -1,5 +1,6 @@
 package dev.penstock.replicator.feed;
 
+import dev.penstock.storage.model.TablePattern;
 import dev.penstock.replicator.feed.SourceSession.Coverage;
 import dev.penstock.storage.model.Lsn;
 import java.util.List;
@@ -22,8 +23,9 @@ public interface SourceProbe extends AutoCloseable {
      * Published tables.
      *
      * @param known {@code schema.table} each: tables that were published before
+     * @param patterns select further tables that should be published
      */
-    Coverage coverage(Set<String> known) throws SourceFault;
+    Coverage coverage(Set<String> known, List<TablePattern> patterns) throws SourceFault;
 
     /**
      * Reads the published tables and these other ones.

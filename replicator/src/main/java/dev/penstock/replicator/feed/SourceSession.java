@@ -23,7 +23,7 @@ public interface SourceSession extends AutoCloseable {
     /** Oid of the publication; empty if there is none of its name. */
     OptionalLong publicationOid() throws SourceFault;
 
-    /** @param tables {@code schema.table} each; not empty */
+    /** @param tables names and patterns; not empty */
     void createPublication(List<String> tables) throws SourceFault;
 
     /** Creates the slot, and returns its consistent point: the slot sends all later commits. */
@@ -136,7 +136,8 @@ public interface SourceSession extends AutoCloseable {
      *
      * @param known false while Postgres has not answered: nothing may be published, or everything
      * @param tables {@code schema.table} each
-     * @param uncovered existing tables that were published before and are not any more, and {@code children}
+     * @param uncovered existing tables that are not published, although they were before or a pattern of the source
+     *     selects them, and {@code children}
      * @param columns published columns by table
      * @param oldValues columns with old values in updates, by table; no entry if all have them, or it is unknown
      * @param oids by table: another one if a table was dropped, and another one took its name

@@ -1,5 +1,6 @@
 package dev.penstock.replicator.flow;
 
+import dev.penstock.storage.model.TableFilter;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.SqlText;
 import dev.penstock.replicator.feed.SourceProbe;
@@ -42,6 +43,7 @@ final class CoverageWatch {
 
     private final SourceProbe probe;
     private final SourceConfig config;
+    private final TableFilter wanted;
     private final ReplicatedLog log;
     private final Runnable wake;
     private final BackgroundProbe<Coverage> question;
@@ -64,6 +66,7 @@ final class CoverageWatch {
         this.probe = probe;
         this.question = new BackgroundProbe<>(thread, wake);
         this.config = config;
+        this.wanted = new TableFilter(config.tables());
         this.log = log;
         this.wake = wake;
     }
@@ -112,14 +115,14 @@ final class CoverageWatch {
         requests.begin();
         reported = Set.copyOf(log.publishedTables());
         Set<String> known = known();
-        question.ask(() -> probe.coverage(known));
+        question.ask(() -> probe.coverage(known, wanted.patterns()));
     }
 
     private Set<String> known() {
         Set<String> known = new TreeSet<>(reported);
         if (reported.isEmpty()) {
             // Only at first: later an operator may have removed one of them.
-            known.addAll(config.tables());
+            wanted.named().forEach(table -> known.add(table.text()));
         }
         return known;
     }

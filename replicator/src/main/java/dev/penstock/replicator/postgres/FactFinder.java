@@ -1,5 +1,6 @@
 package dev.penstock.replicator.postgres;
 
+import dev.penstock.replicator.doctor.WantedTables;
 import dev.penstock.replicator.doctor.DatabaseState;
 import dev.penstock.replicator.doctor.DatabaseState.Link;
 import dev.penstock.replicator.doctor.DatabaseState.Replication;
@@ -106,18 +107,20 @@ public final class FactFinder implements AutoCloseable {
         Connection connection = admin.get();
         Replication replication = replication();
         try {
+            Optional<DatabaseState.Publication> publication = TableFinder.publication(connection, target.publication());
+            WantedTables wanted = PatternFinder.wanted(connection, target.tables(), publication);
             return Optional.of(new DatabaseState(
                     server(connection),
                     role(connection),
                     vendor(connection),
                     replication,
-                    TableFinder.publication(connection, target),
-                    TableFinder.tables(connection, target),
+                    publication, wanted,
+                    TableFinder.tables(connection, target.publication(), wanted.tables()),
                     SlotFinder.slot(connection, target.slot()),
                     SlotFinder.openTransactions(connection),
                     SlotFinder.otherSlots(connection, target.slot()),
                     SlotFinder.standbySlots(connection),
-                    ValueFinder.values(connection, target)));
+                    ValueFinder.values(connection, target.publication(), wanted.tables())));
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "inspecting the database");
         }
@@ -127,13 +130,15 @@ public final class FactFinder implements AutoCloseable {
     public DatabaseState setupFacts() throws SourceFault {
         Connection connection = admin.orElseThrow();
         try {
+            Optional<DatabaseState.Publication> publication = TableFinder.publication(connection, target.publication());
+            WantedTables wanted = PatternFinder.wanted(connection, target.tables(), publication);
             return new DatabaseState(
                     server(connection),
                     role(connection),
                     vendor(connection),
                     new Replication(Optional.empty(), "", 0, OptionalLong.empty()),
-                    TableFinder.publication(connection, target),
-                    TableFinder.tables(connection, target),
+                    publication, wanted,
+                    TableFinder.tables(connection, target.publication(), wanted.tables()),
                     SlotFinder.slot(connection, target.slot()),
                     List.of(),
                     List.of(),

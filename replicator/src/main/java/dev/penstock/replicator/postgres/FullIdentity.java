@@ -1,5 +1,6 @@
 package dev.penstock.replicator.postgres;
 
+import dev.penstock.replicator.doctor.WantedTables;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.storage.model.TableName;
 import java.sql.Connection;
@@ -54,7 +55,9 @@ public record FullIdentity(List<String> statements, List<String> obstacles) {
                 Statement session = admin.createStatement();
                 PreparedStatement family = admin.prepareStatement(FAMILY)) {
             session.execute("SET jit = off");
-            for (String table : tables) {
+            WantedTables wanted = PatternFinder.wanted(admin, tables, Optional.empty());
+            wanted.unmatched().forEach(pattern -> obstacles.add("no such table: " + pattern));
+            for (String table : wanted.tables()) {
                 TableName name = TableName.parse(table);
                 family.setString(1, name.schema());
                 family.setString(2, name.table());

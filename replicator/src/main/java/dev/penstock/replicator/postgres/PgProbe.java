@@ -1,5 +1,6 @@
 package dev.penstock.replicator.postgres;
 
+import dev.penstock.storage.model.TablePattern;
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.RowReader;
 import dev.penstock.replicator.feed.SourceFault;
@@ -108,10 +109,10 @@ final class PgProbe implements SourceProbe {
     }
 
     @Override
-    public Coverage coverage(Set<String> known) throws SourceFault {
+    public Coverage coverage(Set<String> known, List<TablePattern> patterns) throws SourceFault {
         connection();
         try {
-            return publication == null ? new Coverage(List.of(), List.of()) : publication.coverage(known);
+            return publication == null ? new Coverage(List.of(), List.of()) : publication.coverage(known, patterns);
         } catch (SourceFault e) {
             close();
             throw e;

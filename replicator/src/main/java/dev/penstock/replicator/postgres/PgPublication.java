@@ -1,6 +1,8 @@
 package dev.penstock.replicator.postgres;
 
-import dev.penstock.replicator.doctor.SqlText;
+import dev.penstock.storage.model.TablePattern;
+import java.util.Optional;
+import dev.penstock.replicator.doctor.WantedTables;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession.Coverage;
 import dev.penstock.storage.model.PublicationFacts;
@@ -123,13 +125,13 @@ final class PgPublication {
      * Published tables. Postgres opens each table of the list, and waits for a locked one, up to hours; the stream
      * waits for this query. So the previous result stays valid while a table is locked.
      */
-    Coverage coverage(Set<String> known) throws SourceFault {
+    Coverage coverage(Set<String> known, List<TablePattern> patterns) throws SourceFault {
         try (Statement statement = admin.createStatement()) {
             // With the planner's estimates Postgres would compile the queries, which takes far longer than running
             // them.
             statement.execute("set lock_timeout = '50ms'; set jit = off");
             try {
-                Coverage now = covers(known);
+                Coverage now = covers(known, patterns);
                 // What was derived from an earlier result stays valid as long as it is the same object.
                 publishedTables = now.equals(publishedTables) ? publishedTables : now;
             } catch (SQLException e) {
@@ -144,7 +146,7 @@ final class PgPublication {
         }
     }
 
-    private Coverage covers(Set<String> known) throws SQLException {
+    private Coverage covers(Set<String> known, List<TablePattern> patterns) throws SQLException {
         PublishedTables published = PublishedTables.read(admin, settings.publication());
         Map<String, List<String>> columns = published.columns();
         Map<String, Long> oids = published.oids();
@@ -156,6 +158,7 @@ final class PgPublication {
         if (!left.isEmpty()) {
             uncovered.addAll(existing(left, oids.values()));
         }
+        uncovered.addAll(PatternFinder.lacking(admin, settings.publication(), oids.values(), patterns));
         PublicationFacts facts = facts(published.facts(), UnpublishedTables.read(admin, oids.values()));
         return new Coverage(
                 true,
@@ -217,10 +220,26 @@ final class PgPublication {
         }
     }
 
+    private WantedTables wanted(List<String> tables) throws SourceFault {
+        WantedTables wanted;
+        try {
+            wanted = PatternFinder.wanted(admin, tables, Optional.empty());
+        } catch (SQLException e) {
+            throw SqlFaults.of(e, settings, "looking up the tables to be published");
+        }
+        if (!wanted.unmatched().isEmpty()) {
+            throw new SourceFault.Retry(
+                    "table_missing",
+                    "no table matches " + String.join(", ", wanted.unmatched()) + ": correct the list of tables, or create one");
+        }
+        return wanted;
+    }
+
     void createPublication(List<String> tables) throws SourceFault {
-        String sql = SqlText.createPublication(settings.publication(), tables);
+        WantedTables wanted = wanted(tables);
+        String sql = wanted.create(settings.publication());
         try (Statement statement = admin.createStatement()) {
-            List<String> broken = TableFinder.broken(admin, settings, tables);
+            List<String> broken = TableFinder.broken(admin, settings.publication(), wanted.tables());
             if (!broken.isEmpty()) {
                 throw new SourceFault.Retry(
                         "publication_missing",

@@ -1,8 +1,9 @@
 package dev.penstock.replicator.postgres;
 
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import dev.penstock.replicator.doctor.DatabaseState.Publication;
 import dev.penstock.replicator.doctor.DatabaseState.Table;
-import dev.penstock.replicator.doctor.Target;
 import dev.penstock.storage.model.TableName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -15,11 +16,24 @@ import java.util.Optional;
 /** Reads the publication and its tables for the doctor. One thread. */
 final class TableFinder {
 
+    /** The placeholder is for {@link #LISTED_SCHEMAS}. */
     private static final String PUBLICATION = """
             select puballtables, pubinsert, pubupdate, pubdelete, pubtruncate, pubviaroot,
-              coalesce(to_jsonb(p) ->> 'pubgencols', '')
-            from pg_publication p where pubname = ?
+              coalesce(to_jsonb(p) ->> 'pubgencols', ''), %s, listed.schemas, listed.tables, listed.restricted
+            from pg_publication p cross join lateral (
+              select array_agg(cast(n.nspname as text)) as schemas, array_agg(cast(c.relname as text)) as tables,
+                bool_or(coalesce(to_jsonb(r) ->> 'prattrs', to_jsonb(r) ->> 'prqual') is not null) as restricted
+              from pg_publication_rel r join pg_class c on c.oid = r.prrelid join pg_namespace n on n.oid = c.relnamespace
+              where r.prpubid = p.oid) listed
+            where pubname = ?
             """;
+
+    private static final String LISTED_SCHEMAS = """
+            array(select cast(n.nspname as text) from pg_publication_namespace s join pg_namespace n on n.oid = s.pnnspid
+              where s.pnpubid = p.oid)""";
+
+    /** The first version of Postgres that has {@code FOR TABLES IN SCHEMA}. */
+    static final int PUBLISHES_SCHEMAS = 15;
 
     /**
      * One row for each published or requested table, and for each of its partitions. A partition is published if a
@@ -105,13 +119,16 @@ final class TableFinder {
 
     private TableFinder() {}
 
-    static Optional<Publication> publication(Connection connection, Target target) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(PUBLICATION)) {
-            statement.setString(1, target.publication());
+    static Optional<Publication> publication(Connection connection, String name) throws SQLException {
+        boolean hasSchemas = connection.getMetaData().getDatabaseMajorVersion() >= PUBLISHES_SCHEMAS;
+        try (PreparedStatement statement = connection.prepareStatement(String.format(PUBLICATION, hasSchemas ? LISTED_SCHEMAS : "null"))) {
+            statement.setString(1, name);
             try (ResultSet row = statement.executeQuery()) {
                 if (!row.next()) {
                     return Optional.empty();
                 }
+                List<String> schemas = FactFinder.texts(row, 9);
+                List<String> tables = FactFinder.texts(row, 10);
                 return Optional.of(new Publication(
                         row.getBoolean(1),
                         row.getBoolean(2),
@@ -119,16 +136,21 @@ final class TableFinder {
                         row.getBoolean(4),
                         row.getBoolean(5),
                         row.getBoolean(6),
-                        row.getString(7)));
+                        row.getString(7),
+                        FactFinder.texts(row, 8),
+                        IntStream.range(0, tables.size())
+                                .mapToObj(i -> new TableName(schemas.get(i), tables.get(i)))
+                                .collect(Collectors.toUnmodifiableSet()),
+                        row.getBoolean(11)));
             }
         }
     }
 
-    static List<Table> tables(Connection connection, Target target) throws SQLException {
+    static List<Table> tables(Connection connection, String publication, List<String> wanted) throws SQLException {
         List<Table> tables = new ArrayList<>();
-        List<TableName> names = target.tables().stream().map(TableName::parse).toList();
+        List<TableName> names = wanted.stream().map(TableName::parse).toList();
         try (PreparedStatement statement = connection.prepareStatement(TABLES)) {
-            statement.setString(1, target.publication());
+            statement.setString(1, publication);
             statement.setArray(
                     2, array(connection, names.stream().map(TableName::schema).toList()));
             statement.setArray(
@@ -143,9 +165,8 @@ final class TableFinder {
     }
 
     /** Tables whose UPDATEs and DELETEs Postgres refuses as soon as they are published. */
-    static List<String> broken(Connection connection, PgSettings settings, List<String> tables) throws SQLException {
-        Target target = new Target("", settings.user(), settings.slot(), settings.publication(), tables, "", 0);
-        return tables(connection, target).stream()
+    static List<String> broken(Connection connection, String publication, List<String> wanted) throws SQLException {
+        return tables(connection, publication, wanted).stream()
                 .filter(table -> !table.mayBePublished())
                 .map(Table::name)
                 .toList();

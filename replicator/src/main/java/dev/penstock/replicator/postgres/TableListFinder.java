@@ -1,5 +1,6 @@
 package dev.penstock.replicator.postgres;
 
+import dev.penstock.replicator.doctor.DatabaseState.Publication;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.storage.model.TableName;
 import java.sql.Connection;
@@ -87,7 +88,7 @@ public final class TableListFinder {
             }
             return new TableList(
                     settings.publication(),
-                    publicationExists(admin, settings),
+                    TableFinder.publication(admin, settings.publication()).isPresent(),
                     tables.size() > TableList.MAX_TABLES,
                     tables.subList(0, Math.min(tables.size(), TableList.MAX_TABLES)));
         } catch (SQLException e) {
@@ -95,12 +96,12 @@ public final class TableListFinder {
         }
     }
 
-    private static boolean publicationExists(Connection admin, PgSettings settings) throws SQLException {
-        try (PreparedStatement statement = admin.prepareStatement("select from pg_publication where pubname = ?")) {
-            statement.setString(1, settings.publication());
-            try (ResultSet row = statement.executeQuery()) {
-                return row.next();
-            }
+    /** Reads the publication; empty if it does not exist. Blocks. */
+    public static Optional<Publication> publication(PgSettings settings) throws SourceFault {
+        try (Connection admin = PgConnections.admin(settings.forInspection())) {
+            return TableFinder.publication(admin, settings.publication());
+        } catch (SQLException e) {
+            throw SqlFaults.of(e, settings, "looking up publication '" + settings.publication() + "'");
         }
     }
 

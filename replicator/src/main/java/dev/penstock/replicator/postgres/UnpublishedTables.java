@@ -1,5 +1,7 @@
 package dev.penstock.replicator.postgres;
 
+import dev.penstock.storage.model.TablePattern;
+import java.util.List;
 import dev.penstock.storage.model.PublicationFacts.Kind;
 import dev.penstock.storage.model.PublicationFacts.Unpublished;
 import dev.penstock.storage.model.TableName;
@@ -13,7 +15,6 @@ import java.util.Map;
 
 /** Reads the relations that a filter may name although they have no events. It locks none of them. Stateless. */
 final class UnpublishedTables {
-    /** The limit keeps the query cheap in a database with a great many tables of which few are published. */
     private static final String RELATIONS = """
             with sent as (select cast(unnest(cast(? as bigint[])) as oid) as oid)
             select n.nspname, c.relname, rn.nspname, root.relname, case
@@ -36,23 +37,47 @@ final class UnpublishedTables {
             left join pg_namespace rn on rn.oid = root.relnamespace
             where c.relkind in ('r', 'p', 'v', 'm', 'f') and n.nspname !~ '^pg_' and n.nspname <> 'information_schema'
               and c.oid not in (select oid from sent)
-            limit 5000
+            """;
+
+    /** The limit keeps the query cheap in a database with a great many tables of which few are published. */
+    private static final String SOME = RELATIONS + "limit 5000";
+
+    private static final String MATCHING = RELATIONS + """
+            and c.relkind in ('r', 'p') and c.relpersistence = 'p' and exists (
+              select from unnest(cast(? as text[]), cast(? as text[])) as t(s, r) where n.nspname like t.s and c.relname like t.r)
             """;
 
     private UnpublishedTables() {}
 
     /** @param published oids of the published tables */
     static Map<String, Unpublished> read(Connection admin, Collection<Long> published) throws SQLException {
+        try (PreparedStatement statement = admin.prepareStatement(SOME)) {
+            return read(statement, published);
+        }
+    }
+
+    /** Reads all tables that these patterns select, unless they are unlogged. */
+    static Map<String, Unpublished> matching(Connection admin, Collection<Long> published, List<TablePattern> patterns)
+            throws SQLException {
+        if (patterns.isEmpty()) {
+            return Map.of();
+        }
+        try (PreparedStatement statement = admin.prepareStatement(MATCHING)) {
+            statement.setArray(2, admin.createArrayOf("text", patterns.stream().map(TablePattern::schemaLike).toArray()));
+            statement.setArray(3, admin.createArrayOf("text", patterns.stream().map(TablePattern::tableLike).toArray()));
+            return read(statement, published);
+        }
+    }
+
+    private static Map<String, Unpublished> read(PreparedStatement statement, Collection<Long> published) throws SQLException {
         Map<String, Unpublished> relations = new HashMap<>();
-        try (PreparedStatement statement = admin.prepareStatement(RELATIONS)) {
-            statement.setArray(1, admin.createArrayOf("bigint", published.toArray()));
-            try (ResultSet row = statement.executeQuery()) {
-                while (row.next()) {
-                    String root = row.getString(4) == null ? "" : TableName.text(row.getString(3), row.getString(4));
-                    relations.put(
-                            TableName.text(row.getString(1), row.getString(2)),
-                            new Unpublished(Kind.valueOf(row.getString(5)), root));
-                }
+        statement.setArray(1, statement.getConnection().createArrayOf("bigint", published.toArray()));
+        try (ResultSet row = statement.executeQuery()) {
+            while (row.next()) {
+                String root = row.getString(4) == null ? "" : TableName.text(row.getString(3), row.getString(4));
+                relations.put(
+                        TableName.text(row.getString(1), row.getString(2)),
+                        new Unpublished(Kind.valueOf(row.getString(5)), root));
             }
         }
         return relations;

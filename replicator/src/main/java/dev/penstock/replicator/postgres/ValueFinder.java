@@ -1,7 +1,6 @@
 package dev.penstock.replicator.postgres;
 
 import dev.penstock.replicator.doctor.DatabaseState.Values;
-import dev.penstock.replicator.doctor.Target;
 import dev.penstock.storage.model.TableName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -50,10 +49,10 @@ final class ValueFinder {
 
     private ValueFinder() {}
 
-    static Values values(Connection connection, Target target) throws SQLException {
-        List<TableName> names = target.tables().stream().map(TableName::parse).toList();
+    static Values values(Connection connection, String publication, List<String> wanted) throws SQLException {
+        List<TableName> names = wanted.stream().map(TableName::parse).toList();
         try (PreparedStatement statement = connection.prepareStatement(COLUMNS)) {
-            statement.setString(1, target.publication());
+            statement.setString(1, publication);
             statement.setArray(
                     2,
                     connection.createArrayOf(

@@ -1,5 +1,7 @@
 package dev.penstock.replicator.setup;
 
+import java.util.Optional;
+import dev.penstock.replicator.doctor.DatabaseState.Publication;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.feed.CatalogTable;
 import dev.penstock.replicator.feed.SourceFault;
@@ -25,6 +27,15 @@ public final class CatalogTables {
             return TableListFinder.find(Replicator.settings(config, 0));
         } catch (SourceFault fault) {
             throw new NotAccepted(String.valueOf(fault.getMessage()));
+        }
+    }
+
+    /** Reads what the publication lists; empty if it does not exist, or the database cannot be asked. Blocks. */
+    public static Optional<Publication> publication(SourceConfig config) {
+        try {
+            return TableListFinder.publication(Replicator.settings(config, 0));
+        } catch (SourceFault unreachable) {
+            return Optional.empty();
         }
     }
 

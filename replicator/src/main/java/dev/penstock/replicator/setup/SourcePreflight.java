@@ -3,11 +3,9 @@ package dev.penstock.replicator.setup;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.AdoptionCheck;
 import dev.penstock.replicator.doctor.DatabaseState;
-import dev.penstock.replicator.doctor.DatabaseState.Table;
 import dev.penstock.replicator.doctor.Examination;
 import dev.penstock.replicator.doctor.Finding;
 import dev.penstock.replicator.doctor.Refusal;
-import dev.penstock.replicator.doctor.SqlText;
 import dev.penstock.replicator.doctor.Target;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.flow.Replicator;
@@ -61,7 +59,7 @@ public final class SourcePreflight {
                 refusal = adoption(config, database).map(finding -> new Refusal(finding.code(), finding.sentence()));
             }
             return refusal.map(SourcePreflight::refused)
-                    .orElseGet(() -> new Result(List.of(), database.slot().isPresent(), warnings(config, database)));
+                    .orElseGet(() -> new Result(List.of(), database.slot().isPresent(), warnings(target, database)));
         } catch (SourceFault fault) {
             return refused(new Refusal(fault.code(), String.valueOf(fault.getMessage())));
         }
@@ -83,19 +81,7 @@ public final class SourcePreflight {
     }
 
     /** Adding a source does not alter a publication that exists, because others may read it. */
-    private static List<String> warnings(SourceConfig config, DatabaseState database) {
-        List<String> published = database.tables().stream()
-                .filter(Table::published)
-                .map(Table::name)
-                .toList();
-        List<String> lacking = config.tables().stream()
-                .filter(table -> !published.contains(table))
-                .toList();
-        if (database.publication().isEmpty() || lacking.isEmpty()) {
-            return List.of();
-        }
-        return List.of("publication '" + config.publication() + "' exists without " + String.join(", ", lacking)
-                + ", and Penstock does not change it, so these changes will not arrive. To add them for all its"
-                + " readers, run " + SqlText.addTables(config.publication(), lacking));
+    private static List<String> warnings(Target target, DatabaseState database) {
+        return Examination.ofUnpublished(target, database).stream().map(Finding::sentence).toList();
     }
 }

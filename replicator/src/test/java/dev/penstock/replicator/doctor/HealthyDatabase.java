@@ -1,5 +1,6 @@
 package dev.penstock.replicator.doctor;
 
+import java.util.Set;
 import dev.penstock.replicator.doctor.DatabaseState.OpenTransaction;
 import dev.penstock.replicator.doctor.DatabaseState.OtherSlot;
 import dev.penstock.replicator.doctor.DatabaseState.Publication;
@@ -31,7 +32,7 @@ final class HealthyDatabase {
     Vendor vendor = Vendor.SELF_HOSTED;
     DatabaseState.Replication replication =
             new DatabaseState.Replication(Optional.empty(), "7", 1, OptionalLong.of(15_000));
-    Optional<Publication> publication = Optional.of(new Publication(false, true, true, true, true, false, ""));
+    Optional<Publication> publication = Optional.of(new Publication(false, true, true, true, true, false, "", List.of(), Set.of(), false));
     final List<Table> tables = new ArrayList<>(List.of(table("public.orders", 'd', "id")));
     Optional<Slot> slot = Optional.empty();
     final List<OpenTransaction> openTransactions = new ArrayList<>();
@@ -108,6 +109,7 @@ final class HealthyDatabase {
                 vendor,
                 replication,
                 publication,
+                new WantedTables(target.tables(), List.of(), List.of(), false),
                 tables,
                 slot,
                 openTransactions,

@@ -2,6 +2,7 @@ package dev.penstock.replicator.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Set;
 import dev.penstock.replicator.doctor.DatabaseState.Publication;
 import dev.penstock.replicator.doctor.DatabaseState.Role;
 import dev.penstock.replicator.doctor.DatabaseState.Slot;
@@ -115,7 +116,7 @@ class TableAndSlotChecksTest {
 
     @Test
     void shouldWarnOfOperationsThatAreNotPublished() {
-        made.publication = Optional.of(new Publication(false, true, false, false, true, false, ""));
+        made.publication = Optional.of(new Publication(false, true, false, false, true, false, "", List.of(), Set.of(), false));
         assertThat(made.of(Check.PUBLICATION).found()).contains("leaves out update, delete");
         only(HealthyDatabase.table("public.orders", 'd'));
         assertThat(made.of(Check.TABLES).status()).as("nothing to identify").isEqualTo(Status.OK);
@@ -225,7 +226,7 @@ class TableAndSlotChecksTest {
         assertThat(made.of(Check.TABLES).found()).contains("public.orders.total");
         assertThat(made.of(Check.TABLES).fix().sql())
                 .containsExactly("ALTER PUBLICATION \"penstock\" SET (publish_generated_columns = stored)");
-        made.publication = Optional.of(new Publication(false, true, true, true, true, false, "s"));
+        made.publication = Optional.of(new Publication(false, true, true, true, true, false, "s", List.of(), Set.of(), false));
         assertThat(made.of(Check.TABLES).status()).isEqualTo(Status.OK);
         assertThat(made.of(Check.TABLES).found()).contains("'unchanged'");
     }

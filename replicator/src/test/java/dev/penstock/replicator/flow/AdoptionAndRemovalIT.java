@@ -150,7 +150,7 @@ class AdoptionAndRemovalIT extends PostgresTestBase {
         assertThat(SourcePreflight.examine(source.config("x.t", "x.u")).warnings())
                 .singleElement()
                 .asString()
-                .contains("exists without x.u,", "ALTER PUBLICATION");
+                .contains("lacks x.u,", "ALTER PUBLICATION");
     }
 
     @Test

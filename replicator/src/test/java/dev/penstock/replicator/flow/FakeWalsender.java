@@ -1,5 +1,6 @@
 package dev.penstock.replicator.flow;
 
+import dev.penstock.storage.model.TablePattern;
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.ChangeFeed;
 import dev.penstock.replicator.feed.RowReader;
@@ -207,7 +208,7 @@ final class FakeWalsender {
         }
 
         @Override
-        public Coverage coverage(Set<String> known) {
+        public Coverage coverage(Set<String> known, List<TablePattern> patterns) {
             return new Coverage(publishedTables, List.of());
         }
 

@@ -3,7 +3,6 @@ package dev.penstock.replicator.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.replicator.doctor.DatabaseState.Table;
-import dev.penstock.replicator.doctor.Target;
 import dev.penstock.replicator.flow.SharedPostgres;
 import dev.penstock.testkit.TestPostgres;
 import java.sql.Connection;
@@ -128,20 +127,13 @@ class PublishedTablesIT {
                     "alter table wholly replica identity full")) {
                 statement.execute(sql);
             }
-            Target target = new Target(
-                    "",
-                    "postgres",
-                    "s",
-                    "pc",
-                    List.of("pc.good", "pc.whole", "pc.keyless", "pc.late", "pc.made"),
-                    "",
-                    0);
-            assertThat(refused(connection, target)).containsExactly("pc.keyless", "pc.late", "pc.made");
+            List<String> wanted = List.of("pc.good", "pc.whole", "pc.keyless", "pc.late", "pc.made");
+            assertThat(refused(connection, wanted)).containsExactly("pc.keyless", "pc.late", "pc.made");
 
             statement.execute("create publication pc for table good, whole, keyless, late, made, seen, listed (v),"
                     + " wholly (id), filtered where (v > 5)");
             List<String> refused = new ArrayList<>();
-            for (Table table : TableFinder.tables(connection, target)) {
+            for (Table table : TableFinder.tables(connection, "pc", wanted)) {
                 Savepoint before = connection.setSavepoint();
                 try {
                     statement.execute("update " + table.name() + " set v = 1");
@@ -151,13 +143,13 @@ class PublishedTablesIT {
                 connection.rollback(before);
             }
             assertThat(refused).hasSize(7);
-            assertThat(refused(connection, target)).isEqualTo(refused);
+            assertThat(refused(connection, wanted)).isEqualTo(refused);
             connection.rollback();
         }
     }
 
-    private static List<String> refused(Connection connection, Target target) throws SQLException {
-        return TableFinder.tables(connection, target).stream()
+    private static List<String> refused(Connection connection, List<String> wanted) throws SQLException {
+        return TableFinder.tables(connection, "pc", wanted).stream()
                 .filter(table -> table.identityColumns().isEmpty()
                         || !table.unsentIdentity().isEmpty()
                         || !table.filteredOutsideIdentity().isEmpty())

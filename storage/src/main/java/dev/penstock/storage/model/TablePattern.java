@@ -1,5 +1,6 @@
 package dev.penstock.storage.model;
 
+import java.util.stream.Collectors;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,6 +31,12 @@ public final class TablePattern {
 
         int characters() {
             return pieces.stream().mapToInt(String::length).sum();
+        }
+
+        String like() {
+            return pieces.stream()
+                    .map(piece -> piece.replaceAll("[\\\\%_]", "\\\\$0"))
+                    .collect(Collectors.joining("%"));
         }
 
         boolean matches(String name) {
@@ -74,6 +81,17 @@ public final class TablePattern {
         return parse(TableName.endOfSchema(text) < 0 ? "public." + text : text);
     }
 
+    /** Returns the text with its schema, and a name in the one form that {@link TableName#exactText} has for it. */
+    public static String normalized(String text) {
+        TablePattern pattern = parseOrPublic(text);
+        return pattern.name().map(TableName::exactText).orElse(pattern.text());
+    }
+
+    /** Returns the pattern that selects every table of this schema. */
+    public static String ofSchema(String schema) {
+        return (schema.matches("\\w+") ? schema : TableName.quoted(schema)) + EVERY_TABLE;
+    }
+
     /** The text as it was written. */
     public String text() {
         return text;
@@ -104,6 +122,21 @@ public final class TablePattern {
     /** The table without its schema; empty if that part has a wildcard. */
     public Optional<String> table() {
         return table.name();
+    }
+
+    /** The part for the schema, as a pattern of SQL's {@code LIKE}. */
+    public String schemaLike() {
+        return schema.like();
+    }
+
+    /** The part for the table, as a pattern of SQL's {@code LIKE}. */
+    public String tableLike() {
+        return table.like();
+    }
+
+    /** True if the table is {@code *}. */
+    public boolean hasAnyTable() {
+        return table.characters() == 0;
     }
 
     /** True if the schema is {@code *}. */
