@@ -6799,6 +6799,12 @@ components:
           - text
           - safe
           description: "Format of bigint values. JavaScript rounds large numbers: text writes all values as strings, safe only those beyond 2^53. Default: number."
+        large_values:
+          type: string
+          enum:
+          - omit
+          - stop
+          description: "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a source omits them, unless it was created before version 0.4.0."
       required:
       - name
       - url
@@ -7619,6 +7625,12 @@ components:
           - text
           - safe
           description: "Format of bigint values. JavaScript rounds large numbers: text writes all values as strings, safe only those beyond 2^53. Default: number."
+        large_values:
+          type: string
+          enum:
+          - omit
+          - stop
+          description: "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a source omits them, unless it was created before version 0.4.0."
       required:
       - url
       additionalProperties: false
@@ -8380,7 +8392,7 @@ components:
           - object
           - "null"
           additionalProperties: true
-          description: "The published columns of the row. A delete has only those of the replica identity, and a truncate has null. A message has `prefix`, `content` and `transactional`, and a gap `from_lsn`, `to_lsn` and `reason`. The action `schema` has `version`, `columns`, `key`, `replica_identity` and `changes`."
+          description: "The published columns of the row. A delete has only those of the replica identity, and a truncate has null. A message has `prefix`, `content` and `transactional`, and a gap `from_lsn`, `to_lsn` and `reason`, and `incomplete` with `first_offset` and `last_offset` if it cuts off a transaction. The action `schema` has `version`, `columns`, `key`, `replica_identity` and `changes`."
         changes:
           type: object
           additionalProperties: true
@@ -8452,6 +8464,9 @@ components:
           items:
             type: string
           description: "The changed columns whose old value is not in `changes`, because the event would exceed 16 MiB."
+        omitted:
+          $ref: "#/components/schemas/OmittedValues"
+          description: "The values that the event lacks, because it would exceed 16 MiB with them."
         context:
           type: object
           additionalProperties: true
@@ -8664,6 +8679,12 @@ components:
           - text
           - safe
           description: "Format of bigint values. JavaScript rounds large numbers: text writes all values as strings, safe only those beyond 2^53. Default: number."
+        large_values:
+          type: string
+          enum:
+          - omit
+          - stop
+          description: "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a source omits them, unless it was created before version 0.4.0."
         statements:
           type: array
           items:
@@ -11084,6 +11105,23 @@ components:
       - type: string
       - minimum: 0
       description: "An offset, padded or not."
+    OmittedValues:
+      type: object
+      description: "For each column, the size of its value in bytes of Postgres' text."
+      properties:
+        record:
+          type: object
+          additionalProperties:
+            type: integer
+            format: int64
+        changes:
+          type: object
+          additionalProperties:
+            type: integer
+            format: int64
+      required:
+      - record
+      - changes
     OpenApiDocument:
       type: object
       properties:
@@ -12701,6 +12739,12 @@ components:
           - text
           - safe
           description: "Format of bigint values. JavaScript rounds large numbers: text writes all values as strings, safe only those beyond 2^53."
+        large_values:
+          type: string
+          enum:
+          - omit
+          - stop
+          description: "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a source omits them, unless it was created before version 0.4.0."
         lag_seconds:
           type:
           - number
@@ -13844,6 +13888,15 @@ components:
           - safe
           - null
           description: "Format of bigint values. JavaScript rounds large numbers: text writes all values as strings, safe only those beyond 2^53. Null restores the default."
+        large_values:
+          type:
+          - string
+          - "null"
+          enum:
+          - omit
+          - stop
+          - null
+          description: "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a source omits them, unless it was created before version 0.4.0. Null restores the default."
       additionalProperties: false
     UpdateStreamRequest:
       type: object

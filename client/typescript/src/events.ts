@@ -26,7 +26,8 @@ export interface Records<R> {
     delete: Partial<R>;
     truncate: null;
     message: {prefix: string; content: string; transactional: boolean};
-    gap: {from_lsn: string; to_lsn: string; reason: string};
+    /** `incomplete` has the offsets of a transaction that the gap cuts off. */
+    gap: {from_lsn: string; to_lsn: string; reason: string; incomplete?: {first_offset: string; last_offset: string}};
     schema: {
         version: number;
         columns: {name: string; type: string; nullable: boolean}[];
@@ -49,6 +50,8 @@ export interface Metadata {
     xid: number | null;
     unparsed?: string[];
     changes_omitted?: string[];
+    /** The values that are not in `record` or `changes` because the event would exceed 16 MiB, with their sizes in bytes. */
+    omitted?: {record: Record<string, number>; changes: Record<string, number>};
     /** What the application wrote as the context of the transaction, such as who made the change. */
     context?: Row;
     /** Why the application's context was refused. */

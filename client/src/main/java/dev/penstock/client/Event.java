@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /**
  * Event of a stream. {@link #json} also has members that this version does not know. If a transform has a format or
@@ -59,7 +61,7 @@ public record Event(ObjectNode json) {
         return json.path("action").asText();
     }
 
-    /** Row; a null node for truncate. Lacks large (TOAST) values that an update did not change. */
+    /** Row; a null node for truncate. Lacks large (TOAST) values that an update did not change, and the {@link #omitted} ones. */
     public JsonNode row() {
         return json.path("record");
     }
@@ -82,6 +84,17 @@ public record Event(ObjectNode json) {
     /** Maps the old values as {@link #row(Class)} does. A column that may not have changed needs a {@link Column}. */
     public <T extends Record> T changes(Class<T> type) {
         return new RowMapping(this, RowMapping.Part.CHANGES).map(changes(), type);
+    }
+
+    /** Returns the columns whose values {@link #row()} lacks because they are too large for an event, with their sizes in bytes. */
+    public Map<String, Long> omitted() {
+        Map<String, Long> sizes = new LinkedHashMap<>();
+        metadata()
+                .path("omitted")
+                .path("record")
+                .properties()
+                .forEach(column -> sizes.put(column.getKey(), column.getValue().asLong()));
+        return sizes;
     }
 
     /** Why the transform of a reader has failed, in an item with the action {@code error}; else empty. */

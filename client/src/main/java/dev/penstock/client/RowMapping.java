@@ -58,6 +58,9 @@ record RowMapping(Event event, Part part) {
     }
 
     private String whyAbsent(JsonNode columns, List<String> names) {
+        if (part == Part.ROW && names.stream().anyMatch(event.omitted()::containsKey)) {
+            return "its value is too large for an event";
+        }
         if (part == Part.CHANGES) {
             return "only changed columns have an old value, and those outside the key only with REPLICA IDENTITY FULL";
         }

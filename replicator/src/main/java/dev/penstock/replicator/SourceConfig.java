@@ -5,6 +5,7 @@ import dev.penstock.replicator.render.NumberForms;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,7 +40,7 @@ public record SourceConfig(
     private static final Pattern PLACE = Pattern.compile("(\\[[^]]*]|[^:,]+)(?::([0-9]{1,5}))?");
 
     /**
-     * @param maxEventBytes size of one rendered event; a larger one stops the source
+     * @param maxEventBytes size of one rendered event
      * @param targetBatchBytes size of the bodies at which a batch is proposed
      * @param maxBatchEvents number of events at which a batch is proposed
      * @param lingerMillis age of the first event at which a batch is proposed, unless more is pending or batches are paced;
@@ -47,6 +48,7 @@ public record SourceConfig(
      * @param maxOutstandingBytes limit of proposed batches that are not committed yet
      * @param walSenderTimeoutMillis set on the replication connection: time until a dead predecessor frees the slot
      * @param paced whether small batches pause, so that consumers are back in time for the next one
+     * @param omitsValues whether a larger change loses its largest values or stops the source, if an operator has decided that
      */
     public record Limits(
             int maxEventBytes,
@@ -55,7 +57,8 @@ public record SourceConfig(
             long lingerMillis,
             int maxOutstandingBytes,
             long walSenderTimeoutMillis,
-            boolean paced) {
+            boolean paced,
+            Optional<Boolean> omitsValues) {
 
         /** Limits with paced batches. */
         public Limits(
@@ -72,7 +75,8 @@ public record SourceConfig(
                     lingerMillis,
                     maxOutstandingBytes,
                     walSenderTimeoutMillis,
-                    true);
+                    true,
+                    Optional.empty());
         }
 
         public static Limits defaults() {

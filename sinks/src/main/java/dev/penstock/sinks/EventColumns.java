@@ -2,6 +2,7 @@ package dev.penstock.sinks;
 
 import dev.penstock.storage.json.JsonCursor;
 import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.Omissions;
 import dev.penstock.storage.model.ColumnType;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableVersion;
@@ -71,6 +72,8 @@ final class EventColumns {
         List<String> omitted = texts(metadata.member("changes_omitted"));
         Map<String, JsonSlice> old = changes.members();
         unchanged.forEachElement(name -> names.add(name.text()));
+        int firstOmitted = names.size();
+        names.addAll(Omissions.in(metadata).record().keySet());
         List<SinkColumn> columns = new ArrayList<>(names.size());
         for (int i = 0; i < names.size(); i++) {
             String name = names.get(i);
@@ -80,7 +83,8 @@ final class EventColumns {
                     i < values.size() ? values.get(i) : JsonSlice.ABSENT,
                     Optional.ofNullable(old.get(name)),
                     omitted.contains(name),
-                    unparsed.contains(name)));
+                    unparsed.contains(name),
+                    i >= firstOmitted));
         }
         return columns;
     }

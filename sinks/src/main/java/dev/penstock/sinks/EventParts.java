@@ -2,7 +2,9 @@ package dev.penstock.sinks;
 
 import dev.penstock.storage.json.JsonDocument;
 import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.Omissions;
 import java.util.Map;
+import java.util.Set;
 
 /** The members of an event's JSON. They refer to its bytes, so they take little memory however large the values are. */
 public final class EventParts {
@@ -18,6 +20,17 @@ public final class EventParts {
     /** Returns a member such as {@code record}, or {@link JsonSlice#ABSENT}. */
     public JsonSlice get(String name) {
         return members.getOrDefault(name, JsonSlice.ABSENT);
+    }
+
+    /** Returns the row for a destination that stores it as a whole. Throws {@link InvalidEventException} if a value is omitted. */
+    public JsonSlice wholeRecord() {
+        Set<String> omitted = Omissions.in(get("metadata")).record().keySet();
+        if (!omitted.isEmpty()) {
+            throw new InvalidEventException(
+                    "the event lacks the values of " + String.join(", ", omitted)
+                            + ", with which it would be larger than 16 MiB; exclude these columns with a transform, or skip the event");
+        }
+        return get("record");
     }
 
     public boolean hasOldValues() {

@@ -44,7 +44,7 @@ public record SinkEvent(
         this(offset, id, action, schema, table, commitMicros, key, json, body, Optional.empty());
     }
 
-    /** Returns the columns of the event's row, with the unchanged ones last. Each call reads the JSON. An event without a row has none. */
+    /** Returns the columns of the event's row, with the unchanged and the omitted ones last. Each call reads the JSON. An event without a row has none. */
     public List<SinkColumn> columns() {
         return switch (action) {
             case INSERT, UPDATE, DELETE, READ -> EventColumns.of(this);

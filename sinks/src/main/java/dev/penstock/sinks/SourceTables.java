@@ -60,6 +60,11 @@ public interface SourceTables {
         return Set.of();
     }
 
+    /** Returns false if the sink keeps the rows that the source deletes from this table, as an archive does. */
+    default boolean getsDeletes(TableName table) {
+        return true;
+    }
+
     /** Shows these warnings with the sink, in place of the earlier ones. The leader keeps them in memory. */
     default void warn(List<String> warnings) {}
 

@@ -2,8 +2,10 @@ package dev.penstock.broker.expressions;
 
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.json.MalformedJsonException;
+import dev.penstock.storage.json.Omissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One expression on one event: reads fragments when first asked, counts the work. One use, one thread. */
@@ -25,6 +27,7 @@ final class Evaluation {
     private int fragmentsRead;
     private long bytesRead;
     private @Nullable List<String> unchanged;
+    private @Nullable Omissions omissions;
 
     Evaluation(EventAt event, Map<Fragment, MemberTree> trees, int slotCount) {
         this(new EventValues.Stored(event), trees, slotCount);
@@ -109,5 +112,22 @@ final class Evaluation {
             bytesRead += json.length();
         }
         return names.contains(column);
+    }
+
+    /** Returns the columns of a fragment whose values are too large for the event. */
+    Set<String> omitted(Fragment fragment) {
+        if (fragment != Fragment.RECORD && fragment != Fragment.CHANGES) {
+            return Set.of();
+        }
+        Omissions known = omissions;
+        if (known == null) {
+            try {
+                known = event.omissions();
+            } catch (MalformedJsonException notJson) {
+                known = Omissions.NONE;
+            }
+            omissions = known;
+        }
+        return (fragment == Fragment.RECORD ? known.record() : known.changes()).keySet();
     }
 }

@@ -1,7 +1,9 @@
 package dev.penstock.broker.expressions;
 
 import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.Omissions;
 import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.EventBatch;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +16,8 @@ sealed interface EventValues {
 
     Value metadata(MetadataMember member);
 
+    Omissions omissions();
+
     int bytes();
 
     /** An event of a batch, whose bodies are decompressed only when a fragment is read. */
@@ -25,12 +29,24 @@ sealed interface EventValues {
             if (fragment.isOfContext()) {
                 return context(fragment);
             }
+            return stored(fragment.place());
+        }
+
+        @Override
+        public Omissions omissions() {
+            return Omissions.stored(stored(EventBatch.FRAGMENTS));
+        }
+
+        /** The last fragment is there only if it is not empty. */
+        private JsonSlice stored(int index) {
             byte[] bodies = event.bodies().get();
             int at = event.columns().bodyStart(event.index());
-            for (int i = 0; i < fragment.place(); i++) {
+            for (int i = 0; i < index; i++) {
                 at += Integer.BYTES + intAt(bodies, at);
             }
-            return new JsonSlice(bodies, at + Integer.BYTES, intAt(bodies, at));
+            return at == event.columns().bodyStart(event.index() + 1)
+                    ? JsonSlice.ABSENT
+                    : new JsonSlice(bodies, at + Integer.BYTES, intAt(bodies, at));
         }
 
         @Override
@@ -80,6 +96,11 @@ sealed interface EventValues {
         }
 
         @Override
+        public Omissions omissions() {
+            return other.omissions();
+        }
+
+        @Override
         public int bytes() {
             return other.bytes();
         }
@@ -120,6 +141,11 @@ sealed interface EventValues {
                 return new Value.Time(moment);
             }
             return member.kind() == ValueType.NUMBER ? FragmentReader.number(text) : new Value.Text(text);
+        }
+
+        @Override
+        public Omissions omissions() {
+            return Omissions.of(ofMetadata(Omissions.MEMBER));
         }
 
         @Override

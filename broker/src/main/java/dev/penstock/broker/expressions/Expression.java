@@ -55,7 +55,22 @@ sealed interface Expression
         public Value orAbsent(Evaluation evaluation) {
             evaluation.steps().take(1);
             Value value = evaluation.member(fragment, slot);
+            if (needsOmitted(value, evaluation)) {
+                return new Value.Failed(
+                        place + ": the event lacks a value that is too large for it, see metadata.omitted");
+            }
             return value instanceof Value.Failed failed ? new Value.Failed(place + ": " + failed.reason()) : value;
+        }
+
+        /** A message with the whole row would lack the value without any sign. */
+        private boolean needsOmitted(Value value, Evaluation evaluation) {
+            return path.isEmpty()
+                    ? fragment == Fragment.RECORD
+                            && evaluation.failsOnUnchanged()
+                            && !evaluation.omitted(fragment).isEmpty()
+                    : value == Value.Missing.ABSENT
+                            && evaluation.omitted(fragment).stream()
+                                    .anyMatch(column -> rowColumn().equals(Optional.of(column)));
         }
 
         @Override

@@ -110,6 +110,7 @@ public final class NodeSettings {
                 setup.tables(),
                 AddedSourceSettings.NUMERIC.in(fields).orElseThrow(),
                 AddedSourceSettings.BIGINT.in(fields).orElseThrow(),
+                AddedSourceSettings.LARGE_VALUES.in(fields),
                 SourceConfig.Limits.defaults().walSenderTimeoutMillis(),
                 // SourceService decides about the adoption when the source is added.
                 Optional.of(false));
@@ -160,7 +161,8 @@ public final class NodeSettings {
                         defaults.lingerMillis(),
                         defaults.maxOutstandingBytes(),
                         source.walSenderTimeoutMillis(),
-                        config.delivery().grantsWithAppends()),
+                        config.delivery().grantsWithAppends(),
+                        source.largeValues().map("omit"::equals)),
                 source.adoptsSlot());
     }
 

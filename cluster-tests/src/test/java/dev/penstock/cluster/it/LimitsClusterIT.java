@@ -11,7 +11,7 @@ import dev.penstock.testkit.Weight;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.awaitility.Awaitility;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -71,10 +71,10 @@ class LimitsClusterIT {
         assertMemory();
     }
 
-    /** Promise 1: Nothing committed is lost. Last, for it leaves the source stopped. */
+    /** Promise 1: Nothing committed is lost.  */
     @Test
     @Order(2)
-    void shouldPassTenMegabytesAndStopAtAnEventAboveTheLimit() throws Exception {
+    void shouldPassTenMegabytesAndOmitAValueAboveTheLimit() throws Exception {
         long from = rig().logEnd();
         postgres.execute("insert into orders (status, note) values ('large', repeat('x', 10 * 1024 * 1024))");
         rig().awaitLogEnd(from + 1, Duration.ofSeconds(60));
@@ -89,16 +89,13 @@ class LimitsClusterIT {
                 "insert into orders (status, note) values ('too large', repeat('y', 17 * 1024 * 1024))",
                 "insert into orders (status) values ('behind it')");
 
-        // Stopped, not skipped: what is behind the event that cannot be stored does not get in front of it.
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(60))
-                .untilAsserted(() -> assertThat(
-                                rig().node(rig().leader()).health("sources").ok())
-                        .isFalse());
-        assertThat(rig().logEnd()).isEqualTo(from + 1);
-        assertThat(rig().nodes().get(0).health("ready").ok()).isTrue();
-        String log = Files.readString(rig().cluster().spec(rig().leader()).log());
-        assertThat(log).contains("public.orders").containsPattern("[0-9A-F]+/[0-9A-F]{6,8}");
+        rig().awaitLogEnd(from + 3, Duration.ofSeconds(60));
+        assertThat(cluster.client()
+                        .events(ClusterRig.STREAM, Long.toString(from + 1), 1, Duration.ofSeconds(10))
+                        .events()
+                        .get(0)
+                        .omitted())
+                .isEqualTo(Map.of("note", 17L << 20));
     }
 
     private void assertMemory() throws Exception {

@@ -6,6 +6,7 @@ import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceServer;
 import dev.penstock.replicator.log.BatchAssembler;
+import dev.penstock.replicator.log.EventLimit;
 import dev.penstock.replicator.log.Outcomes;
 import dev.penstock.replicator.log.PendingAppends;
 import dev.penstock.replicator.log.ReplicatedLog;
@@ -13,7 +14,6 @@ import dev.penstock.replicator.pgoutput.Tuple;
 import dev.penstock.replicator.render.NumberForms;
 import dev.penstock.replicator.render.TableRenderer;
 import dev.penstock.replicator.versions.TableVersions;
-import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BackfillState.Phase;
 import dev.penstock.storage.model.ChangeEvent;
@@ -96,7 +96,7 @@ public final class Backfills implements AutoCloseable {
     private final PendingAppends pendingAppends;
     private final TableVersions versions;
     private final NumberForms forms;
-    private final int maxEventBytes;
+    private final EventLimit limit;
     private final Runnable wake;
     private final KeylessRuns keyless;
     private final DeliveredXids delivered = new DeliveredXids();
@@ -124,7 +124,7 @@ public final class Backfills implements AutoCloseable {
             PendingAppends pendingAppends,
             TableVersions versions,
             NumberForms forms,
-            int maxEventBytes,
+            EventLimit limit,
             Runnable wake,
             long nowNanos) {
         this.log = log;
@@ -134,7 +134,7 @@ public final class Backfills implements AutoCloseable {
         this.pendingAppends = pendingAppends;
         this.versions = versions;
         this.forms = forms;
-        this.maxEventBytes = maxEventBytes;
+        this.limit = limit;
         this.wake = wake;
         this.keyless = new KeylessRuns(log);
         this.notBeforeNanos = nowNanos;
@@ -315,7 +315,7 @@ public final class Backfills implements AutoCloseable {
         ChunkWork begun = new ChunkWork(of, request, delivered.untilNow(), nowNanos);
         works.add(begun);
         begun.keyless = keyless.next(of);
-        begun.rows = onReader(rows -> begun.read(rows, forms, new JsonBytes(maxEventBytes)));
+        begun.rows = onReader(rows -> begun.read(rows, forms, limit));
     }
 
     private interface Reading<T> {

@@ -3,9 +3,9 @@ package dev.penstock.replicator.backfill;
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.RowReader;
 import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.log.EventLimit;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.replicator.render.NumberForms;
-import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.BackfillState;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -54,10 +54,10 @@ final class ChunkWork {
     }
 
     /** Reads the rows, on the reading thread. */
-    ReadRows read(RowReader reader, NumberForms forms, JsonBytes out) throws SourceFault, BackfillRefused {
+    ReadRows read(RowReader reader, NumberForms forms, EventLimit limit) throws SourceFault, BackfillRefused {
         return keyless.isPresent()
-                ? keyless.get().read(this, reader, forms, out)
-                : ReadRows.render(request, reader.read(request, before::areSeenBy), forms, out);
+                ? keyless.get().read(this, reader, forms, limit)
+                : ReadRows.render(request, reader.read(request, before::areSeenBy), forms, limit);
     }
 
     TouchedKeys.Evaluated evaluate(ReadRows read) {

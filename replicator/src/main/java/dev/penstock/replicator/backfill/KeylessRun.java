@@ -3,11 +3,11 @@ package dev.penstock.replicator.backfill;
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.RowReader;
 import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.log.EventLimit;
 import dev.penstock.replicator.pgoutput.PgOutputMessage;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.pgoutput.Tuple;
 import dev.penstock.replicator.render.NumberForms;
-import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.ChangeEvent;
@@ -98,21 +98,26 @@ final class KeylessRun {
     private void record(RowChange change) {
         changes.add(change);
         bytes += CHANGE_BYTES
-                + (change.before == null ? 0 : change.before.bytes().length)
-                + (change.after == null ? 0 : change.after.bytes().length);
+                + (change.before == null ? 0 : weight(change.before))
+                + (change.after == null ? 0 : weight(change.after));
         if (bytes > MAX_BYTES) {
             spoil();
         }
     }
 
+    /** Omitted values count too, because a row with one cannot be recognised among those of the snapshot. */
+    private static long weight(Tuple row) {
+        return Math.max(row.bytes().length, row.textBytes());
+    }
+
     /** Reads a chunk, on the reading thread. The first one is the truncate, unless the table turns out to have a key. */
-    ReadRows read(ChunkWork work, RowReader reader, NumberForms forms, JsonBytes out)
+    ReadRows read(ChunkWork work, RowReader reader, NumberForms forms, EventLimit limit)
             throws SourceFault, BackfillRefused {
         RowReader.Rows rows = last;
         if (rows == null) {
             Optional<RowReader.Rows> held = reader.hold(work.request, work.before::areSeenBy);
             if (held.isEmpty()) {
-                return ReadRows.render(work.request, reader.read(work.request, work.before::areSeenBy), forms, out);
+                return ReadRows.render(work.request, reader.read(work.request, work.before::areSeenBy), forms, limit);
             }
             last = held.get();
             ChangeEvent truncate = new ChangeEvent.Builder(
@@ -138,7 +143,7 @@ final class KeylessRun {
                 work.request,
                 rows.with(unsent.subList(0, count), rows.complete() && count == unsent.size()),
                 forms,
-                out);
+                limit);
         rowsOfChunk = rendered.events().size();
         // Without a stored cursor, the next leader begins again.
         return new ReadRows(rendered.of(), rendered.events(), "", rendered.complete());

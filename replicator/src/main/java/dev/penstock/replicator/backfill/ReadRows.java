@@ -2,6 +2,7 @@ package dev.penstock.replicator.backfill;
 
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.RowReader;
+import dev.penstock.replicator.log.EventLimit;
 import dev.penstock.replicator.pgoutput.MalformedMessageException;
 import dev.penstock.replicator.render.NumberForms;
 import dev.penstock.replicator.render.TableRenderer;
@@ -28,12 +29,17 @@ record ReadRows(RowReader.Rows of, List<ChangeEvent> events, String cursor, bool
         events = List.copyOf(events);
     }
 
-    /** @param out buffer of the calling thread */
-    static ReadRows render(RowReader.Request request, RowReader.Rows rows, NumberForms forms, JsonBytes out)
+    static ReadRows render(RowReader.Request request, RowReader.Rows rows, NumberForms forms, EventLimit limit)
             throws BackfillRefused {
         try {
             TableRenderer renderer = new TableRenderer(
-                    rows.relation(), rows.key().primaryKey(), rows.key().deferrable(), rows.types(), forms, out);
+                            rows.relation(),
+                            rows.key().primaryKey(),
+                            rows.key().deferrable(),
+                            rows.types(),
+                            forms,
+                            new JsonBytes(limit.maxBytes()))
+                    .omittingIf(limit::omitsValues);
             List<ChangeEvent> events = new ArrayList<>(rows.tuples().size());
             long bytes = 0;
             for (var tuple : rows.tuples()) {
@@ -42,6 +48,7 @@ record ReadRows(RowReader.Rows of, List<ChangeEvent> events, String cursor, bool
                 if (bytes > MAX_BYTES && !events.isEmpty()) {
                     break;
                 }
+                limit.report(event);
                 events.add(event);
             }
             boolean whole = events.size() == rows.tuples().size();
@@ -50,8 +57,7 @@ record ReadRows(RowReader.Rows of, List<ChangeEvent> events, String cursor, bool
             return new ReadRows(rows, events, cursor, rows.complete() && whole);
         } catch (EventTooLargeException e) {
             throw new BackfillRefused("a row of table " + request.schema() + "." + request.table() + " is larger than "
-                    + e.limitBytes() + " bytes as rendered; nothing is skipped: take such rows out of the backfill by a"
-                    + " condition, or its columns out of the publication");
+                    + e.limitBytes() + " bytes as rendered; nothing is skipped: " + EventLimit.REMEDY);
         } catch (MalformedMessageException e) {
             throw new BackfillRefused(
                     "table " + request.schema() + "." + request.table() + " cannot be read: " + e.getMessage());

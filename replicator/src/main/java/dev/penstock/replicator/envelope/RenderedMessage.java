@@ -9,9 +9,10 @@ import java.util.Optional;
 /**
  * A logical message, read back from its event.
  *
+ * @param content is empty if it was too large for the event
  * @param encoding of content that is not text
  */
-public record RenderedMessage(String prefix, JsonString content, Optional<String> encoding) {
+public record RenderedMessage(String prefix, Optional<JsonString> content, Optional<String> encoding) {
 
     /** @param event JSON that this program has rendered; nothing behind its record is read */
     public static RenderedMessage of(byte[] event) {
@@ -31,14 +32,14 @@ public record RenderedMessage(String prefix, JsonString content, Optional<String
 
     private static RenderedMessage ofRecord(StrictJsonReader json) {
         String prefix = "";
-        JsonString content = JsonString.EMPTY;
+        Optional<JsonString> content = Optional.empty();
         Optional<String> encoding = Optional.empty();
         for (boolean more = json.begin('{', '}'); more; more = json.next('}')) {
             JsonString name = json.name();
             if (name.is("prefix")) {
                 prefix = json.string().text();
             } else if (name.is("content")) {
-                content = json.string();
+                content = Optional.of(json.string());
             } else if (name.is("encoding")) {
                 encoding = Optional.of(json.string().text());
             } else {

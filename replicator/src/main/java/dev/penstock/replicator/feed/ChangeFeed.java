@@ -1,5 +1,6 @@
 package dev.penstock.replicator.feed;
 
+import dev.penstock.replicator.pgoutput.PgOutputMessage;
 import dev.penstock.storage.model.Lsn;
 
 /** Changes of one connection's stream. One thread; the accessors describe the last {@link #poll()}. */
@@ -13,10 +14,7 @@ public interface ChangeFeed {
         KEEPALIVE,
         /** The server has left changes out, because the publication did not exist when they were made. */
         UNPUBLISHED,
-        /**
-         * pgoutput message above the size limit: only its beginning is known, and the next poll discards
-         * the rest.
-         */
+        /** A pgoutput message that is too large for memory. */
         OVERSIZED
     }
 
@@ -29,17 +27,19 @@ public interface ChangeFeed {
      */
     void onArrival(Runnable arrived);
 
-    /** DATA, OVERSIZED: the message, or its beginning, is {@code [start(), end())} of these bytes, which do not change. */
+    /** DATA: the message is {@code [start(), end())} of these bytes, which do not change. */
     byte[] bytes();
 
     int start();
 
     int end();
 
-    /** OVERSIZED: length of the message. */
-    int oversizedLength();
+    /** OVERSIZED: the message without its largest values. */
+    default PgOutputMessage oversized() {
+        throw new IllegalStateException("expected a feed that has oversized messages");
+    }
 
-    /** DATA: time at which the server sent it, microseconds since 1970 UTC. */
+    /** DATA, OVERSIZED: time at which the server sent it, microseconds since 1970 UTC. */
     long sendMicros();
 
     /** KEEPALIVE: the server has sent all changes up to here. */

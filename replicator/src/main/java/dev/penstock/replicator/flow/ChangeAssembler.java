@@ -6,6 +6,7 @@ import dev.penstock.replicator.feed.ChangeFeed;
 import dev.penstock.replicator.feed.RowReader;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.log.BatchAssembler;
+import dev.penstock.replicator.log.EventLimit;
 import dev.penstock.replicator.pgoutput.MalformedMessageException;
 import dev.penstock.replicator.pgoutput.PgOutputDecoder;
 import dev.penstock.replicator.pgoutput.PgOutputMessage;
@@ -22,7 +23,6 @@ import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.TransactionContext;
 import java.nio.charset.StandardCharsets;
-import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +49,7 @@ final class ChangeAssembler {
     private final RelationCache relations;
     private final PartitionIdentities partitions = new PartitionIdentities();
     private final JsonBytes out;
+    private final EventLimit limit;
     private final BatchAssembler batches;
     private final Backfills backfills;
     private final TableVersions versions;
@@ -74,6 +75,7 @@ final class ChangeAssembler {
             Lsn awaitedCommit,
             RelationCache relations,
             JsonBytes out,
+            EventLimit limit,
             BatchAssembler batches,
             Backfills backfills,
             TableVersions versions,
@@ -86,6 +88,7 @@ final class ChangeAssembler {
         this.awaitedCommit = awaitedCommit;
         this.relations = relations;
         this.out = out;
+        this.limit = limit;
         this.batches = batches;
         this.backfills = backfills;
         this.versions = versions;
@@ -132,44 +135,17 @@ final class ChangeAssembler {
         }
     }
 
-    void accept(ChangeFeed feed, long nowNanos) throws SourceFault {
+    void accept(ChangeFeed feed, boolean isOversized, long nowNanos) throws SourceFault {
         try {
-            accept(PgOutputDecoder.decode(feed.bytes(), feed.start(), feed.end()), feed, nowNanos);
+            accept(
+                    isOversized ? feed.oversized() : PgOutputDecoder.decode(feed.bytes(), feed.start(), feed.end()),
+                    feed,
+                    nowNanos);
         } catch (MalformedMessageException e) {
             throw undecodable(e);
         } catch (EventTooLargeException e) {
             throw tooLarge("the shape of a table", e);
         }
-    }
-
-    /** Passes over a context that is too large to be read. Any other message of that size stops the source. */
-    void acceptOversized(ChangeFeed feed) throws SourceFault {
-        String prefix = PgOutputDecoder.prefixOf(feed.bytes(), feed.start(), feed.end())
-                .filter(TransactionContext::isPrefix)
-                .orElseThrow(() -> refuse(feed));
-        if (inTransaction) {
-            ordinal++;
-            context.readOversized(prefix);
-        }
-    }
-
-    /** Fault for a message that is too large, with the known part of it. */
-    private SourceFault refuse(ChangeFeed feed) {
-        String what = "a logical message";
-        try {
-            OptionalInt relation = PgOutputDecoder.relationOf(feed.bytes(), feed.start(), feed.end());
-            if (relation.isPresent()) {
-                Relation table = relations.table(relation.getAsInt()).relation();
-                what = "a change of table " + table.schema() + "." + table.name();
-            }
-        } catch (MalformedMessageException e) {
-            return undecodable(e);
-        }
-        return tooLarge(
-                what,
-                ordinal + 1,
-                feed.oversizedLength() + " bytes as sent, more than can be an event of ",
-                out.limitBytes());
     }
 
     private SourceFault.Retry undecodable(MalformedMessageException e) {
@@ -226,6 +202,7 @@ final class ChangeAssembler {
                 versions.before(refreshed, at, commitMicros, xid, nowNanos);
                 event = refreshed.render(at, commitMicros, xid, change);
             }
+            limit.report(event);
             batches.add(context.addTo(event), nowNanos);
             if (backfills.watches(table.relation().schema(), table.relation().name())) {
                 backfills.keyless().changed(xid, table, change);
@@ -321,24 +298,33 @@ final class ChangeAssembler {
             PgOutputMessage.Logical message, SourcePosition place, long micros, int inXid, long nowNanos)
             throws SourceFault {
         try {
+            if (message.omittedBytes() > 0 && !mayOmit(message)) {
+                throw new EventTooLargeException(out.limitBytes());
+            }
             byte[] record = MessageRenderer.logical(message, out);
-            EventSubject subject = EventSubject.message(message.prefix());
             QueueMessage queue = QueueMessage.of(message);
-            batches.add(
-                    context.addTo(new ChangeEvent.Builder(place, Action.MESSAGE, subject)
-                            .commitMicros(micros)
-                            .xid(inXid)
-                            .keyHash(queue.keyHash())
-                            .record(record)
-                            .sendOptions(queue.options())
-                            .build()),
-                    nowNanos);
+            ChangeEvent event = new ChangeEvent.Builder(place, Action.MESSAGE, EventSubject.message(message.prefix()))
+                    .commitMicros(micros)
+                    .xid(inXid)
+                    .keyHash(queue.keyHash())
+                    .record(record)
+                    .unparsed(MessageRenderer.marks(message))
+                    .sendOptions(queue.options())
+                    .build();
+            limit.report(event);
+            batches.add(context.addTo(event), nowNanos);
         } catch (EventTooLargeException e) {
-            // A context never stops the source. The changes after it have the mark too_large.
-            if (!TransactionContext.isPrefix(message.prefix())) {
+            if (message.end() > message.start() && mayOmit(message)) {
+                addMessage(message.withoutContent(), place, micros, inXid, nowNanos);
+            } else if (!TransactionContext.isPrefix(message.prefix())) {
                 throw tooLarge("the logical message at " + message.lsn(), e);
             }
         }
+    }
+
+    /** A context that is too large is no event, and never stops the source. The changes after it have the mark too_large. */
+    private boolean mayOmit(PgOutputMessage.Logical message) {
+        return !TransactionContext.isPrefix(message.prefix()) && limit.omitsValues();
     }
 
     /** Counts one more event of the transaction; true if the log does not have it yet. */
@@ -363,16 +349,13 @@ final class ChangeAssembler {
     }
 
     private SourceFault.Stop tooLarge(String what, EventTooLargeException e) {
-        return tooLarge(what, ordinal, "larger than ", e.limitBytes());
-    }
-
-    private SourceFault.Stop tooLarge(String what, long event, String size, int limitBytes) {
+        String cause = what + ", in the transaction committed at " + commitLsn + " (event " + ordinal
+                + "), is larger than " + e.limitBytes() + " bytes as rendered";
         return new SourceFault.Stop(
                 SourceFault.TOO_LARGE,
-                what + ", in the transaction committed at " + commitLsn + " (event " + event + "), is " + size
-                        + limitBytes
-                        + " bytes as rendered; nothing is skipped: raise the limit of one event if it is below 16 MiB, or "
-                        + wayOn());
+                limit.omitsValues()
+                        ? cause + " even without its values; nothing is skipped: " + wayOn(ordinal)
+                        : cause + "; nothing is skipped: " + EventLimit.REMEDY + ", and it continues here");
     }
 
     /** Adds the remedy to a change that Postgres failed to send: it belongs to the current transaction. */
@@ -381,12 +364,16 @@ final class ChangeAssembler {
                 ? new SourceFault.Stop(
                         unsendable.code(),
                         unsendable.getMessage() + ", in the transaction committed at " + commitLsn
-                                + "; nothing is skipped: " + wayOn())
+                                + "; nothing is skipped: " + wayOn(ordinal + 1))
                 : unsendable;
     }
 
-    private String wayOn() {
-        return "leave the whole transaction out, and accept that gap: SELECT pg_replication_slot_advance('" + slot
-                + "', '" + new Lsn(commitLsn.value() + 1) + "')";
+    /** @param earlier how many changes of the transaction precede the one that fails */
+    private String wayOn(long earlier) {
+        String lost = earlier > 0
+                ? "the log has the earlier changes of this transaction, which the gap will name and which a copy in Postgres rolls back. To go on without this change and the rest of the transaction"
+                : "to go on without this transaction";
+        return lost + ", run this and accept the gap: SELECT pg_replication_slot_advance('" + slot + "', '"
+                + new Lsn(commitLsn.value() + 1) + "')";
     }
 }

@@ -31,15 +31,12 @@ final class CurrentContext {
         if (!isSetBy(message.prefix())) {
             return true;
         }
-        set(message.prefix(), ContextRenderer.render(message.bytes(), message.start(), message.end()));
+        set(
+                message.prefix(),
+                message.omittedBytes() > 0
+                        ? ContextRenderer.Refusal.TOO_LARGE.stored()
+                        : ContextRenderer.render(message.bytes(), message.start(), message.end()));
         return !message.prefix().equals(TransactionContext.PREFIX);
-    }
-
-    /** Takes note of a transactional message that is too large to be read. */
-    void readOversized(String prefix) {
-        if (isSetBy(prefix)) {
-            set(prefix, ContextRenderer.Refusal.TOO_LARGE.stored());
-        }
     }
 
     ChangeEvent addTo(ChangeEvent event) {

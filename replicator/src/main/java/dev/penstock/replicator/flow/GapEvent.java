@@ -1,9 +1,12 @@
 package dev.penstock.replicator.flow;
 
 import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.replicator.render.MessageRenderer;
 import dev.penstock.storage.json.EventTooLargeException;
 import dev.penstock.storage.json.JsonBytes;
+import dev.penstock.storage.json.JsonOutput;
+import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventBatch;
@@ -11,6 +14,7 @@ import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceState;
+import java.util.Optional;
 
 /** Event that marks missing changes in the log, in a batch of its own. */
 final class GapEvent {
@@ -25,10 +29,23 @@ final class GapEvent {
         return gap.code() + ": " + gap.getMessage() + cut;
     }
 
-    /** @param wallMicros current time, microseconds since 1970 UTC */
-    static EventBatch batch(SourceState state, SourceFault.Gap gap, long wallMicros, JsonBytes out)
+    /**
+     * @param incomplete the stored events of a transaction that the gap cuts off
+     * @param wallMicros current time, microseconds since 1970 UTC
+     */
+    static EventBatch batch(
+            SourceState state,
+            SourceFault.Gap gap,
+            Optional<ReplicatedLog.OffsetRange> incomplete,
+            long wallMicros,
+            JsonBytes out)
             throws EventTooLargeException {
-        byte[] record = MessageRenderer.gap(gap.from().toString(), gap.to().toString(), reason(state, gap), out);
+        Optional<JsonSlice> offsets = incomplete.map(range -> JsonOutput.object()
+                .put("first_offset", range.first())
+                .put("last_offset", range.last())
+                .finish());
+        byte[] record =
+                MessageRenderer.gap(gap.from().toString(), gap.to().toString(), reason(state, gap), offsets, out);
         EventBatch.Builder batch = new EventBatch.Builder(state.name(), state.database(), state.last());
         batch.add(new ChangeEvent.Builder(position(state), Action.GAP, EventSubject.SOURCE)
                 .commitMicros(wallMicros)

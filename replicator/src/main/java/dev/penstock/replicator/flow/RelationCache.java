@@ -5,6 +5,7 @@ import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession;
 import dev.penstock.replicator.feed.SourceSession.KeyFacts;
 import dev.penstock.replicator.feed.SourceSession.NamedTable;
+import dev.penstock.replicator.log.EventLimit;
 import dev.penstock.replicator.pgoutput.MalformedMessageException;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.pgoutput.TypeDefinition;
@@ -40,6 +41,7 @@ final class RelationCache {
     private final SourceSession session;
     private final NumberForms forms;
     private final JsonBytes out;
+    private final EventLimit limit;
     private final Map<Integer, TableRenderer> tables = new HashMap<>();
     private final Map<Integer, TypeDefinition> types = new HashMap<>();
     private final Map<Integer, Unseen> unseen = new HashMap<>();
@@ -64,7 +66,8 @@ final class RelationCache {
     /** Relation of a transaction that the catalog did not show: its new types and keys are unknown. */
     private record Unseen(Relation relation, int xid) {}
 
-    RelationCache(SourceSession session, NumberForms forms, JsonBytes out) {
+    RelationCache(SourceSession session, NumberForms forms, JsonBytes out, EventLimit limit) {
+        this.limit = limit;
         this.session = session;
         this.forms = forms;
         this.out = out;
@@ -108,7 +111,10 @@ final class RelationCache {
 
     private void build(Relation relation) throws SourceFault, EventTooLargeException {
         KeyFacts key = session.keys(relation).orElse(NO_KEY);
-        tables.put(relation.oid(), new TableRenderer(relation, key.primaryKey(), key.deferrable(), types, forms, out));
+        tables.put(
+                relation.oid(),
+                new TableRenderer(relation, key.primaryKey(), key.deferrable(), types, forms, out)
+                        .omittingIf(limit::omitsValues));
         mark(composed, relation, relation.columns().stream().anyMatch(column -> hasAttributes(column.type())));
         mark(partitioned, relation, key.partitioned());
     }

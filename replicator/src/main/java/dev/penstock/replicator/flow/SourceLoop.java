@@ -6,6 +6,7 @@ import dev.penstock.replicator.feed.SourceProbe;
 import dev.penstock.replicator.feed.SourceServer;
 import dev.penstock.replicator.feed.SourceSession;
 import dev.penstock.replicator.flow.SourceStatus.State;
+import dev.penstock.replicator.log.EventLimit;
 import dev.penstock.replicator.log.Outcomes;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.json.EventTooLargeException;
@@ -222,7 +223,8 @@ final class SourceLoop {
     private long connect(long nowNanos) throws SourceFault {
         Optional<SourceState> state = log.state();
         if (state.isPresent() && state.get().phase() == SourceState.Phase.STOPPED) {
-            stopped(state.get().stopReason());
+            board.stoppedByGap(state.get().stopReason());
+            phase = Phase.STOPPED;
             return CHECK_NANOS;
         }
         // A connection would report that all is well, until its first event is refused. A slot is created all the same.
@@ -310,11 +312,17 @@ final class SourceLoop {
      * decides the response.
      */
     private long checkRetry() {
-        if (gapRequest.get() == null || closing) {
+        if (closing || (gapRequest.get() == null && !mayOmitNow())) {
             return CHECK_NANOS;
         }
         phase = Phase.CONNECT;
         return 0;
+    }
+
+    /** A source that has stopped before the end of an upgrade may leave out values after it. */
+    private boolean mayOmitNow() {
+        return status().detail().contains(EventLimit.REMEDY)
+                && EventLimit.of(config, log).omitsValues();
     }
 
     private long accept() throws SourceFault {
@@ -446,7 +454,12 @@ final class SourceLoop {
             return 0;
         }
         try {
-            EventBatch batch = GapEvent.batch(state.get(), gap, clock.millis() * 1000, out);
+            EventBatch batch = GapEvent.batch(
+                    state.get(),
+                    gap,
+                    state.get().endsTransaction() ? Optional.empty() : log.lastTransaction(),
+                    clock.millis() * 1000,
+                    out);
             CompletableFuture<ReplicatedLog.AppendOutcome> outcome = log.stop(GapEvent.reason(state.get(), gap), batch);
             Outcomes.wake(outcome, wake);
             stopping = outcome;
@@ -455,19 +468,6 @@ final class SourceLoop {
         } catch (EventTooLargeException e) {
             throw new IllegalStateException("expected a gap event to be small", e);
         }
-    }
-
-    private void stopped(String reason) {
-        int colon = reason.indexOf(": ");
-        String code = colon > 0 ? reason.substring(0, colon) : "gap";
-        board.state(State.STOPPED, code, remedy(colon > 0 ? reason.substring(colon + 2) : reason));
-        phase = Phase.STOPPED;
-    }
-
-    private static String remedy(String what) {
-        return what
-                + ". Changes may be missing from here on; the source stays stopped until an operator runs 'penstock sources"
-                + " resync', which reads all rows again, or 'penstock sources accept-gap', which goes on without them";
     }
 
     /** Also ends the builders of documents. */

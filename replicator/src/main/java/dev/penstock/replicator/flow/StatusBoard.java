@@ -61,6 +61,17 @@ final class StatusBoard {
         state(SourceStatus.State.CONNECTING, CONNECTING, NOT_YET);
     }
 
+    /** @param reason as the log has it: the code, a colon and the cause */
+    void stoppedByGap(String reason) {
+        int colon = reason.indexOf(": ");
+        state(
+                SourceStatus.State.STOPPED,
+                colon > 0 ? reason.substring(0, colon) : "gap",
+                (colon > 0 ? reason.substring(colon + 2) : reason)
+                        + ". Changes may be missing from here on; the source stays stopped until an operator runs 'penstock sources"
+                        + " resync', which reads all rows again, or 'penstock sources accept-gap', which goes on without them");
+    }
+
     /** Changes the state, and keeps the positions. */
     void state(SourceStatus.State state, String code, String detail) {
         SourceStatus was = status;

@@ -8,6 +8,7 @@ import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceServer;
 import dev.penstock.replicator.feed.SourceSession;
 import dev.penstock.replicator.log.BatchAssembler;
+import dev.penstock.replicator.log.EventLimit;
 import dev.penstock.replicator.log.PendingAppends;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.replicator.versions.TableVersions;
@@ -81,6 +82,7 @@ final class StreamingRun {
             Runnable wake,
             long nowNanos) {
         SourceConfig.Limits limits = config.limits();
+        EventLimit eventLimit = EventLimit.of(config, log);
         this.state = opened.state();
         this.omissions = new AcceptedOmissions(state, opened.walEnd());
         this.log = log;
@@ -102,7 +104,7 @@ final class StreamingRun {
                 pendingAppends,
                 versions,
                 config.numbers(),
-                limits.maxEventBytes(),
+                eventLimit,
                 wake,
                 nowNanos);
         this.documents = new DocumentBuilders(
@@ -118,8 +120,9 @@ final class StreamingRun {
                 state.epoch(),
                 state.last(),
                 opened.resentCommit(),
-                new RelationCache(session, config.numbers(), out),
+                new RelationCache(session, config.numbers(), out, eventLimit),
                 out,
+                eventLimit,
                 batches,
                 backfills,
                 versions,
@@ -287,12 +290,10 @@ final class StreamingRun {
             }
             taken++;
             lastMessageNanos = nowNanos;
-            if (arrival == ChangeFeed.Arrival.DATA) {
+            if (arrival == ChangeFeed.Arrival.DATA || arrival == ChangeFeed.Arrival.OVERSIZED) {
                 gotData = true;
                 caughtUp = false;
-                changes.accept(feed, nowNanos);
-            } else if (arrival == ChangeFeed.Arrival.OVERSIZED) {
-                changes.acceptOversized(feed);
+                changes.accept(feed, arrival == ChangeFeed.Arrival.OVERSIZED, nowNanos);
             } else if (arrival == ChangeFeed.Arrival.UNPUBLISHED) {
                 requireAccepted(nowNanos);
             } else {

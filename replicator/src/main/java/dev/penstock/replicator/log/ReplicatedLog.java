@@ -3,6 +3,7 @@ package dev.penstock.replicator.log;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.EventBatch;
+import dev.penstock.storage.model.LargeValues;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.SourcePosition;
@@ -10,6 +11,7 @@ import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableVersion;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -87,6 +89,18 @@ public interface ReplicatedLog {
 
     /** Records the tables that the publication has or had, {@code schema.table} each, for the next leader. */
     CompletableFuture<Outcome> recordTables(List<String> publishedTables);
+
+    /** As applied on this node. */
+    LargeValues largeValues();
+
+    /** Notes the columns whose values an event lacks, with their sizes. Nobody waits for the outcome. From any thread. */
+    void recordOmissions(String table, Map<String, Long> sizes);
+
+    /** The first and the last offset of some events, as clients write them. */
+    record OffsetRange(String first, String last) {}
+
+    /** Returns the offsets that the log has of its last transaction, unless retention has deleted all of them. */
+    Optional<OffsetRange> lastTransaction();
 
     /** Backfills of the source as applied on this node, by id, finished ones included. */
     List<BackfillState> backfills();

@@ -3,8 +3,6 @@ package dev.penstock.replicator.pgoutput;
 import dev.penstock.storage.model.Lsn;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalInt;
 
 /**
  * Decodes pgoutput, protocol version 1 without streaming, from the payload of replication messages. Stateless; throws
@@ -23,29 +21,6 @@ public final class PgOutputDecoder {
 
     public static long postgresMicros(long unixMicros) {
         return unixMicros - POSTGRES_EPOCH_MICROS;
-    }
-
-    /** Relation of a row message, read from its beginning; empty for other messages. */
-    public static OptionalInt relationOf(byte[] bytes, int from, int to) throws MalformedMessageException {
-        WireReader in = new WireReader(bytes, from, to);
-        byte tag = in.u8("the message's tag");
-        return tag == 'I' || tag == 'U' || tag == 'D'
-                ? OptionalInt.of(in.i32("a relation's oid"))
-                : OptionalInt.empty();
-    }
-
-    /** Returns the prefix of a logical message from its first bytes. It is empty for other messages, and if the bytes end within it. */
-    public static Optional<String> prefixOf(byte[] bytes, int from, int to) {
-        WireReader in = new WireReader(bytes, from, to);
-        try {
-            if (in.u8("the message's tag") != 'M') {
-                return Optional.empty();
-            }
-            in.skip(1 + Long.BYTES, "the message's flags and LSN");
-            return Optional.of(in.string("a prefix"));
-        } catch (MalformedMessageException longerPrefix) {
-            return Optional.empty();
-        }
     }
 
     public static PgOutputMessage decode(byte[] bytes, int from, int to) throws MalformedMessageException {

@@ -41,7 +41,19 @@ public sealed interface PgOutputMessage
 
     record Truncate(int[] relations) implements PgOutputMessage {}
 
-    /** @param lsn start of the message's own record */
-    record Logical(boolean transactional, Lsn lsn, String prefix, byte[] bytes, int start, int end)
-            implements PgOutputMessage {}
+    /**
+     * @param lsn start of the message's own record
+     * @param omittedBytes the size of a content that is left out, or else 0
+     */
+    record Logical(boolean transactional, Lsn lsn, String prefix, byte[] bytes, int start, int end, int omittedBytes)
+            implements PgOutputMessage {
+
+        public Logical(boolean transactional, Lsn lsn, String prefix, byte[] bytes, int start, int end) {
+            this(transactional, lsn, prefix, bytes, start, end, 0);
+        }
+
+        public Logical withoutContent() {
+            return new Logical(transactional, lsn, prefix, bytes, start, start, omittedBytes + end - start);
+        }
+    }
 }

@@ -5,11 +5,14 @@ import java.util.Arrays;
 /** Column values of one row image, as ranges of the message's bytes. Valid until somebody changes these bytes. */
 public final class Tuple {
 
-    private static final int NULL = -1;
-    private static final int UNCHANGED = -2;
+    static final int NULL = -1;
+    static final int UNCHANGED = -2;
+
+    /** The length of an omitted value is this minus its size. */
+    static final int OMITTED = -3;
 
     private final byte[] bytes;
-    /** Start and length of each column; a negative length is NULL or UNCHANGED. */
+    /** Start and length of each column; a negative length is NULL, UNCHANGED, or that of an omitted value. */
     private final int[] ranges;
 
     Tuple(byte[] bytes, int[] ranges) {
@@ -70,6 +73,24 @@ public final class Tuple {
         return ranges[2 * column + 1] == UNCHANGED;
     }
 
+    /** True for a value that was too large to be kept in memory, and of which only the size is known. */
+    public boolean isOmitted(int column) {
+        return ranges[2 * column + 1] <= OMITTED;
+    }
+
+    /** Returns the size of a value's text, also if it is omitted. */
+    public int textBytes(int column) {
+        return isOmitted(column) ? OMITTED - ranges[2 * column + 1] : end(column) - start(column);
+    }
+
+    public long textBytes() {
+        long sum = 0;
+        for (int i = 0; i < size(); i++) {
+            sum += textBytes(i);
+        }
+        return sum;
+    }
+
     public int start(int column) {
         return ranges[2 * column];
     }
@@ -97,10 +118,10 @@ public final class Tuple {
         return new Tuple(both, merged);
     }
 
-    /** True if the column is null in both, or has the same text. */
+    /** True if the column is null in both, or is known to have the same text. */
     public boolean sameValue(int column, Tuple other) {
         int length = ranges[2 * column + 1];
-        if (length != other.ranges[2 * column + 1]) {
+        if (length != other.ranges[2 * column + 1] || isOmitted(column)) {
             return false;
         }
         return length <= 0

@@ -1,6 +1,10 @@
 package dev.penstock.replicator.postgres;
 
+import dev.penstock.replicator.pgoutput.BoundedTuple;
 import dev.penstock.replicator.pgoutput.Tuple;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Arrays;
 
 /** Parses rows in COPY's text form: fields between tabs, {@code \\N} for null, backslash escapes. Pure. */
 final class CopyText {
@@ -33,6 +37,43 @@ final class CopyText {
                     "expected " + columns + " fields in a row of COPY, but it has more or fewer");
         }
         return Tuple.of(line, ranges);
+    }
+
+    /** Reads a line that is too large for memory, and omits its largest values. */
+    static Tuple largeRow(InputStream line) throws IOException {
+        BoundedTuple row = new BoundedTuple();
+        byte[] part = new byte[64 << 10];
+        byte[] field = new byte[BoundedTuple.MAX_BYTES];
+        int length = 0;
+        boolean escaped = false;
+        for (int count = line.read(part); count > 0; count = line.read(part)) {
+            for (int i = 0; i < count; i++) {
+                byte b = part[i];
+                if (escaped && b == 'N') {
+                    length = -1;
+                } else if (b == '\t' || b == '\n') {
+                    add(field, length, row);
+                    length = 0;
+                } else if (escaped || b != '\\') {
+                    if (length < field.length) {
+                        field[length] = escaped ? meant(b) : b;
+                    }
+                    length++;
+                }
+                escaped = !escaped && b == '\\';
+            }
+        }
+        return row.build();
+    }
+
+    private static void add(byte[] field, int length, BoundedTuple row) {
+        if (length < 0) {
+            row.addNull();
+        } else if (length > field.length) {
+            row.addOmitted(length);
+        } else {
+            row.add(Arrays.copyOf(field, length));
+        }
     }
 
     /** Writes the field to the index {@code length}, which is not after its own. */

@@ -4,6 +4,7 @@ import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.RowReader;
 import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.pgoutput.BoundedTuple;
 import dev.penstock.replicator.pgoutput.Tuple;
 import dev.penstock.storage.model.TableName;
 import java.io.ByteArrayOutputStream;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.function.Predicate;
 
@@ -57,6 +59,7 @@ final class HeldRows {
                 connection.setNetworkTimeout(Runnable::run, MAX_COPY_MILLIS);
                 String cursor = declare(
                         statement,
+                        table.relation().columns().size(),
                         PgRowReader.rest(name, table, request)
                                 + (table.rowFilter().isEmpty() ? "" : " and (" + table.rowFilter() + ")"));
                 return Optional.of(new RowReader.Rows(
@@ -78,30 +81,48 @@ final class HeldRows {
         }
     }
 
-    private String declare(Statement statement, String select) throws SQLException, BackfillRefused {
+    private String declare(Statement statement, int columns, String select) throws SQLException {
         String cursor = SqlFaults.quoted(UUID.randomUUID().toString());
         statement.execute("set local statement_timeout = " + MAX_COPY_MILLIS);
+        long bytes;
         try (ResultSet largest = statement.executeQuery(
                 "select pg_catalog.max(pg_catalog.octet_length(cast(r.* as text))) from (" + select + ") r")) {
             largest.next();
-            long bytes = largest.getLong(1);
-            if (bytes > PendingFrame.MAX_BYTES) {
-                throw new BackfillRefused("a row has " + bytes + " bytes, more than the limit of "
-                        + PendingFrame.MAX_BYTES + "; take its large columns out of the publication");
-            }
-            fetchSizes.put(cursor, Math.max(1, FETCH_BYTES / (bytes + 1)));
+            bytes = largest.getLong(1);
         }
-        statement.execute("declare " + cursor + " no scroll cursor with hold for " + select);
+        fetchSizes.put(cursor, Math.max(1, FETCH_BYTES / (bytes + 1)));
+        statement.execute("declare " + cursor + " no scroll cursor with hold for "
+                + (bytes > PendingFrame.MAX_BYTES ? withoutLargestValues(select, columns) : select));
         return cursor;
+    }
+
+    /** The driver reads a whole row into memory, so the server replaces the largest values by null, and adds an array of their sizes. */
+    private static String withoutLargestValues(String select, int columns) {
+        StringJoiner names = new StringJoiner(", ");
+        StringJoiner sizes = new StringJoiner(", ");
+        StringJoiner kept = new StringJoiner(", ");
+        for (int i = 1; i <= columns; i++) {
+            names.add("c" + i);
+            sizes.add("pg_catalog.octet_length(pg_catalog.format('%s', c" + i + "))");
+            kept.add("case when sizes[" + i + "] <= largest then c" + i + " end");
+        }
+        return "select " + kept + ", sizes from (" + select + ") r(" + names + "), lateral (select array[" + sizes
+                + "] as sizes offset 0) s, lateral (select coalesce(pg_catalog.max(size), 0) as largest from (select size,"
+                + " pg_catalog.sum(size) over (order by size) as total from pg_catalog.unnest(sizes) size) t where total <= "
+                + BoundedTuple.MAX_BYTES + ") l";
     }
 
     RowReader.Rows fetch(RowReader.Rows held, int maxRows) throws SQLException, SourceFault {
         long wanted = Math.min(maxRows, fetchSizes.getOrDefault(held.end(), 1L));
         List<Tuple> tuples = new ArrayList<>();
+        int columns = held.relation().columns().size();
         try (Statement statement = reader.connection().createStatement()) {
             try (ResultSet row = statement.executeQuery("fetch " + wanted + " from " + held.end())) {
                 while (row.next()) {
-                    tuples.add(tuple(row, held.relation().columns().size()));
+                    tuples.add(
+                            row.getMetaData().getColumnCount() > columns
+                                    ? largeTuple(row, columns)
+                                    : tuple(row, columns));
                 }
             }
             if (tuples.size() < wanted) {
@@ -124,6 +145,22 @@ final class HeldRows {
             ranges[2 * i + 1] = text == null ? -1 : bytes.size() - ranges[2 * i];
         }
         return Tuple.of(bytes.toByteArray(), ranges);
+    }
+
+    private static Tuple largeTuple(ResultSet row, int columns) throws SQLException {
+        Integer[] sizes = (Integer[]) row.getArray(columns + 1).getArray();
+        BoundedTuple tuple = new BoundedTuple();
+        for (int i = 0; i < columns; i++) {
+            String text = row.getString(i + 1);
+            if (text != null) {
+                tuple.add(text.getBytes(StandardCharsets.UTF_8));
+            } else if (sizes[i] > 0) {
+                tuple.addOmitted(sizes[i]);
+            } else {
+                tuple.addNull();
+            }
+        }
+        return tuple.build();
     }
 
     void close() {

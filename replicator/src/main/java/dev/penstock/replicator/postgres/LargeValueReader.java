@@ -1,7 +1,6 @@
 package dev.penstock.replicator.postgres;
 
 import dev.penstock.replicator.feed.BackfillRefused;
-import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.pgoutput.MalformedMessageException;
 import dev.penstock.replicator.pgoutput.Relation;
@@ -15,17 +14,12 @@ import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.TableVersion;
 import java.io.ByteArrayOutputStream;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,11 +31,6 @@ public final class LargeValueReader implements AutoCloseable {
     /** The limit of an event. */
     public static final int MAX_BYTES = 16 << 20;
 
-    /** A commit is sent a moment before other sessions see it. */
-    private static final int MOST_SNAPSHOTS = 50;
-
-    private static final long BETWEEN_SNAPSHOTS_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-
     /** @param json by the names that the event has; empty if the values have more bytes than were asked for */
     public record Values(long bytes, Map<String, JsonSlice> json) {}
 
@@ -52,7 +41,6 @@ public final class LargeValueReader implements AutoCloseable {
     private final NumberForms numbers;
     private final SourceTableReader reader;
     private final Map<Integer, Present> byVersion = new HashMap<>();
-    private @Nullable Snapshot seen;
 
     public LargeValueReader(PgSettings settings, NumberForms numbers) throws SourceFault {
         this.settings = settings;
@@ -63,7 +51,7 @@ public final class LargeValueReader implements AutoCloseable {
     /** Returns nothing if the row, a column of its key or its table is gone. A column that was dropped is left out. */
     public Optional<Values> read(ChangeEvent update, TableVersion version, long maxBytes)
             throws SourceFault, Unreadable {
-        awaitVisible(update.xid());
+        reader.awaitVisible(update.xid());
         Present table = present(version);
         Map<String, JsonSlice> key = JsonSlice.of(update.key()).members();
         Map<String, String> keyNames = table == null ? Map.of() : presentNames(key.keySet(), version, table);
@@ -85,23 +73,6 @@ public final class LargeValueReader implements AutoCloseable {
                 ? Optional.empty()
                 : Optional.of(
                         new Values(found.bytes(), found.bytes() > maxBytes ? Map.of() : rendered(table, names, found)));
-    }
-
-    private void awaitVisible(int xid) throws SourceFault {
-        for (int i = 0; seen == null || !seen.sees(xid); i++) {
-            if (i == MOST_SNAPSHOTS) {
-                throw new SourceFault.Retry(
-                        "not_visible", "a commit is not visible yet, as when it waits for a standby");
-            }
-            LockSupport.parkNanos(i == 0 ? 0 : BETWEEN_SNAPSHOTS_NANOS);
-            try (Statement statement = reader.connection().createStatement();
-                    ResultSet row = statement.executeQuery("select cast(pg_catalog.pg_current_snapshot() as text)")) {
-                row.next();
-                seen = Snapshot.parse(row.getString(1));
-            } catch (SQLException e) {
-                throw SqlFaults.of(e, settings, "taking a snapshot");
-            }
-        }
     }
 
     private @Nullable Present present(TableVersion version) throws SourceFault, Unreadable {

@@ -1,7 +1,9 @@
 package dev.penstock.replicator.postgres;
 
+import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.reflect.Field;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
@@ -23,13 +25,15 @@ import org.postgresql.jdbc.PgConnection;
 final class PendingFrame {
 
     /**
-     * Limit of a message: far above the source of one event (16 MiB), since an update with its whole old row has every
+     * Limit of a message that is held in memory: far above the source of one event (16 MiB), since an update with its whole old row has every
      * value twice and nested arrays double their escapes; far below a node's heap.
      */
     static final int MAX_BYTES = 64 << 20;
 
     /** Type and length, which includes itself. */
     private static final int HEADER = 1 + Integer.BYTES;
+
+    private static final int PART_BYTES = 64 << 10;
 
     private final PGStream stream;
     private final VisibleBufferedInputStream input;
@@ -107,20 +111,48 @@ final class PendingFrame {
         return header.getInt() - Integer.BYTES;
     }
 
-    /** First bytes of the content. */
-    byte[] head(int length) throws IOException {
-        byte[] head = new byte[length];
-        if (input.ensureBytes(HEADER + length)) {
-            System.arraycopy(input.getBuffer(), input.getIndex() + HEADER, head, 0, length);
-        }
-        return head;
+    /** Is told that more of a large message has arrived. */
+    interface Progress {
+        void made() throws IOException;
     }
 
-    /** Reads past the next copy data, whose content has this length, without keeping it. */
-    void discard(int length) throws IOException {
-        byte[] part = new byte[64 << 10];
-        for (long left = (long) HEADER + length; left > 0; left -= part.length) {
-            stream.receive(part, 0, (int) Math.min(left, part.length));
+    /** Returns the content of the next copy data, which has this length. The caller must read all of it. */
+    InputStream content(int length, Progress progress) throws IOException {
+        stream.skip(HEADER);
+        return new BufferedInputStream(new Content(length, progress), PART_BYTES);
+    }
+
+    private final class Content extends InputStream {
+
+        private final Progress progress;
+        private final byte[] skipped = new byte[PART_BYTES];
+        private int left;
+
+        Content(int length, Progress progress) {
+            this.left = length;
+            this.progress = progress;
+        }
+
+        @Override
+        public int read() throws IOException {
+            return read(skipped, 0, 1) < 0 ? -1 : skipped[0] & 0xff;
+        }
+
+        @Override
+        public int read(byte[] into, int from, int length) throws IOException {
+            if (left == 0) {
+                return -1;
+            }
+            int count = Math.min(Math.min(length, PART_BYTES), left);
+            stream.receive(into, from, count);
+            left -= count;
+            progress.made();
+            return count;
+        }
+
+        @Override
+        public long skip(long count) throws IOException {
+            return Math.max(0, read(skipped, 0, (int) Math.min(count, PART_BYTES)));
         }
     }
 }

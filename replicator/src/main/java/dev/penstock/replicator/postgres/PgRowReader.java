@@ -346,38 +346,34 @@ final class PgRowReader implements RowReader {
     }
 
     /** Copies rows into the list; true if it received all. */
-    private static boolean copy(Connection connection, String sql, int maxRows, List<Tuple> into)
-            throws SQLException, BackfillRefused {
+    private static boolean copy(Connection connection, String sql, int maxRows, List<Tuple> into) throws SQLException {
         CopyOut copy = connection
                 .unwrap(PGConnection.class)
                 .getCopyAPI()
                 .copyOut("copy (" + sql + ") to stdout" + encoding(connection));
         PendingFrame pending = PendingFrame.of(connection);
         long bytes = 0;
-        byte[] line = nextLine(copy, pending);
-        while (line != null) {
-            into.add(CopyText.row(line, copy.getFieldCount()));
-            bytes += line.length;
+        for (Tuple row = nextRow(copy, pending); row != null; row = nextRow(copy, pending)) {
+            into.add(row);
+            bytes += row.textBytes() + row.size();
             if (bytes >= MAX_BYTES && into.size() < maxRows) {
                 return false;
             }
-            line = nextLine(copy, pending);
         }
         return true;
     }
 
-    static byte @Nullable [] nextLine(CopyOut copy, PendingFrame pending) throws SQLException, BackfillRefused {
+    static @Nullable Tuple nextRow(CopyOut copy, PendingFrame pending) throws SQLException {
         try {
             int length = pending.oversizedLength();
             if (length > 0) {
-                throw new BackfillRefused(
-                        "a row has " + length + " bytes as sent, more than the limit of " + PendingFrame.MAX_BYTES
-                                + "; nothing is skipped: take such rows out of the backfill by a condition, or its columns out of the publication");
+                return CopyText.largeRow(pending.content(length, () -> {}));
             }
         } catch (IOException e) {
             throw new SQLException("the connection failed during a copy", PSQLState.CONNECTION_FAILURE.getState(), e);
         }
-        return copy.readFromCopy();
+        byte[] line = copy.readFromCopy();
+        return line == null ? null : CopyText.row(line, copy.getFieldCount());
     }
 
     @Override
@@ -448,8 +444,9 @@ final class PgRowReader implements RowReader {
         if ((state.startsWith("42") || isOfValue) && !request.where().isEmpty()) {
             throw new BackfillRefused("the condition on rows of table " + table + " cannot be evaluated: " + reported);
         }
-        if (isOfValue) {
-            // A retry would fail alike: the publication's filter fails on a row, or a type refuses a value.
+        if (isOfValue || SqlFaults.isTooLargeToSend(e)) {
+            // A retry would fail alike: the publication's filter fails on a row, a type refuses a value, or a row is
+            // above 1 GB.
             throw new BackfillRefused("rows of table " + table + " cannot be read: " + reported);
         }
         return SqlFaults.of(e, settings, doing);

@@ -2,14 +2,20 @@ package dev.penstock.replicator.postgres;
 
 import dev.penstock.replicator.feed.ChangeFeed;
 import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.pgoutput.LargeMessages;
+import dev.penstock.replicator.pgoutput.MalformedMessageException;
 import dev.penstock.replicator.pgoutput.PgOutputDecoder;
+import dev.penstock.replicator.pgoutput.PgOutputMessage;
 import dev.penstock.storage.model.Lsn;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.time.Clock;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyDual;
@@ -26,8 +32,8 @@ final class SlotReader implements ChangeFeed {
     /** XLogData: 'w', start, WAL end, send time. */
     private static final int DATA_HEADER = 1 + 3 * Long.BYTES;
 
-    /** Part of an oversized message that is read: enough for its tag, and its relation or the prefix of a context. */
-    private static final int HEAD = 64;
+    /** The server ends a connection that reports nothing for its timeout, also while it sends one large message. */
+    private static final long REPEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** Keepalive: 'k', WAL end, send time, reply requested. */
     private static final int KEEPALIVE_LENGTH = 1 + 2 * Long.BYTES + 1;
@@ -46,7 +52,11 @@ final class SlotReader implements ChangeFeed {
     private final PendingFrame pending;
     private final ArrivalWatch watch;
     private final Clock clock = Clock.systemUTC();
-    private final byte[] status = new byte[STATUS_LENGTH];
+
+    /** The last status. Its first LSNs are 0/0, which the server ignores. */
+    private final byte[] status =
+            ByteBuffer.allocate(STATUS_LENGTH).put((byte) 'r').array();
+
     private byte[] current = {};
     /** Message that arrived behind a warning. */
     private byte @Nullable [] held;
@@ -54,7 +64,8 @@ final class SlotReader implements ChangeFeed {
     private Lsn walEnd = Lsn.ZERO;
     private Lsn unpublishedAt = Lsn.ZERO;
     private boolean replyRequested;
-    private int oversizedLength;
+    private @Nullable PgOutputMessage oversized;
+    private long reportedNanos = System.nanoTime();
     /** True if the last poll found nothing. */
     private boolean quiet;
 
@@ -95,7 +106,7 @@ final class SlotReader implements ChangeFeed {
             return Arrival.NOTHING;
         }
         current = message;
-        if (oversizedLength > 0) {
+        if (oversized != null) {
             return Arrival.OVERSIZED;
         }
         if (message.length >= DATA_HEADER && message[0] == 'w') {
@@ -118,15 +129,12 @@ final class SlotReader implements ChangeFeed {
                 throw new SourceFault.Retry(
                         "connection_lost", "the server ended the stream of slot '" + settings.slot() + "'");
             }
-            if (oversizedLength > 0) {
-                pending.discard(oversizedLength);
-                oversizedLength = 0;
-            }
+            oversized = null;
             if (watch.isWaiting() || !hasArrived()) {
                 return null;
             }
-            oversizedLength = pending.oversizedLength();
-            return oversizedLength > 0 ? pending.head(DATA_HEADER + HEAD) : copy.readFromCopy(false);
+            int length = pending.oversizedLength();
+            return length > 0 ? readOversized(length) : copy.readFromCopy(false);
         } catch (SQLException e) {
             throw SqlFaults.ofReading(e, settings);
         } catch (IOException e) {
@@ -136,6 +144,34 @@ final class SlotReader implements ChangeFeed {
                             + ")",
                     e);
         }
+    }
+
+    /** Returns the header of the message. */
+    private byte[] readOversized(int length) throws IOException, SourceFault {
+        DataInputStream in = new DataInputStream(pending.content(length, this::repeatStatus));
+        byte[] header = in.readNBytes(DATA_HEADER);
+        try {
+            oversized = LargeMessages.read(in);
+        } catch (MalformedMessageException e) {
+            throw new SourceFault.Retry("undecodable", "slot '" + settings.slot() + "': " + e.getMessage(), e);
+        }
+        return header;
+    }
+
+    private void repeatStatus() throws IOException {
+        if (System.nanoTime() - reportedNanos >= REPEAT_NANOS) {
+            try {
+                writeStatus();
+            } catch (SQLException e) {
+                throw new IOException(e.getMessage(), e);
+            }
+        }
+    }
+
+    private void writeStatus() throws SQLException {
+        reportedNanos = System.nanoTime();
+        copy.writeToCopy(status, 0, STATUS_LENGTH);
+        copy.flushCopy();
     }
 
     /** True after the warning with which a server from 18 on leaves out what it finds no publication for. */
@@ -184,8 +220,8 @@ final class SlotReader implements ChangeFeed {
     }
 
     @Override
-    public int oversizedLength() {
-        return oversizedLength;
+    public PgOutputMessage oversized() {
+        return Objects.requireNonNull(oversized);
     }
 
     @Override
@@ -218,8 +254,7 @@ final class SlotReader implements ChangeFeed {
                 .putLong(PgOutputDecoder.postgresMicros(clock.millis() * 1000))
                 .put((byte) (ping ? 1 : 0));
         try {
-            copy.writeToCopy(status, 0, STATUS_LENGTH);
-            copy.flushCopy();
+            writeStatus();
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "reporting to slot '" + settings.slot() + "'");
         }

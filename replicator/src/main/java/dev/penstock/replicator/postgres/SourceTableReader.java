@@ -1,11 +1,13 @@
 package dev.penstock.replicator.postgres;
 
+import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.storage.model.TableName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,6 +18,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -113,8 +117,14 @@ public final class SourceTableReader implements AutoCloseable {
             order by a.attnum
             """;
 
+    /** A commit is sent a moment before other sessions see it. */
+    private static final int MOST_SNAPSHOTS = 50;
+
+    private static final long BETWEEN_SNAPSHOTS_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
     private final PgSettings settings;
     private final Connection connection;
+    private @Nullable Snapshot seen;
 
     public SourceTableReader(PgSettings settings) throws SourceFault {
         this.settings = settings;
@@ -220,6 +230,24 @@ public final class SourceTableReader implements AutoCloseable {
                 return OptionalLong.empty();
             }
             throw SqlFaults.of(e, settings, "looking up keys");
+        }
+    }
+
+    /** Waits a moment until this connection sees what a transaction has committed. */
+    public void awaitVisible(int xid) throws SourceFault {
+        for (int i = 0; seen == null || !seen.sees(xid); i++) {
+            if (i == MOST_SNAPSHOTS) {
+                throw new SourceFault.Retry(
+                        "not_visible", "a commit is not visible yet, as when it waits for a standby");
+            }
+            LockSupport.parkNanos(i == 0 ? 0 : BETWEEN_SNAPSHOTS_NANOS);
+            try (Statement statement = connection.createStatement();
+                    ResultSet row = statement.executeQuery("select cast(pg_catalog.pg_current_snapshot() as text)")) {
+                row.next();
+                seen = Snapshot.parse(row.getString(1));
+            } catch (SQLException e) {
+                throw SqlFaults.of(e, settings, "taking a snapshot");
+            }
         }
     }
 

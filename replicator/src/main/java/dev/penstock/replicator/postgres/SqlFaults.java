@@ -42,7 +42,7 @@ final class SqlFaults {
     static SourceFault ofReading(SQLException error, PgSettings settings) {
         String doing = "reading slot '" + settings.slot() + "'";
         String reported = reported(error);
-        if (reported.contains("invalid memory alloc request size") || reported.contains("string buffer")) {
+        if (isTooLargeToSend(error)) {
             return new SourceFault.Stop(
                     SourceFault.TOO_LARGE,
                     "a change is larger than Postgres itself can send (1 GB as text, of which bytea takes two characters a"
@@ -63,6 +63,11 @@ final class SqlFaults {
                     Lsn.ZERO);
         }
         return of(error, settings, doing);
+    }
+
+    static boolean isTooLargeToSend(SQLException error) {
+        String reported = reported(error);
+        return reported.contains("invalid memory alloc request size") || reported.contains("string buffer");
     }
 
     /** True if the message, without its context, names the publication. Its other words depend on the server's language. */

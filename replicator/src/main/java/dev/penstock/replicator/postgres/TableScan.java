@@ -29,7 +29,10 @@ import java.util.stream.IntStream;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyOut;
 
-/** Reads the rows of published tables as their events would have them, and writes nothing to the database. One thread; calls block. */
+/**
+ * Reads the rows of published tables as their events would have them, and writes nothing to the database. A row that is too large for an
+ * event lacks its largest values. One thread; calls block.
+ */
 public final class TableScan implements AutoCloseable {
 
     private static final int CHUNK_BYTES = 512 << 10;
@@ -152,10 +155,9 @@ public final class TableScan implements AutoCloseable {
             PendingFrame pending = PendingFrame.of(own);
             List<Tuple> tuples = new ArrayList<>();
             long bytes = 0;
-            for (byte[] line = PgRowReader.nextLine(copy, pending);
-                    line != null;
-                    line = PgRowReader.nextLine(copy, pending)) {
-                Tuple row = CopyText.row(line, copy.getFieldCount());
+            for (Tuple row = PgRowReader.nextRow(copy, pending);
+                    row != null;
+                    row = PgRowReader.nextRow(copy, pending)) {
                 tuples.add(row);
                 bytes += weight(row);
                 if (bytes >= CHUNK_BYTES || tuples.size() == maxRows) {
@@ -177,7 +179,8 @@ public final class TableScan implements AutoCloseable {
             throws BackfillRefused {
         try {
             TableRenderer renderer = new TableRenderer(
-                    relation, key.primaryKey(), key.deferrable(), types, forms, new JsonBytes(maxEventBytes));
+                            relation, key.primaryKey(), key.deferrable(), types, forms, new JsonBytes(maxEventBytes))
+                    .omittingIf(() -> true);
             List<ChangeEvent> events = new ArrayList<>(tuples.size());
             for (Tuple tuple : tuples) {
                 events.add(renderer.read(tuple));

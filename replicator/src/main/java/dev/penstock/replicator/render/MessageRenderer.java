@@ -3,10 +3,15 @@ package dev.penstock.replicator.render;
 import dev.penstock.replicator.pgoutput.PgOutputMessage;
 import dev.penstock.storage.json.EventTooLargeException;
 import dev.penstock.storage.json.JsonBytes;
+import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.Omissions;
 import dev.penstock.storage.json.Utf8;
+import dev.penstock.storage.model.ChangeEvent;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
 
 /** Renders events without a row: logical messages and gaps. Pure. */
 public final class MessageRenderer {
@@ -18,6 +23,10 @@ public final class MessageRenderer {
         out.clear();
         ascii("{\"prefix\":", out);
         string(message.prefix(), out);
+        if (message.omittedBytes() > 0) {
+            ascii(",\"transactional\":" + message.transactional() + "}", out);
+            return out.copy(0, out.length());
+        }
         ascii(",\"content\":", out);
         int length = message.end() - message.start();
         out.require(length);
@@ -36,7 +45,22 @@ public final class MessageRenderer {
         return out.copy(0, out.length());
     }
 
-    public static byte[] gap(String fromLsn, String toLsn, String reason, JsonBytes out) throws EventTooLargeException {
+    /** Returns the fragment {@code unparsed}, which says if the content is left out. */
+    public static byte[] marks(PgOutputMessage.Logical message) {
+        if (message.omittedBytes() == 0) {
+            return ChangeEvent.ABSENT;
+        }
+        byte[] omitted = new Omissions(Map.of("content", (long) message.omittedBytes()), Map.of()).written();
+        return ByteBuffer.allocate(2 + omitted.length)
+                .put((byte) '[')
+                .put((byte) ']')
+                .put(omitted)
+                .array();
+    }
+
+    /** @param incomplete the JSON object with the offsets of a transaction that the gap cuts off */
+    public static byte[] gap(String fromLsn, String toLsn, String reason, Optional<JsonSlice> incomplete, JsonBytes out)
+            throws EventTooLargeException {
         out.clear();
         ascii("{\"from_lsn\":", out);
         string(fromLsn, out);
@@ -44,6 +68,9 @@ public final class MessageRenderer {
         string(toLsn, out);
         ascii(",\"reason\":", out);
         string(reason, out);
+        if (incomplete.isPresent()) {
+            ascii(",\"incomplete\":" + incomplete.get().written(), out);
+        }
         ascii("}", out);
         return out.copy(0, out.length());
     }

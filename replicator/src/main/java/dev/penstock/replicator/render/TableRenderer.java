@@ -14,8 +14,10 @@ import dev.penstock.storage.model.SourcePosition;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -28,10 +30,6 @@ public final class TableRenderer {
 
     private static final byte[] NULL = "null".getBytes(StandardCharsets.US_ASCII);
     private static final int[] NO_COLUMNS = {};
-    private static final byte[] NO_NAMES = "[]".getBytes(StandardCharsets.US_ASCII);
-
-    /** Further member of the event's metadata, behind the names of the unparsed columns. */
-    private static final byte[] OMITTED = ",\"changes_omitted\":".getBytes(StandardCharsets.US_ASCII);
 
     private final Relation relation;
     private final JsonBytes out;
@@ -46,8 +44,11 @@ public final class TableRenderer {
     /** Columns of the current event whose value is text, because it did not parse as its type. */
     private final BitSet unparsed = new BitSet();
 
-    /** Columns whose old value does not fit beside the new row. */
-    private final BitSet omitted = new BitSet();
+    /** Sizes of the old values that do not fit beside the new row, by column. */
+    private final Map<String, Long> omittedOld = new LinkedHashMap<>();
+
+    private final OmittedColumns omitted;
+    private BooleanSupplier mayOmit = () -> false;
 
     /** Transaction of the current event; 0 for an existing row, which is as the catalog shows it. */
     private int xid;
@@ -73,7 +74,14 @@ public final class TableRenderer {
             values[i] = TypeRenderers.of(column.type(), types, forms, this::isLater);
         }
         this.hash = new RowKeyHash(relation, keys, names, values, types, forms, this::isLater);
+        this.omitted = new OmittedColumns(relation, keys, names, values, out);
         this.subject = EventSubject.table(relation.schema(), relation.name(), columnNames(relation, keys.shown()));
+    }
+
+    /** @param allowed tells whether a row that is too large loses its largest values; otherwise its rendering fails */
+    public TableRenderer omittingIf(BooleanSupplier allowed) {
+        mayOmit = allowed;
+        return this;
     }
 
     public Relation relation() {
@@ -110,16 +118,25 @@ public final class TableRenderer {
     public ChangeEvent render(SourcePosition at, long commitMicros, int xid, PgOutputMessage.RowChange change)
             throws EventTooLargeException, MalformedMessageException {
         this.xid = xid;
-        if (change instanceof PgOutputMessage.Insert insert) {
-            return insert(at, commitMicros, xid, insert);
+        try {
+            return change(at, commitMicros, change);
+        } catch (EventTooLargeException e) {
+            return omitted.fit(e, mayOmit, i -> holder(i, change), () -> change(at, commitMicros, change));
         }
-        if (change instanceof PgOutputMessage.Update update) {
-            return update(at, commitMicros, xid, update);
-        }
-        return delete(at, commitMicros, xid, (PgOutputMessage.Delete) change);
     }
 
-    private ChangeEvent insert(SourcePosition at, long commitMicros, int xid, PgOutputMessage.Insert change)
+    private ChangeEvent change(SourcePosition at, long commitMicros, PgOutputMessage.RowChange change)
+            throws EventTooLargeException, MalformedMessageException {
+        if (change instanceof PgOutputMessage.Insert insert) {
+            return insert(at, commitMicros, insert);
+        }
+        if (change instanceof PgOutputMessage.Update update) {
+            return update(at, commitMicros, update);
+        }
+        return delete(at, commitMicros, (PgOutputMessage.Delete) change);
+    }
+
+    private ChangeEvent insert(SourcePosition at, long commitMicros, PgOutputMessage.Insert change)
             throws EventTooLargeException, MalformedMessageException {
         Tuple row = fitting(change.row());
         begin();
@@ -140,7 +157,7 @@ public final class TableRenderer {
                 .build();
     }
 
-    private ChangeEvent update(SourcePosition at, long commitMicros, int xid, PgOutputMessage.Update change)
+    private ChangeEvent update(SourcePosition at, long commitMicros, PgOutputMessage.Update change)
             throws EventTooLargeException, MalformedMessageException {
         Tuple row = fitting(change.row());
         Tuple old = change.old() == null ? null : fitting(change.old());
@@ -172,12 +189,12 @@ public final class TableRenderer {
                 .build();
     }
 
-    private ChangeEvent delete(SourcePosition at, long commitMicros, int xid, PgOutputMessage.Delete change)
+    private ChangeEvent delete(SourcePosition at, long commitMicros, PgOutputMessage.Delete change)
             throws EventTooLargeException, MalformedMessageException {
         Tuple old = fitting(change.old());
         begin();
         int[] sent = sent(old, change.oldIsKey());
-        object(old, null, sent);
+        object(old, null, omitted.without(sent));
         int recordEnd = out.length();
         // With an identity index the primary key may be missing: then only the index identifies the row.
         boolean shownKnown = isSent(old, keys.shown());
@@ -203,6 +220,14 @@ public final class TableRenderer {
     public ChangeEvent read(Tuple row) throws EventTooLargeException, MalformedMessageException {
         fitting(row);
         xid = 0;
+        try {
+            return existing(row);
+        } catch (EventTooLargeException e) {
+            return omitted.fit(e, mayOmit, i -> row, () -> existing(row));
+        }
+    }
+
+    private ChangeEvent existing(Tuple row) throws EventTooLargeException {
         begin();
         record(row, null, false);
         int recordEnd = out.length();
@@ -245,23 +270,12 @@ public final class TableRenderer {
     private void begin() {
         out.clear();
         unparsed.clear();
-        omitted.clear();
+        omittedOld.clear();
     }
 
-    /** Called last: the names of omitted columns may not fit unless everything else did. */
     private byte[] unparsedNames() throws EventTooLargeException {
-        if (omitted.isEmpty()) {
-            return unparsed.isEmpty() ? ChangeEvent.ABSENT : names(unparsed::get);
-        }
-        out.clear();
-        if (unparsed.isEmpty()) {
-            out.raw(NO_NAMES);
-        } else {
-            writeNames(unparsed::get);
-        }
-        out.raw(OMITTED);
-        writeNames(omitted::get);
-        return out.copy(0, out.length());
+        byte[] names = unparsed.isEmpty() ? ChangeEvent.ABSENT : names(unparsed::get);
+        return omitted.marked(names, omittedOld, mayOmit);
     }
 
     private Tuple fitting(Tuple tuple) throws MalformedMessageException {
@@ -324,7 +338,14 @@ public final class TableRenderer {
         return known ? old : null;
     }
 
-    /** Renders the new row, and returns the number of omitted columns. */
+    private @Nullable Tuple holder(int i, PgOutputMessage.RowChange change) {
+        if (change instanceof PgOutputMessage.Update update) {
+            return holder(i, update.row(), update.old(), update.oldIsKey());
+        }
+        return change instanceof PgOutputMessage.Insert insert ? insert.row() : ((PgOutputMessage.Delete) change).old();
+    }
+
+    /** Renders the new row, and returns the number of unchanged columns that it lacks. */
     private int record(Tuple row, @Nullable Tuple old, boolean oldIsKey) throws EventTooLargeException {
         int unchanged = 0;
         boolean first = true;
@@ -333,7 +354,7 @@ public final class TableRenderer {
             Tuple holder = holder(i, row, old, oldIsKey);
             if (holder == null) {
                 unchanged++;
-            } else {
+            } else if (!omitted.has(i)) {
                 column(i, holder, first);
                 first = false;
             }
@@ -344,11 +365,6 @@ public final class TableRenderer {
 
     private byte[] names(IntPredicate wanted) throws EventTooLargeException {
         int start = out.length();
-        writeNames(wanted);
-        return out.copy(start, out.length());
-    }
-
-    private void writeNames(IntPredicate wanted) throws EventTooLargeException {
         char before = '[';
         for (int i = 0; i < names.length; i++) {
             if (wanted.test(i)) {
@@ -358,6 +374,7 @@ public final class TableRenderer {
             }
         }
         out.write(']');
+        return out.copy(start, out.length());
     }
 
     private byte[] changes(Tuple row, Tuple old, boolean oldIsKey) throws EventTooLargeException {
@@ -370,7 +387,7 @@ public final class TableRenderer {
                     column(i, old, false);
                 } catch (EventTooLargeException tooLittleRoom) {
                     out.truncate(before);
-                    omitted.set(i);
+                    omittedOld.put(relation.columns().get(i).name(), (long) old.textBytes(i));
                 }
             }
         }
@@ -398,6 +415,8 @@ public final class TableRenderer {
         out.raw(name, first ? 1 : 0, name.length);
         if (tuple.isNull(i) || tuple.isUnchanged(i)) {
             out.raw(NULL);
+        } else if (tuple.isOmitted(i)) {
+            throw new EventTooLargeException(out.limitBytes());
         } else {
             value.render(tuple.bytes(), tuple.start(i), tuple.end(i), out);
         }

@@ -18,7 +18,9 @@ class RenderedMessageTest {
                 {"prefix":"a\\"b","content":"plain text, \\"\\\\\\/\\n\\u0000 Köln 😀 \\u00f6\\u20ac\\ud83d\\ude00.","transactional":true}""");
 
         assertThat(message.prefix()).isEqualTo("a\"b");
-        assertThat(message.content().utf8()).asString(UTF_8).isEqualTo("plain text, \"\\/\n\0 Köln 😀 ö€😀.");
+        assertThat(message.content().orElseThrow().utf8())
+                .asString(UTF_8)
+                .isEqualTo("plain text, \"\\/\n\0 Köln 😀 ö€😀.");
         assertThat(message.encoding()).isEmpty();
     }
 
@@ -27,7 +29,9 @@ class RenderedMessageTest {
         RenderedMessage message = of("""
                 {"content":"\\u007f\\u0080ö\\u07ff\\u0800\\uffff\\\\"}""");
 
-        assertThat(message.content().utf8()).asString(UTF_8).isEqualTo("\u007f\u0080ö\u07ff\u0800\uffff\\");
+        assertThat(message.content().orElseThrow().utf8())
+                .asString(UTF_8)
+                .isEqualTo("\u007f\u0080ö\u07ff\u0800\uffff\\");
     }
 
     @Test
@@ -35,7 +39,7 @@ class RenderedMessageTest {
         RenderedMessage message =
                 of("{\"prefix\":\"p\",\"content\":\"/w==\",\"transactional\":false,\"encoding\":\"base64\"}");
 
-        assertThat(message.content().utf8()).asString(UTF_8).isEqualTo("/w==");
+        assertThat(message.content().orElseThrow().utf8()).asString(UTF_8).isEqualTo("/w==");
         assertThat(message.encoding()).contains("base64");
     }
 

@@ -231,6 +231,7 @@ class BackfillCasesIT extends PostgresTestBase {
         ended(Phase.FAILED);
 
         // then
-        assertThat(source.log.backfills().get(0).toString()).contains("70000003 bytes as sent, more than the limit");
+        assertThat(source.log.backfills().get(0).toString())
+                .contains("a row of table x.t is larger than", "large_values");
     }
 }

@@ -7,6 +7,7 @@ import dev.penstock.storage.model.BackfillState.Phase;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.EventBatch;
+import dev.penstock.storage.model.LargeValues;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.SourcePosition;
@@ -16,6 +17,7 @@ import dev.penstock.storage.model.TableVersion;
 import dev.penstock.storage.model.TransactionContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -114,6 +116,24 @@ class FakeReplicatedLog implements ReplicatedLog {
     @Override
     public int featureLevel() {
         return featureLevel;
+    }
+
+    volatile LargeValues largeValues = LargeValues.OF_OLD_SOURCE;
+
+    @Override
+    public LargeValues largeValues() {
+        return largeValues;
+    }
+
+    @Override
+    public synchronized void recordOmissions(String table, Map<String, Long> sizes) {
+        sizes.forEach(
+                (column, bytes) -> largeValues = largeValues.with(new LargeValues.Omitted(table, column, bytes, 0)));
+    }
+
+    @Override
+    public Optional<OffsetRange> lastTransaction() {
+        return Optional.empty();
     }
 
     volatile boolean leasesAreLate;

@@ -463,11 +463,6 @@ final class FakeWalsender {
         }
 
         @Override
-        public int oversizedLength() {
-            return 0;
-        }
-
-        @Override
         public long sendMicros() {
             return wal.commitMicros();
         }

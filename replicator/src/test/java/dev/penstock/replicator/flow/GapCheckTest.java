@@ -165,7 +165,7 @@ class GapCheckTest {
         assertThat(gap).isNotNull();
 
         // when
-        EventBatch batch = GapEvent.batch(state(1_000, false, 900), gap, 5, new JsonBytes(4_096));
+        EventBatch batch = GapEvent.batch(state(1_000, false, 900), gap, Optional.empty(), 5, new JsonBytes(4_096));
 
         // then
         ChangeEvent event = batch.event(0);
@@ -175,7 +175,7 @@ class GapCheckTest {
                         "{\"from_lsn\":\"0/384\",\"to_lsn\":\"0/1388\",\"reason\":\"slot_missing: replication slot 's'"
                                 + " was dropped, or the server restored from a backup, which has no slots."
                                 + " The last transaction stored, committed at 0/3E8, is incomplete\"}");
-        assertThat(GapEvent.batch(state(1_000, true, 1_100), gap, 5, new JsonBytes(4_096))
+        assertThat(GapEvent.batch(state(1_000, true, 1_100), gap, Optional.empty(), 5, new JsonBytes(4_096))
                         .event(0)
                         .position())
                 .isEqualTo(new SourcePosition(1, new Lsn(1_100), 0));

@@ -10,6 +10,7 @@ import dev.penstock.replicator.feed.ChangeFeed;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceServer;
 import dev.penstock.replicator.log.BatchAssembler;
+import dev.penstock.replicator.log.EventLimit;
 import dev.penstock.replicator.log.OnlyBatches;
 import dev.penstock.replicator.log.PendingAppends;
 import dev.penstock.replicator.render.NumberForms;
@@ -31,6 +32,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -85,7 +87,7 @@ class MutatedStreamTest {
     void shouldDecodeWhatWasCaptured() throws SourceFault {
         ChangeAssembler changes = connection();
         for (byte[] message : captured) {
-            changes.accept(new OneMessage(message), 0);
+            changes.accept(new OneMessage(message), false, 0);
         }
         batches.closeAll(0);
         assertThat(changes.inTransaction()).isFalse();
@@ -112,7 +114,7 @@ class MutatedStreamTest {
             byte[] message = damaged();
             long before = threads.getThreadAllocatedBytes(thread);
             try {
-                changes.accept(new OneMessage(message), 0);
+                changes.accept(new OneMessage(message), false, 0);
             } catch (SourceFault expected) {
                 faults++;
                 left = random.nextInt(16) == 0 ? 0 : left;
@@ -153,9 +155,10 @@ class MutatedStreamTest {
                 versions,
                 batches,
                 () -> {});
+        EventLimit limit = new EventLimit(1 << 20, Optional.empty(), log);
         Backfills none = new Backfills(
-                log, server, Runnable::run, batches, pending, versions, NumberForms.USUAL, 1 << 20, () -> {}, 0);
-        RelationCache relations = new RelationCache(new CapturedSession(), NumberForms.USUAL, out);
+                log, server, Runnable::run, batches, pending, versions, NumberForms.USUAL, limit, () -> {}, 0);
+        RelationCache relations = new RelationCache(new CapturedSession(), NumberForms.USUAL, out, limit);
         return new ChangeAssembler(
                 "penstock",
                 1,
@@ -163,6 +166,7 @@ class MutatedStreamTest {
                 Lsn.ZERO,
                 relations,
                 out,
+                limit,
                 batches,
                 none,
                 versions,
@@ -192,7 +196,7 @@ class MutatedStreamTest {
         try {
             for (byte[] message : captured) {
                 if (message[0] == 'R' || (message[0] == 'B' && begin && !changes.inTransaction())) {
-                    changes.accept(new OneMessage(message), 0);
+                    changes.accept(new OneMessage(message), false, 0);
                 }
             }
         } catch (SourceFault e) {
@@ -273,11 +277,6 @@ class MutatedStreamTest {
         @Override
         public int end() {
             return bytes.length;
-        }
-
-        @Override
-        public int oversizedLength() {
-            return 0;
         }
 
         @Override

@@ -5,11 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.management.ThreadMXBean;
 import dev.penstock.storage.model.EventBatch;
+import dev.penstock.storage.model.LargeValues;
 import dev.penstock.storage.model.SourceState;
 import java.lang.management.ManagementFactory;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -17,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Rows and transactions of any size are stored as a whole, or stop the source by name; none is skipped or truncated.
+ * Rows and transactions of any size are stored, or stop the source by name. None is skipped, and an event names each value that it lacks.
  */
 @Isolated("it measures memory")
 @Tag("slow")
@@ -97,21 +100,86 @@ class SizesIT extends PostgresTestBase {
         assertThat(source.log.eventCount()).isEqualTo(1);
         assertThat(source.log.state().orElseThrow().phase()).isEqualTo(SourceState.Phase.READY);
 
-        // and: it continues once its transaction is skipped, as the status proposes
-        next.close();
-        source.awaitInactive();
-        source.ask(status.detail().substring(status.detail().indexOf("SELECT ")));
-        SourceHarness.awaitCode(source.launch(source.config(), source.log, 3), "slot_advanced");
-        assertThat(source.confirmed())
-                .isEqualTo(source.ask("select '" + state.last().commitLsn() + "'::pg_lsn + 1"));
+        // and: it continues in the same transaction once it may leave values out
+        omitValues();
+        assertThat(source.lines(4).subList(1, 4))
+                .containsExactly(
+                        "insert x.t key={\"id\":2} {\"id\":2}" + omitted("\"a\":17000000", ""),
+                        "insert x.t key={\"id\":3} {\"id\":3,\"a\":\"after\"}",
+                        "insert x.t key={\"id\":4} {\"id\":4,\"a\":\"later\"}");
+    }
+
+    private void omitValues() {
+        source.log.largeValues = LargeValues.OF_NEW_SOURCE;
+        source.log.featureLevel = LargeValues.FEATURE_LEVEL;
+    }
+
+    private static String omitted(String record, String changes) {
+        String names = changes.isEmpty() ? "" : ",\"changes_omitted\":[" + changes.replaceAll(":\\d+", "") + "]";
+        return " unparsed=[]" + names + ",\"omitted\":{\"record\":{" + record + "},\"changes\":{" + changes + "}}";
+    }
+
+    @Test
+    void shouldOmitTheLargeValuesOfOldRowsAndOfMessages() throws SQLException {
+        omitValues();
+        source.sql("alter table t replica identity full");
+        source.stream("x.t");
+
+        source.sql(
+                "insert into t values (1, repeat('x', 70000000))",
+                "update t set a = repeat('y', 70000000)",
+                "update t set a = 'small'",
+                "update t set a = repeat('z', 17000000)",
+                "delete from t",
+                "select pg_logical_emit_message(true, 'p', repeat('x', 70000000))",
+                "select pg_logical_emit_message(true, 'q', repeat('x', 17000000))");
+
+        String row = "x.t key={\"id\":1} {\"id\":1";
+        assertThat(source.lines(7))
+                .containsExactly(
+                        "insert " + row + "}" + omitted("\"a\":70000000", ""),
+                        "update " + row + "}" + omitted("\"a\":70000000", "\"a\":70000000"),
+                        "update " + row + ",\"a\":\"small\"}" + omitted("", "\"a\":70000000"),
+                        "update " + row + "} was={\"a\":\"small\"}" + omitted("\"a\":17000000", ""),
+                        "delete " + row + "}" + omitted("\"a\":17000000", ""),
+                        "message p {\"prefix\":\"p\",\"transactional\":true}" + omitted("\"content\":70000000", ""),
+                        "message q {\"prefix\":\"q\",\"transactional\":true}" + omitted("\"content\":17000000", ""));
+        assertThat(source.log.largeValues.recent())
+                .extracting(one -> one.table() + " " + one.column())
+                .containsExactly("x.t a", " content");
+    }
+
+    /** No value is too large alone, and the row is too large for memory. */
+    @Test
+    void shouldOmitOnlyTheLargestValuesInTheStreamAndInABackfill() throws SQLException {
+        omitValues();
+        source.sql(
+                "create table w(id int primary key, a text, b text, c text, d text, e text, f text, g text, n text, s text)",
+                "grant usage on schema x to public; grant select on w to public");
+        source.stream("x.w");
+
+        source.sql(
+                "insert into w select 1, x || 'a', x, x || 'c', x || 'd', x || 'e', x || 'f', x || 'g', null, E'\\\\N\\t\\n'"
+                        + " from repeat('x', 10000000) x");
+        source.events(1);
+        source.log.backfill("x", "w", "", 0);
+
+        String sizes = Stream.of("a", "c", "d", "e", "f", "g")
+                .map(name -> "\"" + name + "\":10000001")
+                .collect(Collectors.joining(","));
+        String row = " x.w key={\"id\":1} {\"id\":1,\"b\":\"x\",\"n\":null,\"s\":\"\\\\N\\t\\n\"}" + omitted(sizes, "");
+        assertThat(source.lines(2))
+                .map(line -> line.replace("x".repeat(10_000_000), "x"))
+                .containsExactly("insert" + row, "read" + row);
     }
 
     /** The driver would need one array for it, larger than a node's heap: each leader would end in turn. */
     @Test
-    void shouldStopAtARowThatIsTooLargeForMemoryWithoutTakingIt() throws SQLException {
+    void shouldPassARowThatIsTooLargeForMemoryWithoutTakingIt() throws SQLException {
         // given
+        omitValues();
         source.sql("create table b(id int primary key, d bytea)");
-        Replicator replicator = source.stream("x.t, x.b");
+        source.stream("x.t, x.b");
         source.sql("insert into b values (0, 'x')");
         source.events(1);
         Thread reader = Thread.getAllStackTraces().keySet().stream()
@@ -128,14 +196,12 @@ class SizesIT extends PostgresTestBase {
                 "insert into b values (2, convert_to(repeat('x', 130000000), 'UTF8'))",
                 "commit");
 
-        // then: the status names it, and everything before it is stored
-        SourceStatus status = SourceHarness.awaitCode(replicator, "event_too_large");
-        assertThat(status.state()).isEqualTo(SourceStatus.State.STOPPED);
+        // then
+        assertThat(source.lines(3).subList(1, 3))
+                .containsExactly(
+                        "insert x.t key={\"id\":1} {\"id\":1,\"a\":\"before\"}",
+                        "insert x.b key={\"id\":2} {\"id\":2}" + omitted("\"d\":260000002", ""));
         assertThat(threads.getThreadAllocatedBytes(reader.getId()) - before).isLessThan(8 << 20);
-        assertThat(source.lines(2).get(1)).isEqualTo("insert x.t key={\"id\":1} {\"id\":1,\"a\":\"before\"}");
-        assertThat(status.detail())
-                .startsWith("a change of table x.b, in the transaction committed at "
-                        + source.log.state().orElseThrow().last().commitLsn() + " (event 1), is 2600000");
     }
 
     @Test

@@ -52,11 +52,6 @@ class StatusReporterTest {
         }
 
         @Override
-        public int oversizedLength() {
-            return 0;
-        }
-
-        @Override
         public long sendMicros() {
             return 0;
         }

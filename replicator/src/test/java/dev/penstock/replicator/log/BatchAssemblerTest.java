@@ -11,6 +11,7 @@ import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,7 +65,8 @@ class BatchAssemblerTest {
 
     @Test
     void shouldNotPauseIfThePaceIsSwitchedOff() {
-        SourceConfig.Limits unpaced = new SourceConfig.Limits(1 << 20, 1 << 20, 100, 10, 1 << 20, 15_000, false);
+        SourceConfig.Limits unpaced =
+                new SourceConfig.Limits(1 << 20, 1 << 20, 100, 10, 1 << 20, 15_000, false, Optional.empty());
         batches = new BatchAssembler("main", "shop", unpaced, SourcePosition.ORIGIN, new OnlyBatches(closed::add));
 
         store(Action.INSERT, 2, 2);

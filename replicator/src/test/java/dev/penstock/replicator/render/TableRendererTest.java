@@ -12,6 +12,7 @@ import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.pgoutput.TypeDefinition;
 import dev.penstock.storage.json.EventTooLargeException;
 import dev.penstock.storage.json.JsonBytes;
+import dev.penstock.storage.json.Omissions;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.KeyHash;
 import dev.penstock.storage.model.Lsn;
@@ -84,6 +85,25 @@ class TableRendererTest {
         assertThat(json(event.changes())).isEqualTo("{\"b\":\"old\"}");
         assertThat(json(event.unparsed())).isEqualTo("[],\"changes_omitted\":[\"a\"]");
         assertThat(json(event.key())).isEqualTo("{\"id\":1}");
+    }
+
+    /** Control characters take six bytes in JSON, so the shorter text is the larger value. */
+    @Test
+    void shouldOmitTheValueThatIsLargestAsRenderedAndNeverTheKey() throws Exception {
+        Relation relation = relation(Relation.Identity.DEFAULT, false, true, false);
+        TableRenderer keyed = table(relation, false, "a").omittingIf(() -> true);
+        TableRenderer plain = table(relation(Relation.Identity.DEFAULT, true, false, false), false, "id")
+                .omittingIf(() -> true);
+        String text = "x".repeat(30_000);
+
+        ChangeEvent escaped = render(plain, PgOutputBytes.insert(7, "1", text, "\1".repeat(10_000)));
+        ChangeEvent longKey = render(keyed, PgOutputBytes.insert(7, "1", text, "y".repeat(20_000)));
+
+        assertThat(Omissions.of(escaped).record()).isEqualTo(Map.of("b", 10_000L));
+        assertThat(json(escaped.record())).isEqualTo("{\"id\":1,\"a\":\"" + text + "\"}");
+        assertThat(Omissions.of(longKey).record()).isEqualTo(Map.of("b", 20_000L));
+        assertThat(render(plain, PgOutputBytes.insert(7, "2", "a", "b")).unparsed())
+                .isEmpty();
     }
 
     @Test

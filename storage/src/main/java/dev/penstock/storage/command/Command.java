@@ -36,6 +36,7 @@ public sealed interface Command
                 Command.SourceIntent,
                 Command.SourceReady,
                 Command.SourceTables,
+                Command.RecordOmission,
                 Command.PutSource,
                 Command.PutSourceWithSettings,
                 Command.PauseSource,
@@ -148,6 +149,9 @@ public sealed interface Command
             tables = List.copyOf(tables);
         }
     }
+
+    /** Notes that an event lacks a value of this size. The table is empty for a logical message. Repeated: renews the time. */
+    record RecordOmission(int streamId, String table, String column, long bytes) implements Command {}
 
     /**
      * Adds a source beside the one in the nodes' configuration, or replaces the settings of an added one. Refused if a

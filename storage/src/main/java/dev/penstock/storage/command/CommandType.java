@@ -333,6 +333,13 @@ public enum CommandType {
     DIVERGE(76, 6, HistoryCommand.Diverge.class, HistoryCodec::writeDiverge, HistoryCodec::readDiverge),
     MARK(51, Command.Mark.class, (out, c) -> {}, in -> new Command.Mark()),
     RECORD_BACKUP(80, 6, Command.RecordBackup.class, BackupCodec::write, BackupCodec::read),
+    RECORD_OMISSION(
+            86,
+            7,
+            Command.RecordOmission.class,
+            (out, c) ->
+                    out.zigzag(c.streamId()).text(c.table()).text(c.column()).zigzag(c.bytes()),
+            in -> new Command.RecordOmission(in.integer(), in.text(), in.text(), in.zigzag())),
     APPEND_VERSIONS(81, 6, VersionCommand.AppendVersions.class, VersionCodec::writeAppend, VersionCodec::readAppend),
     TRIM_VERSIONS(82, 6, VersionCommand.TrimVersions.class, VersionCodec::writeTrim, VersionCodec::readTrim),
     PUT_DOCUMENTS(

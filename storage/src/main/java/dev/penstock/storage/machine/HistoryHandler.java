@@ -4,14 +4,16 @@ import dev.penstock.storage.command.HistoryCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.kv.KeyReader;
 import dev.penstock.storage.model.ClusterHistory;
+import dev.penstock.storage.model.LargeValues;
 import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.table.HistoryTable;
+import dev.penstock.storage.table.LargeValueTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Begins histories, and keeps the {@link Numbering} of the streams. Touches one row, and one of each stream. */
+/** Begins histories, and keeps the {@link Numbering} of the streams. Touches one row, and at most two of each stream. */
 final class HistoryHandler {
 
     /** 2^64 divided by the golden ratio, which spreads the salts of consecutive streams. */
@@ -37,6 +39,11 @@ final class HistoryHandler {
             current.ifPresent(parent -> ancestors.addAll(parent.ancestors()));
         }
         put(entry, new ClusterHistory(c.id(), c.cluster(), c.kind(), entry.index, entry.wallMillis, ancestors));
+        if (c.kind() == ClusterHistory.Kind.FOUNDED && state.counters().featureLevel() >= LargeValues.FEATURE_LEVEL) {
+            // A new cluster may open its configured source before it has raised its feature level.
+            state.sourceStreams()
+                    .forEach(stream -> LargeValueTable.put(entry.tx, stream.id(), LargeValues.OF_NEW_SOURCE));
+        }
         return new Reply.Done();
     }
 

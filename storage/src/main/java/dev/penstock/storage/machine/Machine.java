@@ -237,6 +237,7 @@ public final class Machine {
             case DELETE_STREAM -> streams.delete(entry, (Command.DeleteStream) command);
             case BACKFILL_FOR_GROUP -> exclusiveBackfills.start(entry, (BackfillCommand.BackfillForGroup) command);
             case BACKFILL_TABLES -> backfills.startAll(entry, (BackfillCommand.BackfillTables) command);
+            case RECORD_OMISSION -> sources.omission(entry, (Command.RecordOmission) command);
             case SOURCE_TABLES -> sources.tables(entry, (Command.SourceTables) command);
             case CREATE_GROUP -> groups.create(entry, (GroupCommand.CreateGroup) command);
             case CREATE_QUEUE -> {

@@ -1,7 +1,5 @@
 package dev.penstock.storage.machine;
 
-import dev.penstock.storage.kv.ColumnFamily;
-import dev.penstock.storage.kv.Cursor;
 import dev.penstock.storage.kv.KeyRange;
 import dev.penstock.storage.kv.KeyValueStore;
 import dev.penstock.storage.kv.ReadView;
@@ -18,6 +16,7 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupPast;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KnownBackup;
+import dev.penstock.storage.model.LargeValues;
 import dev.penstock.storage.model.MoveTask;
 import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.ReceiveAttempt;
@@ -46,6 +45,7 @@ import dev.penstock.storage.table.GroupPastTable;
 import dev.penstock.storage.table.GroupTable;
 import dev.penstock.storage.table.HistoryTable;
 import dev.penstock.storage.table.KnownBackupTable;
+import dev.penstock.storage.table.LargeValueTable;
 import dev.penstock.storage.table.LinkTable;
 import dev.penstock.storage.table.MetaTable;
 import dev.penstock.storage.table.MoveTable;
@@ -63,14 +63,12 @@ import dev.penstock.storage.table.TagTable;
 import dev.penstock.storage.table.TakeoverTable;
 import dev.penstock.storage.table.UnsettledKeyTable;
 import dev.penstock.storage.table.WebhookTable;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -250,6 +248,10 @@ public final class MachineView implements AutoCloseable {
         return PublishedTable.get(view, streamId);
     }
 
+    public LargeValues largeValues(int streamId) {
+        return LargeValueTable.get(view, streamId);
+    }
+
     /** Backfills of the stream by id, finished ones included. */
     public List<BackfillState> backfills(int streamId) {
         return BackfillTable.all(view, streamId);
@@ -292,7 +294,7 @@ public final class MachineView implements AutoCloseable {
         }
         // No row lies below the low watermark, only tombstones of acknowledged messages.
         long from = Math.max(fromOffset, lowWatermark(group));
-        return first(
+        return view.first(
                 limit,
                 ReadyTable.range(group.id(), group.generation(), from),
                 cursor -> unsettled(group, ReadyTable.offsetAt(cursor)).orElseThrow());
@@ -351,13 +353,14 @@ public final class MachineView implements AutoCloseable {
             return List.of();
         }
         KeyRange range = UnsettledKeyTable.range(group.id(), group.generation(), key, from, below);
-        return first(limit, range, UnsettledKeyTable::offsetAt);
+        return view.first(limit, range, UnsettledKeyTable::offsetAt);
     }
 
     /** Blocked keys of an ordered group. */
     public List<BlockedKey> blocked(GroupState group) {
         return group.blocked() > 0
-                ? first(Integer.MAX_VALUE, BlockedKeyTable.range(group.id(), group.generation()), BlockedKeyTable::at)
+                ? view.first(
+                        Integer.MAX_VALUE, BlockedKeyTable.range(group.id(), group.generation()), BlockedKeyTable::at)
                 : List.of();
     }
 
@@ -381,7 +384,7 @@ public final class MachineView implements AutoCloseable {
     }
 
     private List<DeadLetter> deadLetters(GroupState group, DeadLetter.Place place, long fromDeadLetter, int limit) {
-        return first(
+        return view.first(
                 limit,
                 DeadLetterTable.range(group.id(), place, fromDeadLetter),
                 cursor -> DeadLetterTable.at(cursor).deadLetter());
@@ -408,12 +411,12 @@ public final class MachineView implements AutoCloseable {
 
     /** Exhausted messages of all groups, ended generations included; at most {@code limit}. */
     public List<ExhaustedTable.Exhausted> exhausted(int limit) {
-        return first(limit, ExhaustedTable.range(), ExhaustedTable::at);
+        return view.first(limit, ExhaustedTable.range(), ExhaustedTable::at);
     }
 
     /** Exhausted messages behind the given one; at most {@code limit}. */
     public List<ExhaustedTable.Exhausted> exhaustedAfter(ExhaustedTable.Exhausted last, int limit) {
-        return first(limit, ExhaustedTable.after(last), ExhaustedTable::at);
+        return view.first(limit, ExhaustedTable.after(last), ExhaustedTable::at);
     }
 
     /** Log time at which the next lease or delay ends; {@link Long#MAX_VALUE} if there is none. */
@@ -477,20 +480,6 @@ public final class MachineView implements AutoCloseable {
     @Override
     public void close() {
         view.close();
-    }
-
-    /** Takes no step behind the last row that is wanted: it may lead over thousands of deleted ones. */
-    private <T> List<T> first(int limit, KeyRange range, Function<Cursor, T> row) {
-        List<T> found = new ArrayList<>();
-        try (Cursor cursor = view.cursor(ColumnFamily.STATE, range)) {
-            while (cursor.isValid() && found.size() < limit) {
-                found.add(row.apply(cursor));
-                if (found.size() < limit) {
-                    cursor.next();
-                }
-            }
-        }
-        return found;
     }
 
     private MetaTable.Counters counters() {

@@ -5,16 +5,18 @@ import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
 import dev.penstock.storage.model.DiskShare;
+import dev.penstock.storage.model.LargeValues;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.SourceState.Phase;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.table.DiskShareTable;
+import dev.penstock.storage.table.LargeValueTable;
 import dev.penstock.storage.table.MetaTable;
 import dev.penstock.storage.table.PublishedTable;
 import dev.penstock.storage.table.StreamChain;
 
-/** Records a source's intent, ready, bound, timeline, tables and resumption. Touches at most four rows. */
+/** Records a source's intent, ready, bound, timeline, tables and resumption. Touches at most five rows. */
 final class SourceHandler {
 
     private final MachineState state;
@@ -54,6 +56,9 @@ final class SourceHandler {
         DiskShareTable.set(
                 entry.tx, streamId, DiskShareTable.ofNewStreams(entry.tx).orElse(DiskShare.NONE));
         state.put(SourceState.intended(c.source(), streamId, c.database(), c.slot(), c.publication()));
+        if (counters.featureLevel() >= LargeValues.FEATURE_LEVEL) {
+            LargeValueTable.put(entry.tx, streamId, LargeValues.OF_NEW_SOURCE);
+        }
         return new Reply.SourceOpened(streamId);
     }
 
@@ -137,6 +142,18 @@ final class SourceHandler {
             return Refusal.malformed("expected at most " + SourceState.MAX_TABLES + " tables");
         }
         PublishedTable.put(entry.tx, c.streamId(), c.tables());
+        return new Reply.Done();
+    }
+
+    Reply omission(ApplyContext entry, Command.RecordOmission c) {
+        if (state.source(c.streamId()) == null) {
+            return Refusal.unknownSource(c.streamId());
+        }
+        LargeValues.Omitted omitted = new LargeValues.Omitted(c.table(), c.column(), c.bytes(), entry.wallMillis);
+        LargeValueTable.put(
+                entry.tx,
+                c.streamId(),
+                LargeValueTable.get(entry.tx, c.streamId()).with(omitted));
         return new Reply.Done();
     }
 

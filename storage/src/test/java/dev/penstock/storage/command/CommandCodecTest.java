@@ -38,6 +38,7 @@ class CommandCodecTest {
                     GoldenCommands.ofSettings(),
                     GoldenCommands.ofTakeovers(),
                     GoldenCommands.ofBackups(),
+                    GoldenCommands.ofOmissions(),
                     GoldenVersions.commands(),
                     GoldenDocuments.commands(),
                     GoldenCommands.ofWebhooks())

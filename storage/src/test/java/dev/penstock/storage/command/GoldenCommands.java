@@ -359,6 +359,13 @@ public final class GoldenCommands {
         return List.of(new Command.RecordBackup(new KnownBackup("s3://vault/shop", 300, 70_000, 1_767_225_600_000L)));
     }
 
+    /** Commands of feature level 7 for values that are too large for an event. */
+    public static List<Command> ofOmissions() {
+        return List.of(
+                new Command.RecordOmission(1, "public.ä", "body", 1 << 30),
+                new Command.RecordOmission(9, "", "content", -1));
+    }
+
     /** Commands of feature level 6 for histories. */
     public static List<Command> ofHistories() {
         return List.of(

@@ -2,7 +2,9 @@ package dev.penstock.broker.base.alerts;
 
 import dev.penstock.broker.base.status.BackupStatus;
 import dev.penstock.broker.base.status.DocumentStatus;
+import dev.penstock.storage.model.LargeValues;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -15,6 +17,7 @@ import java.util.concurrent.TimeUnit;
  * @param groups those with something to report, in order of name
  * @param backups empty unless this node leads and has a schedule of backups
  * @param paused whether the cluster is paused after a restore
+ * @param omitted the columns of which values were left out, by the name of their source
  */
 public record StateSurvey(
         List<String> unlimitedStreams,
@@ -22,7 +25,8 @@ public record StateSurvey(
         List<Group> groups,
         Optional<BackupStatus> backups,
         boolean paused,
-        List<DocumentStatus> documents) {
+        List<DocumentStatus> documents,
+        Map<String, List<LargeValues.Omitted>> omitted) {
 
     public static final StateSurvey EMPTY = new StateSurvey(List.of(), List.of(), List.of());
 
@@ -36,19 +40,23 @@ public record StateSurvey(
     }
 
     public StateSurvey(List<String> unlimitedStreams, List<FailedBackfill> failedBackfills, List<Group> groups) {
-        this(unlimitedStreams, failedBackfills, groups, Optional.empty(), false, List.of());
+        this(unlimitedStreams, failedBackfills, groups, Optional.empty(), false, List.of(), Map.of());
     }
 
     public StateSurvey withBackups(Optional<BackupStatus> status) {
-        return new StateSurvey(unlimitedStreams, failedBackfills, groups, status, paused, documents);
+        return new StateSurvey(unlimitedStreams, failedBackfills, groups, status, paused, documents, omitted);
     }
 
     public StateSurvey withPause(boolean isPaused) {
-        return new StateSurvey(unlimitedStreams, failedBackfills, groups, backups, isPaused, documents);
+        return new StateSurvey(unlimitedStreams, failedBackfills, groups, backups, isPaused, documents, omitted);
     }
 
     public StateSurvey withDocuments(List<DocumentStatus> all) {
-        return new StateSurvey(unlimitedStreams, failedBackfills, groups, backups, paused, all);
+        return new StateSurvey(unlimitedStreams, failedBackfills, groups, backups, paused, all, omitted);
+    }
+
+    public StateSurvey withOmitted(Map<String, List<LargeValues.Omitted>> bySource) {
+        return new StateSurvey(unlimitedStreams, failedBackfills, groups, backups, paused, documents, bySource);
     }
 
     /** @param isRetried true if it still runs, and only its last attempt has failed */

@@ -76,6 +76,16 @@ public record SourceSettings(
         String bigint,
 
         @ConfigKey(
+                key = "large_values",
+                doc =
+                        "What a change above 16 MiB does: `omit` [leaves out its largest values](events.md#large-values), and `stop`"
+                                + " stops the source. By default a source omits them, unless it was created before version 0.4.0.",
+                pattern = "omit|stop",
+                patternInWords = "omit or stop",
+                change = ConfigKey.Change.RESTART)
+        Optional<String> largeValues,
+
+        @ConfigKey(
                 key = "wal_sender_timeout",
                 doc = "How soon Postgres frees the slot after the leader disappears.",
                 fallback = "15s",

@@ -91,7 +91,7 @@ public final class StartLookup {
     }
 
     /** Returns the offset of the first event at or after the position, or the end of the stream. */
-    long ofPosition(MachineView view, StreamState stream, SourcePosition from) {
+    public long ofPosition(MachineView view, StreamState stream, SourcePosition from) {
         long in = firstBatch(
                 stream, offset -> batch(view, stream, offset).header().last().compareTo(from) >= 0);
         return firstEvent(view, stream, in, (columns, i) -> columns.position(i).compareTo(from) >= 0);

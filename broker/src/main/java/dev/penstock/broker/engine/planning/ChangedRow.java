@@ -3,6 +3,7 @@ package dev.penstock.broker.engine.planning;
 import dev.penstock.broker.expressions.RowCondition;
 import dev.penstock.storage.json.JsonOutput;
 import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.Omissions;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.TableColumn;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** What an update, a delete or a read tells about its row before and after. One thread. */
@@ -20,6 +22,7 @@ final class ChangedRow {
     private final Optional<TableVersion> version;
     private final Map<String, JsonSlice> values;
     private final List<String> unchanged;
+    private final Set<String> omitted;
     private final long oldKeyHash;
 
     /** The old values that are known. */
@@ -33,9 +36,10 @@ final class ChangedRow {
         this.unchanged = JsonSlice.of(event.unchanged()).texts();
         Map<String, JsonSlice> changes = JsonSlice.of(event.changes()).members();
         boolean namesAll = event.action() != Action.UPDATE || namesAllChanges();
-        List<String> omitted = omitted();
+        this.omitted = Omissions.of(event).record().keySet();
+        List<String> oldOmitted = Omissions.oldValuesOf(event);
         values.forEach((column, value) -> {
-            if (changes.containsKey(column) || identifies(column) || (namesAll && !omitted.contains(column))) {
+            if (changes.containsKey(column) || identifies(column) || (namesAll && !oldOmitted.contains(column))) {
                 old.put(column, changes.getOrDefault(column, value));
             }
         });
@@ -47,17 +51,6 @@ final class ChangedRow {
                 || version.filter(table -> table.replicaIdentity() == TableVersion.ReplicaIdentity.FULL
                                 && table.origin().partitions().oids().isEmpty())
                         .isPresent();
-    }
-
-    /** Further members of the metadata follow the names of the unparsed columns. */
-    private List<String> omitted() {
-        return event.unparsed().length == 0
-                ? List.of()
-                : JsonOutput.object()
-                        .put("unparsed", JsonSlice.of(event.unparsed()))
-                        .finish()
-                        .member("changes_omitted")
-                        .texts();
     }
 
     boolean hasKey() {
@@ -77,9 +70,11 @@ final class ChangedRow {
     }
 
     boolean hasColumn(String column) {
-        return event.action() == Action.DELETE
-                ? mayHave(version, column)
-                : values.containsKey(column) || unchanged.contains(column);
+        return event.action() == Action.DELETE ? mayHave(version, column) : values.containsKey(column) || lacks(column);
+    }
+
+    private boolean lacks(String column) {
+        return unchanged.contains(column) || omitted.contains(column);
     }
 
     static boolean mayHave(Optional<TableVersion> table, String column) {
@@ -87,7 +82,7 @@ final class ChangedRow {
     }
 
     RowCondition.Row after() {
-        return new RowCondition.Row(JsonSlice.of(event.record()), JsonSlice.of(event.key()), unchanged::contains);
+        return new RowCondition.Row(JsonSlice.of(event.record()), JsonSlice.of(event.key()), this::lacks);
     }
 
     RowCondition.Row before() {
@@ -102,6 +97,7 @@ final class ChangedRow {
                 .oldKeyHash(0)
                 .record(object(old, wanted).bytes())
                 .key(oldKey().bytes())
+                .unparsed(hasKey() ? ChangeEvent.ABSENT : event.unparsed())
                 .build();
     }
 
@@ -109,6 +105,7 @@ final class ChangedRow {
         return builder(Action.INSERT)
                 .record(event.record())
                 .key(event.key())
+                .unparsed(event.unparsed())
                 .build()
                 .withContext(event.context());
     }

@@ -32,7 +32,15 @@ public final class AddedSourceSettings {
                             + " only those beyond 2^53.")
             .byDefault("number");
 
-    public static final List<Setting<?>> ALL = List.of(NUMERIC, BIGINT);
+    public static final Setting<String> LARGE_VALUES = Setting.tagged(
+            3,
+            7,
+            "large_values",
+            oneOf("omit or stop", "omit", "stop"),
+            "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a"
+                    + " source omits them, unless it was created before version 0.4.0.");
+
+    public static final List<Setting<?>> ALL = List.of(NUMERIC, BIGINT, LARGE_VALUES);
 
     private static final String BIGINT_SEPARATOR = " bigint=";
 

@@ -31,7 +31,9 @@ final class DebeziumEnvelope {
         JsonSlice row = event.member("record");
         if (action != Action.TRUNCATE
                 && !isMessage(action)
-                && (!instants.isEmpty() || event.member("unchanged").contains("\""))) {
+                && (!instants.isEmpty()
+                        || event.member("unchanged").contains("\"")
+                        || !event.omitted().isEmpty())) {
             row = written(DebeziumRows.row(event), instants);
         }
         if (action == Action.DELETE) {
@@ -91,7 +93,7 @@ final class DebeziumEnvelope {
         if (action != Action.MESSAGE) {
             return message(JsonOutput.quoted(OWN_PREFIX + action.word()), base64(record.copy()));
         }
-        String content = record.member("content").text();
+        String content = (event.omitted().isEmpty() ? record.member("content") : DebeziumRows.OMITTED).text();
         boolean isEncoded = !record.member("encoding").isNull();
         return message(record.member("prefix"), isEncoded ? content : base64(content.getBytes(StandardCharsets.UTF_8)));
     }

@@ -14,6 +14,9 @@ record DebeziumRows(Optional<Map<String, JsonSlice>> before, Optional<Map<String
     /** Stands for a large value that the event does not have. */
     static final JsonSlice UNAVAILABLE = JsonOutput.quoted("__debezium_unavailable_value");
 
+    /** Stands for a value that is too large for the event. With Debezium's placeholder, readers would keep the older value. */
+    static final JsonSlice OMITTED = JsonOutput.quoted("__penstock_omitted_value");
+
     static DebeziumRows of(NativeEvent event, Optional<TableVersion> version) {
         return switch (event.action()) {
             case INSERT, READ -> new DebeziumRows(Optional.empty(), Optional.of(row(event)));
@@ -31,6 +34,7 @@ record DebeziumRows(Optional<Map<String, JsonSlice>> before, Optional<Map<String
     static Map<String, JsonSlice> row(NativeEvent event) {
         Map<String, JsonSlice> row = event.member("record").members();
         event.member("unchanged").forEachElement(column -> row.putIfAbsent(column.text(), UNAVAILABLE));
+        event.omitted().forEach(column -> row.put(column, OMITTED));
         return row;
     }
 

@@ -1,12 +1,14 @@
 package dev.penstock.broker.expressions.formats;
 
 import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.Omissions;
 import dev.penstock.storage.model.Action;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /** The members of an event's native JSON. One that the event lacks is null. Immutable. */
 final class NativeEvent {
@@ -30,6 +32,11 @@ final class NativeEvent {
 
     JsonSlice metadata(String name) {
         return metadata.getOrDefault(name, JsonSlice.NULL);
+    }
+
+    /** Returns the columns whose values are too large for the record. */
+    Set<String> omitted() {
+        return Omissions.of(metadata(Omissions.MEMBER)).record().keySet();
     }
 
     Action action() {

@@ -2,6 +2,7 @@ package dev.penstock.broker.expressions.formats;
 
 import dev.penstock.storage.json.JsonOutput;
 import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.Omissions;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.Lsn;
 import java.nio.charset.StandardCharsets;
@@ -115,7 +116,7 @@ public final class SequinEnvelope {
                 .put("offset", event.member("offset"))
                 .put("xid", event.metadata("xid"))
                 .put("unchanged", event.member("unchanged"));
-        for (String rare : List.of("unparsed", "changes_omitted", "context_error")) {
+        for (String rare : List.of("unparsed", "changes_omitted", Omissions.MEMBER, "context_error")) {
             if (!event.metadata(rare).isNull()) {
                 ours.put(rare, event.metadata(rare));
             }

@@ -4,12 +4,17 @@ import dev.penstock.broker.expressions.ExpressionFailed;
 import dev.penstock.broker.expressions.transforms.TableRules.Column;
 import dev.penstock.broker.expressions.transforms.TableRules.Value;
 import dev.penstock.storage.codec.ByteWriter;
+import dev.penstock.storage.json.JsonOutput;
 import dev.penstock.storage.json.JsonScan;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.json.MalformedJsonException;
+import dev.penstock.storage.json.Omissions;
 import dev.penstock.storage.model.EventBatch;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,15 +56,16 @@ final class BodyRewriter {
         Arrays.fill(owners, null);
         out.ensure(body.to() - body.from());
         try {
-            object(false);
-            object(false);
+            Omissions omitted = omissions(body);
+            object(false, omitted.record().keySet());
+            object(false, Set.of());
             byte[] unchanged = names(endOfFragment(), false);
             out.i32(unchanged.length).raw(unchanged);
             hidden = false;
-            object(true);
+            object(true, Set.of());
             boolean hidesKey = hidden || body.hidesKey();
             if (at < body.to()) {
-                unparsed();
+                unparsed(omitted);
             }
             byte[] bytes = out.take();
             return new EventBody(bytes, 0, bytes.length, hidesKey);
@@ -70,6 +76,24 @@ final class BodyRewriter {
         }
     }
 
+    /** Looks ahead, because the last fragment tells what the first one lacks. */
+    private Omissions omissions(EventBody body) {
+        for (int i = 0; i < EventBatch.FRAGMENTS; i++) {
+            at = endOfFragment();
+        }
+        int from = at + Integer.BYTES;
+        at = body.from();
+        return from > body.to() ? Omissions.NONE : Omissions.stored(new JsonSlice(in, from, body.to() - from));
+    }
+
+    /** The size of a masked value is hidden too. */
+    private Map<String, Long> shown(Map<String, Long> sizes) {
+        Map<String, Long> shown = new LinkedHashMap<>();
+        sizes.forEach((column, bytes) ->
+                rules.shownName(column).filter(name -> !rules.masks(column)).ifPresent(name -> shown.put(name, bytes)));
+        return shown;
+    }
+
     /** Reads the length of the next fragment, and returns the index of its end. */
     private int endOfFragment() {
         int length = (in[at] & 0xff) << 24 | (in[at + 1] & 0xff) << 16 | (in[at + 2] & 0xff) << 8 | (in[at + 3] & 0xff);
@@ -77,8 +101,11 @@ final class BodyRewriter {
         return at + length;
     }
 
-    /** @param isKey a key without columns is absent, whereas such a record is an empty object */
-    private void object(boolean isKey) {
+    /**
+     * @param isKey a key without columns is absent, whereas such a record is an empty object
+     * @param omitted the columns that the object lacks, of which the masked ones get their mask
+     */
+    private void object(boolean isKey, Set<String> omitted) {
         int to = endOfFragment();
         int start = out.i32(0).size();
         if (at < to) {
@@ -94,6 +121,15 @@ final class BodyRewriter {
                 before = ',';
             } else if (to - at > EMPTY_BYTES) {
                 hidden = true;
+            }
+            for (String column : omitted) {
+                if (rules.masks(column)) {
+                    out.u8(before)
+                            .raw(JsonOutput.quoted(rules.shownName(column).orElseThrow())
+                                    .copy())
+                            .raw(MASK);
+                    before = ',';
+                }
             }
             if (before == ',') {
                 out.u8('}');
@@ -176,22 +212,25 @@ final class BodyRewriter {
     }
 
     /** The fragment is left out if it has no name left, because it would show that a hidden value is special. */
-    private void unparsed() {
+    private void unparsed(Omissions omitted) {
         int to = endOfFragment();
         byte[] unparsed = names(to, true);
-        if (at < to) {
-            if (!Arrays.equals(OMITTED, 0, OMITTED.length, in, at, Math.min(to, at + OMITTED.length))) {
-                throw new MalformedJsonException();
-            }
+        byte[] old = NO_NAMES;
+        if (Arrays.equals(OMITTED, 0, OMITTED.length, in, at, Math.min(to, at + OMITTED.length))) {
             at += OMITTED.length;
+            old = names(to, false);
         }
-        byte[] omitted = names(to, false);
-        if (omitted.length > 0) {
-            byte[] first = unparsed.length > 0 ? unparsed : EMPTY_ARRAY;
-            out.i32(first.length + OMITTED.length + omitted.length);
-            out.raw(first).raw(OMITTED).raw(omitted);
-        } else if (unparsed.length > 0) {
-            out.i32(unparsed.length).raw(unparsed);
+        if (at < to && omitted.isEmpty()) {
+            throw new MalformedJsonException();
+        }
+        Omissions shown = new Omissions(shown(omitted.record()), shown(omitted.changes()));
+        if (unparsed.length > 0 || old.length > 0 || !shown.isEmpty()) {
+            int start = out.i32(0).size();
+            out.raw(unparsed.length > 0 ? unparsed : EMPTY_ARRAY)
+                    .raw(old.length > 0 ? OMITTED : NO_NAMES)
+                    .raw(old)
+                    .raw(shown.written());
+            out.setI32(start - Integer.BYTES, out.size() - start);
         }
     }
 }

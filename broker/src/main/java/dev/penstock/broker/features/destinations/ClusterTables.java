@@ -100,6 +100,11 @@ record ClusterTables(GroupService groups, AppliedState state, GroupState sink, C
     }
 
     @Override
+    public boolean getsDeletes(TableName table) {
+        return GroupFilter.of(sink).mayMatch(EventShape.of(Optional.of(table), Action.DELETE));
+    }
+
+    @Override
     public void warn(List<String> found) {
         warnings.accept(found);
     }

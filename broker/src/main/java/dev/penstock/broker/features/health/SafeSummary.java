@@ -62,6 +62,7 @@ public final class SafeSummary {
                     TABLES_UNPUBLISHED,
                     SOURCE_PAUSED,
                     EVENT_NEAR_LIMIT,
+                    VALUES_OMITTED,
                     DOCUMENT_TOO_LARGE,
                     NO_SOURCE,
                     RETENTION_UNLIMITED,

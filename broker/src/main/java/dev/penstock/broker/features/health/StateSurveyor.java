@@ -14,6 +14,7 @@ import dev.penstock.broker.features.verification.VerificationRules;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.LargeValues;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TableName;
 import java.time.Clock;
@@ -78,12 +79,21 @@ public final class StateSurveyor {
             try (MachineView view = state.openView()) {
                 survey = new StateSurvey(unlimited(view), failedBackfills(view), groups(view, began))
                         .withDocuments(DocumentStatus.all(view, wallClock.millis()))
+                        .withOmitted(omitted(view))
                         .withPause(view.takeover().paused());
             }
             last = survey;
             dueMillis = began + Math.min(LONGEST_REST_MILLIS, REST_TIMES_WORK * (nowMillis.getAsLong() - began));
         }
         return survey;
+    }
+
+    private static Map<String, List<LargeValues.Omitted>> omitted(MachineView view) {
+        Map<String, List<LargeValues.Omitted>> bySource = new TreeMap<>();
+        view.sources()
+                .forEach(source -> bySource.put(
+                        source.name(), view.largeValues(source.streamId()).recent()));
+        return bySource;
     }
 
     private static List<String> unlimited(MachineView view) {

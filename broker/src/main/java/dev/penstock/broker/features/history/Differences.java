@@ -1,17 +1,13 @@
 package dev.penstock.broker.features.history;
 
-import dev.penstock.broker.http.Json;
 import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.Omissions;
 import dev.penstock.storage.model.Action;
-import dev.penstock.storage.model.ChangeEvent;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +57,7 @@ public final class Differences {
         // An update lacks the large values that it has not changed.
         Map<String, JsonSlice> row = new HashMap<>(isUpdate && previous != null ? previous : Map.of());
         row.putAll(record);
+        row.keySet().removeAll(Omissions.of(change.event()).record().keySet());
         rows.put(RowChange.texts(change.key()), row);
         return isUpdate ? Optional.of(compare(change, byIdentity, record, previous)) : Optional.empty();
     }
@@ -70,7 +67,7 @@ public final class Differences {
             boolean byIdentity,
             Map<String, JsonSlice> record,
             @Nullable Map<String, JsonSlice> previous) {
-        Set<String> omitted = omitted(update.event());
+        List<String> omitted = Omissions.oldValuesOf(update.event());
         boolean isFull = !omitted.isEmpty()
                 || (!byIdentity
                         && !update.key().keySet().containsAll(update.changes().keySet()));
@@ -88,17 +85,5 @@ public final class Differences {
             }
         });
         return new OfUpdate(update.offset(), basis, columns);
-    }
-
-    /** Returns the changed columns whose old values did not fit into the event. They follow the unparsed ones in its fragment. */
-    private static Set<String> omitted(ChangeEvent event) {
-        Set<String> names = new HashSet<>();
-        if (event.unparsed().length > 0) {
-            String members = "{\"unparsed\":" + new String(event.unparsed(), StandardCharsets.UTF_8) + "}";
-            Json.trustedObject(members.getBytes(StandardCharsets.UTF_8))
-                    .path("changes_omitted")
-                    .forEach(name -> names.add(name.asText()));
-        }
-        return names;
     }
 }

@@ -4,6 +4,9 @@ import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.CommandSubmitter;
 import dev.penstock.broker.base.ports.CommandSubmitter.SubmitFailed;
 import dev.penstock.broker.base.ports.ReadWhenApplied;
+import dev.penstock.broker.engine.events.Offsets;
+import dev.penstock.broker.engine.events.StartLookup;
+import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.replicator.log.DocumentLog;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.codec.BatchCodec;
@@ -17,13 +20,16 @@ import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.LargeValues;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceState;
+import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableVersion;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -170,6 +176,36 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     @Override
     public CompletableFuture<Outcome> recordTables(List<String> publishedTables) {
         return submit(new Command.SourceTables(streamId(), publishedTables));
+    }
+
+    @Override
+    public LargeValues largeValues() {
+        try (MachineView view = state.openView()) {
+            return view.largeValues(streamId());
+        }
+    }
+
+    @Override
+    public void recordOmissions(String table, Map<String, Long> sizes) {
+        List<Command> commands = sizes.entrySet().stream()
+                .limit(LargeValues.MAX_COLUMNS)
+                .<Command>map(one -> new Command.RecordOmission(streamId(), table, one.getKey(), one.getValue()))
+                .toList();
+        var unused = submitter.submit(commands, term);
+    }
+
+    @Override
+    public Optional<OffsetRange> lastTransaction() {
+        try (MachineView view = state.openView()) {
+            StreamState stream = view.stream(streamId()).orElseThrow();
+            SourcePosition last = view.source(streamId()).orElseThrow().last();
+            long first = new StartLookup(new BatchCache(0))
+                    .ofPosition(view, stream, SourcePosition.firstOf(last.epoch(), last.commitLsn()));
+            return first == stream.end()
+                    ? Optional.empty()
+                    : Optional.of(new OffsetRange(
+                            Offsets.format(stream.shown(first)), Offsets.format(stream.shown(stream.end() - 1))));
+        }
     }
 
     @Override

@@ -9,6 +9,8 @@ import dev.penstock.broker.base.alerts.Words;
 import dev.penstock.broker.base.status.SourceMeasures;
 import dev.penstock.broker.base.status.SourceProgress;
 import dev.penstock.broker.base.status.SourceReport;
+import dev.penstock.replicator.log.EventLimit;
+import dev.penstock.storage.model.LargeValues;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -34,7 +36,8 @@ public final class SourceRules {
     /** Three quarters of the limit of one event. */
     private static final long LARGE_EVENT_BYTES = 12 << 20;
 
-    private static final long BACKFILL_SHOWN_MILLIS = TimeUnit.DAYS.toMillis(1);
+    /** How long an alert tells of something that has happened once. */
+    private static final long SHOWN_MILLIS = TimeUnit.DAYS.toMillis(1);
 
     private static final String SLOT_CONTESTED = "slot_contested";
     private static final int DISK_SHARE_LEVEL = 5;
@@ -45,6 +48,7 @@ public final class SourceRules {
     public static List<Finding> evaluate(ClusterView view, StateSurvey state) {
         List<Finding> findings = new ArrayList<>(failedBackfills(view, state));
         state.unlimitedStreams().forEach(stream -> findings.add(unlimited(view, stream)));
+        state.omitted().forEach((name, columns) -> omitted(name, columns, view).ifPresent(findings::add));
         if (state.paused()) {
             findings.add(clusterPaused(view));
             return findings;
@@ -122,6 +126,11 @@ public final class SourceRules {
         if (progress.code().equals(SLOT_CONTESTED)) {
             return "Leave the slot alone if another cluster or a restore needs it. Otherwise run `penstock sources take-slot "
                     + name + " --yes`.";
+        }
+        if (progress.detail().contains(EventLimit.REMEDY)) {
+            return "Run `penstock sources update " + name
+                    + " --large-values omit`, or for the source of the configuration file set"
+                    + " `source.large_values: omit` and restart the nodes. The source then continues without a gap.";
         }
         return LARGE_EVENT_CODES.contains(progress.code())
                 ? "Run the SQL that `penstock sources ls` prints, then " + acceptGap + "."
@@ -217,10 +226,28 @@ public final class SourceRules {
                         AlertCode.EVENT_NEAR_LIMIT,
                         Subject.source(name),
                         "Source " + name + " has had an event of " + Words.bytes(measures.largestEventBytes())
-                                + ", and one above 16 MiB stops it.",
+                                + ", and no event can have more than 16 MiB.",
                         "Make the rows smaller, or leave the large column out with `ALTER PUBLICATION name SET TABLE"
                                 + " name (columns)`."))
                 : Optional.empty();
+    }
+
+    private static Optional<Finding> omitted(String name, List<LargeValues.Omitted> columns, ClusterView view) {
+        List<String> recent = columns.stream()
+                .filter(one -> view.wallMillis() - one.wallMillis() < SHOWN_MILLIS)
+                .map(one ->
+                        (one.table().isEmpty() ? "the content of a logical message" : one.table() + "." + one.column())
+                                + " (" + Words.bytes(one.bytes()) + ")")
+                .toList();
+        return recent.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Finding(
+                        AlertCode.VALUES_OMITTED,
+                        Subject.source(name),
+                        "Events of source " + name + " lack values that would make them larger than 16 MiB: "
+                                + String.join(", ", recent) + ".",
+                        "Let consumers read such a value from the database when `metadata.omitted` names it. If they do not need"
+                                + " the column, leave it out with `ALTER PUBLICATION name SET TABLE name (columns)`."));
     }
 
     /** One finding for each source, which names its first table. */
@@ -239,7 +266,7 @@ public final class SourceRules {
                                         + Words.ending(one.reason()),
                                 "Fix the cause, and it continues by itself. `penstock backfill ls --source "
                                         + one.source() + "` shows it."));
-            } else if (view.wallMillis() - one.failedWallMillis() < BACKFILL_SHOWN_MILLIS) {
+            } else if (view.wallMillis() - one.failedWallMillis() < SHOWN_MILLIS) {
                 bySource.putIfAbsent(
                         one.source(),
                         new Finding(

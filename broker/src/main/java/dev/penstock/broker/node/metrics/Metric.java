@@ -105,7 +105,7 @@ enum Metric {
     SOURCE_LARGEST_EVENT(
             "penstock_source_largest_event_bytes",
             Type.GAUGE,
-            "Largest event as JSON since this node began to read. One above 16 MiB stops the source.",
+            "Largest event as JSON since this node began to read. The limit is 16 MiB.",
             "source"),
     SOURCE_YIELDED(
             "penstock_source_yielded_seconds",

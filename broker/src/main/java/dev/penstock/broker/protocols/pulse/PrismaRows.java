@@ -5,9 +5,12 @@ import dev.penstock.broker.engine.events.RenderedEvent;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Pieces;
 import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.Omissions;
 import dev.penstock.storage.model.Action;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -39,11 +42,33 @@ final class PrismaRows {
             } else {
                 row(out, event.action() == Action.INSERT ? "created" : "deleted", table, row);
             }
+            omitted(
+                    out,
+                    table,
+                    Omissions.in(parts.getOrDefault("metadata", JsonSlice.NULL)).record());
             if (afterGap) {
                 out.writeBooleanField("afterGap", true);
             }
             out.writeEndObject();
         })));
+    }
+
+    /** Names the fields whose values are too large for the event, with their sizes. */
+    private static void omitted(JsonGenerator out, ModelTable table, Map<String, Long> sizes) throws IOException {
+        Map<String, Long> fields = new LinkedHashMap<>();
+        for (ModelColumn column : sizes.isEmpty() ? List.<ModelColumn>of() : table.columns()) {
+            Long bytes = sizes.get(column.field().column());
+            if (bytes != null && !column.field().isOmitted()) {
+                fields.put(column.field().name(), bytes);
+            }
+        }
+        if (!fields.isEmpty()) {
+            out.writeObjectFieldStart(Omissions.MEMBER);
+            for (Map.Entry<String, Long> field : fields.entrySet()) {
+                out.writeNumberField(field.getKey(), field.getValue());
+            }
+            out.writeEndObject();
+        }
     }
 
     private static void update(

@@ -67,6 +67,7 @@ class SettingsDefaultsTest {
                         List.of(),
                         "string",
                         "number",
+                        Optional.empty(),
                         15_000,
                         Optional.empty()));
     }

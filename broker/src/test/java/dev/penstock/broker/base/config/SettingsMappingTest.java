@@ -62,6 +62,7 @@ class SettingsMappingTest {
               tables: [public.orders, sales.invoices]
               numeric: number
               bigint: text
+              large_values: stop
               wal_sender_timeout: 5s
               adopt_slot: false
             keys:
@@ -209,6 +210,7 @@ class SettingsMappingTest {
                                 List.of("public.orders", "sales.invoices"),
                                 "number",
                                 "text",
+                                Optional.of("stop"),
                                 5_000,
                                 Optional.of(false))),
                         List.of(new KeySettings(

@@ -11,6 +11,7 @@ import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.Retention;
 import java.nio.charset.StandardCharsets;
@@ -114,6 +115,22 @@ class CopyRunnerTest {
 
         assertThat(copy.commits).containsExactly(List.of(0L, 1L, 2L, 3L, 4L));
         assertThat(stepped.group("copy").readPosition()).isEqualTo(6);
+    }
+
+    /** Of five events the sink has got some already, and of one none. */
+    @ParameterizedTest
+    @CsvSource({"1", "5"})
+    void shouldCommitNothingOfATransactionThatAGapCutsOff(int rows) {
+        start(0, false);
+        insert(1).commit();
+        insert(rows).store();
+        settle();
+
+        source.add(EventSubject.SOURCE, Action.GAP, 0, event -> {}).commit();
+        insert(1).commit().store();
+        settle();
+
+        assertThat(copy.written()).containsExactly(0L, rows + 1L, rows + 2L);
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Sequence;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
+import dev.penstock.storage.model.Action;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -41,6 +42,9 @@ final class ModelCopy implements ScriptedSinks.Script {
         Sequence sequence = batch.sequence();
         int size = batch.events().size();
         boolean isPart = sequence.continues() || !batch.endsTransaction();
+        if (!sequence.continues() && batch.events().get(0).action() == Action.GAP) {
+            closed();
+        }
         if (sequence.continues() != inTransaction || (isPart && sequence.startOfTransaction(size - 1) > 0)) {
             violations.add("the batch at " + batch.events().get(0).offset() + " has " + sequence);
         }

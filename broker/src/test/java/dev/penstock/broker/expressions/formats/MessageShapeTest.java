@@ -101,6 +101,22 @@ class MessageShapeTest {
     }
 
     @Test
+    void shouldShowInEachShapeThatAValueIsOmitted() throws IOException {
+        String key = KEY + ",\"omitted\":{\"record\":{\"l\":99},\"changes\":{}}";
+        byte[] event = NativeJson.of("update", KEY, "{}", "[]", key);
+
+        assertThat(Format.values())
+                .allSatisfy(format -> assertThat(NativeJson.text(format.message(event)))
+                        .containsAnyOf("\"l\":99", "\"l\":\"__penstock_omitted_value\""));
+        assertThat(NativeJson.text(Format.ROW.message(event))).isEqualTo("{\"id\":1,\"__omitted\":{\"l\":99}}");
+        assertThat(NativeJson.text(MessageShape.ofBody("{id: record.id}").message(event)))
+                .isEqualTo(KEY);
+        for (String body : List.of("{row: record}", "{l: record.l}", "{l: coalesce(record.l, '')}")) {
+            assertThatThrownBy(() -> MessageShape.ofBody(body).message(event)).hasMessageContaining("too large");
+        }
+    }
+
+    @Test
     void shouldMakeNoMessageOfNull() {
         assertThatThrownBy(() -> MessageShape.ofBody("record").message(TRUNCATE))
                 .hasMessage("expected a message, but the result is null");

@@ -24,6 +24,7 @@ import dev.penstock.storage.model.DocumentProgress;
 import dev.penstock.storage.model.DocumentShape;
 import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.DocumentTree;
+import dev.penstock.storage.model.LargeValues;
 import dev.penstock.storage.model.TableName;
 import java.time.Duration;
 import java.util.Arrays;
@@ -82,6 +83,9 @@ public final class Scenes {
             case SOURCE_UNOBSERVED -> measured(0, new SourceMeasures(0, 0, -1, 61_000, 0));
             case SLOT_NEAR_LIMIT -> measured(0, new SourceMeasures(0, 2 * GIB, GIB, 0, 0));
             case EVENT_NEAR_LIMIT -> measured(0, new SourceMeasures(0, 0, -1, 0, 13 << 20));
+            case VALUES_OMITTED ->
+                well.state(StateSurvey.EMPTY.withOmitted(Map.of(
+                        "shop", List.of(new LargeValues.Omitted("public.files", "body", 18 << 20, Long.MAX_VALUE)))));
             case TABLES_UNPUBLISHED -> uncovered("public.items");
             case BACKFILL_FAILED, BACKFILL_FAILING ->
                 well.state(new StateSurvey(

@@ -137,6 +137,8 @@ final class LogScan {
             int i = (int) (scanned - batch.baseOffset());
             if (open != null && !open.has(batch, i)) {
                 endTransaction();
+            } else if (open != null && batch.columns().action(i) == Action.GAP) {
+                abandonTransaction();
             }
             boolean wanted = scanned < group.readPosition()
                     ? leftovers.hasMessage(view, group, scanned)
@@ -166,6 +168,15 @@ final class LogScan {
                 && view.source(group.streamId())
                         .filter(source -> source.bound().isAfter(new Lsn(last.commitLsn)))
                         .isPresent();
+    }
+
+    /** A gap within a transaction cuts it off. The next batch does not continue it, so the sink rolls back the parts that it has got. */
+    private void abandonTransaction() {
+        while (!picks.isEmpty() && !picks.get(picks.size() - 1).ends()) {
+            pickedBytes -= picks.remove(picks.size() - 1).valueBytes();
+        }
+        continues &= !picks.isEmpty();
+        open = null;
     }
 
     private void endTransaction() {

@@ -65,6 +65,11 @@ final class PendingRequests implements SourceTables {
     }
 
     @Override
+    public boolean getsDeletes(TableName table) {
+        return cluster.getsDeletes(table);
+    }
+
+    @Override
     public void warn(List<String> warnings) {
         cluster.warn(warnings);
     }

@@ -5,7 +5,6 @@ import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.SourceTables;
-import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -83,9 +82,8 @@ final class RowCache implements Structure {
     }
 
     private RedisCommand set(String key, SinkEvent event) {
-        byte[] value = storesBody
-                ? event.body()
-                : JsonSlice.of(event.json()).member("record").copy();
+        byte[] value =
+                storesBody ? event.body() : new EventParts(event).wholeRecord().copy();
         redis.requireLegalSize(value);
         return ttlMillis == 0
                 ? RedisCommand.of("SET", key, value)

@@ -65,7 +65,7 @@ final class EventChanges {
         Address address = address(event);
         Address former = parts.hasOldValues() ? formerAddress(parts, address) : address;
         JsonSlice document = withinDepth(
-                mapping.body().isPresent() ? JsonSlice.of(event.body()).trimmed() : parts.get("record"));
+                mapping.body().isPresent() ? JsonSlice.of(event.body()).trimmed() : parts.wholeRecord());
         if (!document.isObject()) {
             throw new InvalidEventException("expected the body to be a JSON object, because it becomes a document");
         }

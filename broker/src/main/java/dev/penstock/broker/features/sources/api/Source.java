@@ -79,7 +79,7 @@ record Source(
 
     static final class Settings extends SettingMembers.Shown {
         Settings() {
-            super(AddedSourceSettings.ALL, Set.of(), Set.of("numeric", "bigint"));
+            super(AddedSourceSettings.ALL, Set.of(), Set.of("numeric", "bigint", "large_values"));
         }
     }
 

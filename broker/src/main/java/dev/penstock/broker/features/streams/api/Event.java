@@ -12,6 +12,7 @@ import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.Lsn;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,7 @@ public record Event(
         Action action,
 
         @Doc(
-                "The published columns of the row. A delete has only those of the replica identity, and a truncate has null. A message has `prefix`, `content` and `transactional`, and a gap `from_lsn`, `to_lsn` and `reason`. The action `schema` has `version`, `columns`, `key`, `replica_identity` and `changes`.")
+                "The published columns of the row. A delete has only those of the replica identity, and a truncate has null. A message has `prefix`, `content` and `transactional`, and a gap `from_lsn`, `to_lsn` and `reason`, and `incomplete` with `first_offset` and `last_offset` if it cuts off a transaction. The action `schema` has `version`, `columns`, `key`, `replica_identity` and `changes`.")
         @Nullable
         ObjectNode record,
 
@@ -65,11 +66,17 @@ public record Event(
             @Doc("The changed columns whose old value is not in `changes`, because the event would exceed 16 MiB.")
             Optional<List<String>> changesOmitted,
 
+            @Doc("The values that the event lacks, because it would exceed 16 MiB with them.")
+            Optional<OmittedValues> omitted,
+
             @Doc("What the application has said about the transaction.")
             Optional<ObjectNode> context,
 
             @Doc("Why the context of the transaction could not be used.")
             Optional<String> contextError) {}
+
+    @Doc("For each column, the size of its value in bytes of Postgres' text.")
+    record OmittedValues(Map<String, Long> record, Map<String, Long> changes) {}
 
     @Doc("Only in a preview that differs from the event. Each value that was cut is a string that ends in `…`.")
     record PreviewCut(@Doc("The size of the whole event.") int bytes, List<String> columns) {}

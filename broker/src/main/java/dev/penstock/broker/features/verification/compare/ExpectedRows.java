@@ -13,6 +13,7 @@ import dev.penstock.broker.features.destinations.SinkTypes;
 import dev.penstock.broker.features.destinations.types.Copy;
 import dev.penstock.broker.features.destinations.types.StoredSink;
 import dev.penstock.sinks.InvalidEventException;
+import dev.penstock.sinks.SinkColumn;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.json.JsonDocument;
@@ -151,7 +152,15 @@ final class ExpectedRows {
                     // The filter may need a large value that an update lacks.
                     if (!RowStates.isWhole(rows.get(i))
                             || filter.evaluate(batch, i).verdict() != FilterResult.Verdict.DOES_NOT_MATCH) {
-                        events.add(Map.entry(i, ofSink(renderer.render(batch, batch.baseOffset() + i))));
+                        SinkEvent event = ofSink(renderer.render(batch, batch.baseOffset() + i));
+                        // For an event of the log only the place of the row matters.
+                        if (RowStates.omitsValues(rows.get(i))
+                                && !refusals.equals(Refusals.IGNORED)
+                                && event.columns().stream().anyMatch(SinkColumn::omitted)) {
+                            refusals.add("a row is larger than the 16 MiB of an event", Findings.nameOf(event));
+                        } else {
+                            events.add(Map.entry(i, event));
+                        }
                     }
                 } catch (TransformFailed e) {
                     refusals.add("the transform fails: " + e.reason(), "");

@@ -151,7 +151,10 @@ final class Feed implements AutoCloseable {
         }
         Suspect suspect = watched.isEmpty() ? null : watched.get(identity(RowStates.before(event)));
         boolean isDelete = event.action() == Action.DELETE;
-        if (suspect != null && !isDelete && identity(event).equals(identity(suspect.state))) {
+        if (suspect != null
+                && !isDelete
+                && !RowStates.omitsValues(event)
+                && identity(event).equals(identity(suspect.state))) {
             suspect.state = RowStates.after(suspect.state, event);
             return List.of(new Step(suspect.state, suspect, RowStates.isWhole(event)));
         }

@@ -2,6 +2,7 @@ package dev.penstock.broker.features.verification.compare;
 
 import dev.penstock.storage.json.JsonDocument;
 import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.Omissions;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
@@ -24,7 +25,11 @@ final class RowStates {
     }
 
     static boolean isWhole(ChangeEvent event) {
-        return event.unchanged().length == 0;
+        return event.unchanged().length == 0 && !omitsValues(event);
+    }
+
+    static boolean omitsValues(ChangeEvent event) {
+        return !Omissions.of(event).record().isEmpty();
     }
 
     /** Returns a value that is equal for the events of one row of a table with a key. A delete has only the replica identity. */

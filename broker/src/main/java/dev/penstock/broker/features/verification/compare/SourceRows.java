@@ -11,6 +11,7 @@ import dev.penstock.replicator.flow.DocumentPages;
 import dev.penstock.replicator.flow.Replicator;
 import dev.penstock.replicator.postgres.TableScan;
 import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.Omissions;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.DocumentDefinition;
@@ -153,7 +154,9 @@ final class SourceRows implements AutoCloseable {
             }
             List<String> columns =
                     List.copyOf(JsonSlice.of(rows.get(0).record()).members().keySet());
-            if (!columns.equals(table.columns().stream().map(TableColumn::name).toList())) {
+            if (Omissions.of(rows.get(0)).isEmpty()
+                    && !columns.equals(
+                            table.columns().stream().map(TableColumn::name).toList())) {
                 throw NotCompared.forNow("the table " + table.name().text() + " was altered meanwhile");
             }
             EventSubject subject = rows.get(0).subject().withVersion(table.number());

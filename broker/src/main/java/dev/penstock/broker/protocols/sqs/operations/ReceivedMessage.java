@@ -7,7 +7,11 @@ import dev.penstock.replicator.envelope.MalformedEnvelopeException;
 import dev.penstock.replicator.envelope.MessageAttribute;
 import dev.penstock.replicator.envelope.MessageEnvelope;
 import dev.penstock.replicator.envelope.RenderedMessage;
+import dev.penstock.storage.json.JsonOutput;
+import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.json.JsonString;
+import dev.penstock.storage.json.Omissions;
+import dev.penstock.storage.json.StrictJsonReader;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
@@ -42,6 +46,9 @@ record ReceivedMessage(
 
     /** Marks content that was meant to be an envelope and is none. */
     private static final String MALFORMED = "malformed_envelope";
+
+    /** Has the size of content that was too large for an event. The body is then that event. */
+    private static final String OMITTED = "omitted_bytes";
 
     /** @param withAttributes whether the request asks for any: those of an event are made for it alone */
     static ReceivedMessage of(DeliveredMessage delivery, Queues.Queue queue, boolean withAttributes) {
@@ -90,8 +97,15 @@ record ReceivedMessage(
 
     private static ReceivedMessage ofMessage(RenderedEvent event, boolean fifo) {
         RenderedMessage message = RenderedMessage.of(event.json());
-        JsonString content = message.content();
         TreeMap<String, MessageAttribute> marks = new TreeMap<>();
+        JsonString content = message.content().orElse(null);
+        if (content == null) {
+            JsonSlice json = JsonSlice.of(event.json());
+            long bytes = Omissions.in(json.member("metadata")).record().getOrDefault("content", 0L);
+            marks.put(OMITTED, MessageAttribute.ofText(Long.toString(bytes)));
+            byte[] quoted = JsonOutput.quoted(json.written()).copy();
+            return raw(event, new StrictJsonReader(quoted, 0, quoted.length).string(), marks, fifo);
+        }
         message.encoding().ifPresent(encoding -> marks.put(ENCODING, MessageAttribute.ofText(encoding)));
         if (!QueueConfig.isEnvelopePrefix(message.prefix())) {
             return raw(event, content, marks, fifo);

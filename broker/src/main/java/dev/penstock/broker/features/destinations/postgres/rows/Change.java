@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param action that of the event; a truncate with which a backfill begins has {@code READ}
  * @param match the columns and old values by which the row is found
  * @param row the new values
- * @param unchanged the columns whose large values the event lacks
+ * @param unchanged the columns whose large values the event lacks, because they stay as they are
+ * @param omitted the columns whose values must be read from the source before the change is written
  */
 public record Change(
         Kind kind,
@@ -27,7 +29,18 @@ public record Change(
         Route route,
         Map<String, @Nullable Value> match,
         Map<String, @Nullable Value> row,
-        List<String> unchanged) {
+        List<String> unchanged,
+        List<String> omitted) {
+
+    public Change(
+            Kind kind,
+            Action action,
+            Route route,
+            Map<String, @Nullable Value> match,
+            Map<String, @Nullable Value> row,
+            List<String> unchanged) {
+        this(kind, action, route, match, row, unchanged, List.of());
+    }
 
     public enum Kind {
         /** Inserts a row that has no key. */
@@ -107,6 +120,24 @@ public record Change(
 
     Change as(Kind other) {
         return new Change(other, action, route, match, row, unchanged);
+    }
+
+    Change reading(List<String> stillUnchanged, List<String> fromSource) {
+        return new Change(kind, action, route, match, row, stillUnchanged, fromSource);
+    }
+
+    /** Returns the change with the values of its omitted columns. */
+    Change with(Map<String, @Nullable Value> values) {
+        Map<String, @Nullable Value> whole = new LinkedHashMap<>(row);
+        whole.putAll(values);
+        return new Change(kind, action, route, match, whole, unchanged);
+    }
+
+    /** Returns the change that leaves its omitted columns alone, and so inserts no row without them. */
+    Change withoutOmitted() {
+        List<String> lacking =
+                Stream.concat(unchanged.stream(), omitted.stream()).toList();
+        return new Change(kind == Kind.MOVE ? Kind.MOVE : Kind.PATCH, action, route, match, row, lacking);
     }
 
     /** Returns the change that writes the new row under its new key, with these values for columns that it lacks. */

@@ -14,6 +14,7 @@ import dev.penstock.sinks.BatchMemory;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.TableName;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -53,7 +54,41 @@ public final class ChangeWriter {
         this.deadline = deadline;
     }
 
+    /** Writes a change with omitted values alone, so that only the values of one row are in memory. */
     public void write(List<Change> changes, boolean suspendsForeignKeys) throws SQLException, NotWritten {
+        int from = 0;
+        for (int i = 0; i < changes.size(); i++) {
+            if (!changes.get(i).omitted().isEmpty()) {
+                writePlanned(changes.subList(from, i), suspendsForeignKeys);
+                writePlanned(List.of(withOmitted(changes.get(i))), suspendsForeignKeys);
+                from = i + 1;
+            }
+        }
+        writePlanned(changes.subList(from, changes.size()), suspendsForeignKeys);
+    }
+
+    /** If the values are newer than the event, or the row is gone, later events of the row follow. */
+    private Change withOmitted(Change change) throws NotWritten {
+        deadline.check();
+        Optional<Map<String, @Nullable Value>> values = read(change, change.omitted());
+        TableName table = change.route().source();
+        if (values.isEmpty() && !batch.tables().getsDeletes(table)) {
+            batch.tables()
+                    .reportStale("a row of " + table.text() + " was deleted before the sink could read a value that is"
+                            + " too large for an event, so the copy lacks that value or the row");
+        }
+        return values.map(change::with).orElseGet(change::withoutOmitted);
+    }
+
+    private Optional<Map<String, @Nullable Value>> read(Change change, List<String> columns) throws NotWritten {
+        return source.values(change, columns, batch.memory()).map(found -> {
+            Map<String, @Nullable Value> values = new LinkedHashMap<>();
+            found.forEach((column, value) -> values.put(column, value == null ? null : Value.of(value)));
+            return values;
+        });
+    }
+
+    private void writePlanned(List<Change> changes, boolean suspendsForeignKeys) throws SQLException, NotWritten {
         for (List<Change> set : Plan.of(changes)) {
             isSuspended =
                     suspendsForeignKeys && parts.foreignKeys.suspend(set.get(0).table());
@@ -237,12 +272,10 @@ public final class ChangeWriter {
         for (Change patch : patches) {
             deadline.check();
 
-            Optional<Map<String, byte @Nullable []>> found = source.values(patch, batch.memory());
+            Optional<Map<String, @Nullable Value>> found = read(patch, patch.unchanged());
             if (found.isPresent()) {
-                Map<String, @Nullable Value> values = new LinkedHashMap<>();
-                found.get().forEach((column, value) -> values.put(column, value == null ? null : Value.of(value)));
-                completed.add(patch.completedBy(values).as(Kind.UPSERT));
-                bytes += Change.bytesOf(values);
+                completed.add(patch.completedBy(found.get()).as(Kind.UPSERT));
+                bytes += Change.bytesOf(found.get());
             }
             if (bytes > BatchMemory.FREE_BYTES) {
                 writeInPlace(completed);

@@ -17,6 +17,7 @@ import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkColumn;
 import dev.penstock.sinks.SinkEvent;
+import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
@@ -30,22 +31,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Says what an event does to the copy of its table. */
 public final class CopyChanges {
 
-    /** The columns of an event by their names at the destination, apart from those that are unchanged. */
-    private record Row(TargetTable table, Map<String, SinkColumn> columns, List<String> unchanged) {
+    /** The columns of an event by their names at the destination, apart from those whose values it lacks. */
+    private record Row(
+            TargetTable table, Map<String, SinkColumn> columns, List<String> unchanged, List<String> omitted) {
 
         static Row of(List<SinkColumn> all, Route route) {
-            Row row = new Row(route.table(), new LinkedHashMap<>(), new ArrayList<>());
+            Row row = new Row(route.table(), new LinkedHashMap<>(), new ArrayList<>(), new ArrayList<>());
             for (SinkColumn column : all) {
                 String name = route.name(column.name());
-                if (name != null && !column.unchanged()) {
+                if (name != null && !column.unchanged() && !column.omitted()) {
                     row.columns.put(name, column);
                 } else if (name != null && !row.table.column(name).generated()) {
-                    row.unchanged.add(name);
+                    (column.omitted() ? row.omitted : row.unchanged).add(name);
                 }
             }
             return row;
@@ -160,12 +163,38 @@ public final class CopyChanges {
         boolean byValues =
                 key.isEmpty() || (!isReplay && route.table().constraints().defers(key) && hasWholeOldRow(event, row));
         return Optional.of(
-                byValues ? withoutKey(event.action(), row, route) : withKey(event.action(), row, route, key));
+                byValues
+                        ? withoutKey(event.action(), row, route)
+                        : readingOmitted(withKey(event.action(), row, route, key), row, event));
+    }
+
+    /**
+     * An omitted value is read by the row's key, so a row that has changed its key since may have got none, or that of another row. Its
+     * change of the key therefore reads the large values again.
+     */
+    private Change readingOmitted(Change change, Row row, SinkEvent event) throws NotWritten {
+        boolean readsAll = change.kind() == Kind.MOVE
+                && !row.unchanged.isEmpty()
+                && source.untransformed().hasOmittedValues();
+        if (change.kind() == Kind.DELETE || (row.omitted.isEmpty() && !readsAll)) {
+            return change;
+        }
+        JsonSlice xid = new EventParts(event).get("metadata").member("xid");
+        if (!xid.isNull()) {
+            source.untransformed().awaitVisible(Integer.parseUnsignedInt(xid.text()));
+        }
+        return readsAll
+                ? change.reading(
+                        List.of(),
+                        Stream.concat(row.unchanged.stream(), row.omitted.stream())
+                                .toList())
+                : change.reading(row.unchanged, row.omitted);
     }
 
     /** Two rows can have the same deferrable key for a moment, and only their other values tell them apart. */
     private static boolean hasWholeOldRow(SinkEvent event, Row row) {
         return event.action() != Action.READ
+                && row.omitted.isEmpty()
                 && row.columns.values().stream().noneMatch(SinkColumn::oldValueOmitted)
                 && event.version()
                         .filter(version -> version.replicaIdentity() == TableVersion.ReplicaIdentity.FULL)
@@ -221,6 +250,12 @@ public final class CopyChanges {
 
     /** Such a table has REPLICA IDENTITY FULL, or Postgres would not have allowed the update or the delete. */
     private static Change withoutKey(Action action, Row row, Route route) {
+        if (!row.omitted.isEmpty()) {
+            throw new InvalidEventException("the event lacks the values of " + Ddl.names(row.omitted)
+                    + ", with which it would be larger than 16 MiB, and "
+                    + route.source().text()
+                    + " has no key by which to read them; exclude these columns with a transform, or skip the event");
+        }
         Set<String> all = row.columns.keySet();
         return switch (action) {
             case UPDATE ->

@@ -51,18 +51,19 @@ record PresentRows(Source source, SourceTables cluster) {
 
         String requireName(TableColumn column) {
             return name(column.id())
-                    .orElseThrow(() -> new InvalidEventException(
-                            "the destination lacks the row, the event lacks its large values, and "
+                    .orElseThrow(() ->
+                            new InvalidEventException("the event lacks large values that the destination needs, and "
                                     + names.table().text() + " does not have the column "
                                     + TableName.quoted(column.name()) + " any more"));
         }
     }
 
     /** Returns the large values that a change lacks, by the destination's names, or nothing if the row is gone. */
-    Optional<Map<String, byte @Nullable []>> values(Change patch, BatchMemory memory) throws NotWritten {
+    Optional<Map<String, byte @Nullable []>> values(Change patch, List<String> lacking, BatchMemory memory)
+            throws NotWritten {
         Route route = patch.route();
         if (route.version().isEmpty()) {
-            return source.values(route.source(), key(patch, name -> name), patch.unchanged(), memory);
+            return source.values(route.source(), key(patch, name -> name), lacking, memory);
         }
         Function<String, TableColumn> columns = name -> route.sourceColumn(name).orElseThrow();
         Present present = find(route.version().get()).orElse(null);
@@ -71,7 +72,7 @@ record PresentRows(Source source, SourceTables cluster) {
         }
         Map<String, byte @Nullable []> values = new LinkedHashMap<>();
         Map<String, String> wanted = new LinkedHashMap<>();
-        for (String name : patch.unchanged()) {
+        for (String name : lacking) {
             TableColumn column = columns.apply(name);
             boolean isMasked = column.oldRows().value().equals(TableRules.MASK);
             values.put(name, isMasked ? TableRules.MASK.getBytes(StandardCharsets.UTF_8) : null);

@@ -81,7 +81,11 @@ public final class PostgresSinkSource implements Source {
                 }
                 maxBytes = found.get().bytes();
                 if (maxBytes > MAX_ROW_BYTES) {
-                    throw unreadable(table, "they are larger than the limit of " + (MAX_ROW_BYTES >> 20) + " MiB");
+                    throw unreadable(
+                            table,
+                            "those of " + String.join(", ", columns) + " are larger than the limit of "
+                                    + (MAX_ROW_BYTES >> 20)
+                                    + " MiB; make them smaller, exclude these columns with a transform, or skip the event");
                 }
                 if (!memory.reserve(2 * maxBytes)) {
                     throw new NotWritten(BatchMemory.WAITS);
@@ -91,6 +95,28 @@ public final class PostgresSinkSource implements Source {
             throw unreadable(table, String.valueOf(e.getMessage()));
         } catch (SourceFault fault) {
             throw unavailable(fault);
+        }
+    }
+
+    @Override
+    public void awaitVisible(int xid) throws NotWritten {
+        try {
+            Optional<SourceTableReader> open = connect();
+            if (open.isPresent()) {
+                open.get().awaitVisible(xid);
+            }
+        } catch (SourceFault fault) {
+            throw unavailable(fault);
+        }
+    }
+
+    @Override
+    public boolean hasOmittedValues() {
+        try (MachineView view = state.openView()) {
+            return view.source(name)
+                    .filter(source ->
+                            !view.largeValues(source.streamId()).recent().isEmpty())
+                    .isPresent();
         }
     }
 
@@ -142,7 +168,7 @@ public final class PostgresSinkSource implements Source {
     }
 
     private static NotWritten unreadable(TableName table, String cause) {
-        return new NotWritten(Outcome.invalid("the destination lacks the row, the event lacks its large values, and"
+        return new NotWritten(Outcome.invalid("the event lacks large values that the destination needs, and"
                 + " they cannot be read from " + table.text() + ": " + cause));
     }
 

@@ -72,7 +72,7 @@ public final class TransformedSource implements Source {
         TableRules of = found.get();
         Map<String, String> names = ownNames(table, of);
         if (!names.keySet().containsAll(columns) || !names.keySet().containsAll(key.keySet())) {
-            throw new NotWritten(Outcome.invalid("the destination lacks the row, the event lacks its large values, and "
+            throw new NotWritten(Outcome.invalid("the event lacks large values that the destination needs, and "
                     + table.text() + " does not have these columns any more"));
         }
         Map<String, @Nullable String> ownKey = new LinkedHashMap<>();

@@ -1,0 +1,40 @@
+package dev.penstock.storage.model;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What the cluster knows about the values of a source that do not fit into an event.
+ *
+ * @param omitsByDefault true for a source that was created at {@link #FEATURE_LEVEL} or later. Any other stops at such a value, unless its
+ *     setting says otherwise
+ * @param recent the columns of which a value was left out, the newest last
+ */
+public record LargeValues(boolean omitsByDefault, List<Omitted> recent) {
+
+    public static final int FEATURE_LEVEL = 7;
+
+    /** The limit of {@link #recent}. */
+    public static final int MAX_COLUMNS = 20;
+
+    public static final LargeValues OF_OLD_SOURCE = new LargeValues(false, List.of());
+    public static final LargeValues OF_NEW_SOURCE = new LargeValues(true, List.of());
+
+    /**
+     * The last value of a column that was left out.
+     *
+     * @param table is empty for a logical message
+     */
+    public record Omitted(String table, String column, long bytes, long wallMillis) {}
+
+    public LargeValues {
+        recent = List.copyOf(recent);
+    }
+
+    public LargeValues with(Omitted newest) {
+        List<Omitted> all = new ArrayList<>(recent);
+        all.removeIf(one -> one.table.equals(newest.table) && one.column.equals(newest.column));
+        all.add(newest);
+        return new LargeValues(omitsByDefault, all.subList(Math.max(0, all.size() - MAX_COLUMNS), all.size()));
+    }
+}
