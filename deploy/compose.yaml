@@ -72,7 +72,7 @@ services:
     command:
       - >-
         test -f /etc/penstock/client.env ||
-        penstock init --nodes n1,n2,n3 --dir /etc/penstock
+        penstock init --nodes n1,n2,n3 --dir /etc/penstock --client-url http://127.0.0.1:7800
         --database-url postgresql://penstock@postgres:5432/shop
     restart: "no"
     volumes:
@@ -104,6 +104,16 @@ services:
       - n3-data:/var/lib/penstock
     ports:
       - 127.0.0.1:7803:7800
+
+  # The one address for clients, which survives the loss of any node. Other containers use http://balancer:7800.
+  balancer:
+    image: haproxy:3.2-alpine
+    restart: on-failure
+    depends_on: [n1, n2, n3]
+    volumes:
+      - ./haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg:ro
+    ports:
+      - 127.0.0.1:7800:7800
 
 volumes:
   configuration:

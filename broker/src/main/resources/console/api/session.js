@@ -32,3 +32,6 @@ export function signOut(refusal) {
 
 /** Pages are shown only after the key is known. @returns {Api.Me} */
 export const me = () => session.get().me ?? {id: '', scopes: []};
+
+/** The address for programs. A prefix shows that this page has come through a proxy, which may be the only way to the cluster. */
+export const clientUrl = () => (base === location.origin ? me().client_url ?? base : base);

@@ -4,7 +4,7 @@ import * as actions from '../api/actions.js';
 import {useForm, useQuery, useRunner, useStore} from '../api/hooks.js';
 import {send} from '../api/http.js';
 import * as queries from '../api/queries.js';
-import {base, me} from '../api/session.js';
+import {clientUrl, me} from '../api/session.js';
 import {Trouble, useDestination} from '../consumers/trouble.js';
 import {signingSecret} from '../consumers/webhook.js';
 import {useListing} from '../events/listing.js';
@@ -56,7 +56,8 @@ const KeyAndCode = component(({group, onKey}) => {
             }}),
         isPulse && h('div.narrow', Field({label: 'Prisma model', value: model, onInput: (text) => set({model: text}), code: true,
             hint: isolated(`The model of ${group.filter.tables?.[0]} in your schema.prisma.`)})),
-        CodeChoice({label: 'the code', texts: consumerSnippets({base, group, token: token || 'KEY_ID.SECRET', model: model.trim()})}),
+        CodeChoice({label: 'the code',
+            texts: consumerSnippets({base: clientUrl(), group, token: token || 'KEY_ID.SECRET', model: model.trim()})}),
         !isPulse && h('div.actions', helpLink('typeScript', 'TypeScript client'), helpLink('java', 'Java client'),
             !group.queue && h('span.hint', 'For Prisma Pulse, ',
                 h('a', {href: href(['new-consumer'], {stream: group.stream})}, 'create a group'), ' with that delivery.')));

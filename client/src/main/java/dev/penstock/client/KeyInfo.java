@@ -54,7 +54,10 @@ public record KeyInfo(@JsonValue ObjectNode json) {
         return json.path("previous_valid_for").asText("");
     }
 
-    @Override
+    /** The cluster's one address for clients, which only {@link PenstockClient#me} returns; empty if it has none. */
+public String clientUrl() { return json.path("client_url").asText(""); }
+
+@Override
     public String toString() {
         return Json.text(json);
     }

@@ -1,5 +1,6 @@
 package dev.penstock.broker.node;
 
+import dev.penstock.broker.protocols.sqs.QueueAddress;
 import dev.penstock.broker.base.config.NodeConfig;
 import dev.penstock.broker.base.ports.DaemonThreads;
 import dev.penstock.broker.base.ports.DefaultStream;
@@ -205,7 +206,7 @@ final class NodeHttp implements AutoCloseable {
                 new StatsApi(services.sampler.history(), groups, services.ports, readers, Clock.systemUTC()).route());
         ClusterKeyUses uses = new ClusterKeyUses(
                 services.keyRing.uses(), services.ports, network.peers()::others, network.client(), network.handlers());
-        routes.addAll(new KeyApi(services.keys, NodeSettings.keys(config), uses, readers).routes());
+        routes.addAll(new KeyApi(services.keys, NodeSettings.keys(config), uses, readers, config.http().clientUrl()).routes());
         SinkApi sinks = new SinkApi(
                 groups, services.backfills, services.sinks.service(), services.sinks.stored(), readers, stream);
         routes.addAll(new WebhookRoutes(sinks).routes());
@@ -213,7 +214,7 @@ final class NodeHttp implements AutoCloseable {
         routes.addAll(new VerificationApi(services.verifier, readers).routes());
         routes.addAll(resourceSections(config, services, stream).routes(services.audit));
         SqsDefaults sqs = new SqsDefaults(
-                config.sqs().account(), config.sqs().region(), config.limits().purgeIntervalMillis(), stream);
+                config.sqs().account(), config.sqs().region(), config.limits().purgeIntervalMillis(), stream, new QueueAddress(config.http().clientUrl(), () -> network.urls().all().values()));
         routes.addAll(SqsRoutes.of(groups, groupCache, readers, responses, services.sending::send, sqs));
         routes.addAll(SequinRoutes.of(groups, responses, services.readers::host));
         Cursors cursors = new Cursors(

@@ -162,7 +162,7 @@ class DeployFilesTest {
         Map<String, Object> services = map(compose().getOrDefault("services", Map.of()));
 
         // then
-        assertThat(services.keySet()).containsExactly("postgres", "init", "n1", "n2", "n3");
+        assertThat(services.keySet()).containsExactly("postgres", "init", "n1", "n2", "n3", "balancer");
         assertThat(services.getOrDefault("postgres", "").toString())
                 .contains("wal_level=logical")
                 .contains("pg_isready");
@@ -193,12 +193,12 @@ class DeployFilesTest {
         assertThat(parsed.subcommand().matchedOption("--nodes").typedValues().toString())
                 .contains("n1", "n2", "n3");
         ClusterPlan plan = ClusterPlan.create(
-                NodeAddresses.of(List.of("n1", "n2", "n3")),
+                NodeAddresses.of(List.of("n1", "n2", "n3")), Optional.empty(),
                 "",
                 PlannedSource.of(
                         "postgresql://penstock@postgres:5432/shop", List.of(), Optional.empty(), Optional.empty()),
                 new SecureRandom());
-        assertThat(plan.files().keySet())
+        assertThat(plan.files(Path.of(".")).keySet())
                 .contains("n1/penstock.yaml", "n2/penstock.yaml", "n3/penstock.yaml", "client.env");
     }
 

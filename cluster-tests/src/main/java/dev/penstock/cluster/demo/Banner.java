@@ -1,5 +1,6 @@
 package dev.penstock.cluster.demo;
 
+import java.net.URI;
 import dev.penstock.cluster.process.ClusterPlan;
 import dev.penstock.cluster.process.NodeSpec;
 import java.util.List;
@@ -13,7 +14,7 @@ final class Banner {
     static String text(Demo demo, DemoOptions options, double seconds) throws InterruptedException {
         List<NodeSpec> specs = demo.parts().cluster().specs();
         ClusterPlan.Key key = demo.parts().state().key();
-        String url = specs.get(0).http();
+        URI url = demo.parts().clientUrl();
         String nodes = specs.stream()
                 .map(spec -> spec.id() + " " + spec.http() + " (pid "
                         + demo.parts().cluster().process(spec.id()).pid() + ")")
@@ -24,6 +25,7 @@ final class Banner {
                 Locale.ROOT, "%npenstock demo%64s%n", String.format(Locale.ROOT, "ready in %.1f s", seconds)));
         line(text, "Console", demo.consoleUrl(demo.parts().cluster(), key));
         line(text, "Nodes", nodes);
+line(text, "Clients", url + " (a load balancer in front of the nodes)");
         line(
                 text,
                 "SQS API",

@@ -1,5 +1,9 @@
 package dev.penstock.cluster.demo;
 
+import java.nio.file.Files;
+import dev.penstock.cluster.process.Balancer;
+import java.net.URI;
+import dev.penstock.cluster.process.Ports;
 import dev.penstock.cluster.api.BrokerApi;
 import dev.penstock.cluster.api.ClientBrokerApi;
 import dev.penstock.cluster.load.Tables;
@@ -31,7 +35,7 @@ final class Demo implements AutoCloseable {
     private static final List<String> ALLOW_LOCAL_WEBHOOKS =
             List.of("webhooks:", "  allowed_networks: ['127.0.0.0/8', '::1']");
 
-    private static final List<String> LOCAL_PROXIES = List.of("127.0.0.0/8", "::1");
+    private static final String LOCAL_PROXIES = "trusted_proxies: ['127.0.0.0/8', '::1']";
 
     private static final Duration READY_PATIENCE = Duration.ofSeconds(90);
 
@@ -42,7 +46,7 @@ final class Demo implements AutoCloseable {
     private Optional<Parts> parts = Optional.empty();
 
     /** What runs once everything is started. */
-    record Parts(PostgresServer postgres, DemoState state, LocalCluster cluster, ContextFile context) {}
+    record Parts(PostgresServer postgres, DemoState state, LocalCluster cluster, ContextFile context, URI clientUrl) {}
 
     Demo(DemoOptions options, Screen screen) {
         this.options = options;
@@ -102,10 +106,12 @@ final class Demo implements AutoCloseable {
         PostgresServer postgres = startPostgres();
         String password = DemoState.random(24);
         prepareDatabase(postgres, state, password);
-        LocalCluster cluster = startNodes(program, postgres, state, password);
+        List<NodeSpec> specs = ClusterPlan.threeNodes(directory(), options.httpPort(), program);
+URI clientUrl = startBalancer(specs);
+LocalCluster cluster = startNodes(specs, clientUrl, postgres, state, password);
         String urls = String.join(",", nodes.stream().map(BrokerApi::url).toList());
         ContextFile context = workspace.writeContext(urls, state.key().token());
-        parts = Optional.of(new Parts(postgres, state, cluster, context));
+        parts = Optional.of(new Parts(postgres, state, cluster, context, clientUrl));
     }
 
     private void checkPorts() throws StoppedException {
@@ -149,10 +155,20 @@ final class Demo implements AutoCloseable {
         }
     }
 
-    private LocalCluster startNodes(List<String> program, PostgresServer postgres, DemoState state, String password)
+    /** It takes any free port, and at a later start the same one if possible, because key files have it. */
+private URI startBalancer(List<NodeSpec> specs) throws IOException {
+Path file = directory().resolve("balancer.port");
+String stored = Files.exists(file) ? Files.readString(file) : "";
+int port = stored.matches("[0-9]{1,5}") ? Integer.parseInt(stored) : 0;
+Balancer balancer = Balancer.before(specs.stream().map(spec -> URI.create(spec.http())).toList(), Ports.taken(List.of(port)).isEmpty() ? port : 0);
+workspace.atEnd(balancer::close);
+Files.writeString(file, Integer.toString(balancer.uri().getPort()));
+return balancer.uri();
+}
+
+private LocalCluster startNodes(List<NodeSpec> specs, URI clientUrl, PostgresServer postgres, DemoState state, String password)
             throws IOException, InterruptedException {
         screen.step("starting three nodes");
-        List<NodeSpec> specs = ClusterPlan.threeNodes(directory(), options.httpPort(), program);
         DemoDatabase.Names names = state.names();
         ClusterPlan.Source source = new ClusterPlan.Source(
                 STREAM, postgres.urlFor(names.role()), password, names.slot(), names.publication(), "safe");
@@ -164,13 +180,13 @@ final class Demo implements AutoCloseable {
                         state.key(),
                         specs,
                         ALLOW_LOCAL_WEBHOOKS)
-                .write(LOCAL_PROXIES);
+                .write(List.of(LOCAL_PROXIES, "client_url: " + clientUrl));
         for (NodeSpec spec : specs) {
             nodes.add(new ClientBrokerApi(spec.http(), state.key().token()));
         }
         Readiness readiness = new Readiness(specs, nodes);
         Optional<InfoFile> info = options.infoFile()
-                .map(file -> new InfoFile(file, postgres.url(), STREAM, names.publication(), state.key()));
+                .map(file -> new InfoFile(file, postgres.url(), STREAM, names.publication(), state.key(), clientUrl));
         List<LocalCluster> self = new ArrayList<>();
         LocalCluster cluster = new LocalCluster(
                 specs,

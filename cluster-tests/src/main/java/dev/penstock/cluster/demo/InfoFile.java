@@ -1,5 +1,6 @@
 package dev.penstock.cluster.demo;
 
+import java.net.URI;
 import dev.penstock.cluster.api.Json;
 import dev.penstock.cluster.process.ClusterPlan;
 import dev.penstock.cluster.process.LocalCluster;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The file in which other programs find a running demo. Written again after every restart of a node. */
-record InfoFile(Path file, String postgresUrl, String stream, String publication, ClusterPlan.Key key) {
+record InfoFile(Path file, String postgresUrl, String stream, String publication, ClusterPlan.Key key, URI clientUrl) {
 
     void write(LocalCluster cluster, String consoleUrl) throws IOException {
         List<Map<String, Object>> nodes = new ArrayList<>();
@@ -34,6 +35,7 @@ record InfoFile(Path file, String postgresUrl, String stream, String publication
         info.put("secret_access_key", key.secret());
         info.put("token", key.token());
         info.put("console_url", consoleUrl);
+info.put("client_url", clientUrl.toString());
         SecretFile.replace(file, Json.pretty(info));
     }
 }

@@ -84,12 +84,12 @@ public record ClusterPlan(
         write(List.of());
     }
 
-    /** @param trustedProxies left out of the files if empty, because older releases refuse the setting */
-    public void write(List<String> trustedProxies) throws IOException {
+    /** @param http further lines of the section {@code http} */
+    public void write(List<String> http) throws IOException {
         for (NodeSpec node : nodes) {
             Files.createDirectories(node.directory());
             writeSecret(node.directory().resolve("password"), source.password() + "\n");
-            writeSecret(node.config(), yaml(node, trustedProxies));
+            writeSecret(node.config(), yaml(node, http));
         }
     }
 
@@ -99,7 +99,7 @@ public record ClusterPlan(
         Files.writeString(file, text);
     }
 
-    private String yaml(NodeSpec self, List<String> trustedProxies) {
+    private String yaml(NodeSpec self, List<String> http) {
         StringBuilder yaml = new StringBuilder();
         section(yaml, "cluster", Map.of("id", clusterId, "secret", clusterSecret, "master_key", masterKey));
         section(
@@ -107,11 +107,7 @@ public record ClusterPlan(
                 "node",
                 Map.of("id", self.id(), "data_dir", self.dataDirectory().toString()));
         section(yaml, "http", Map.of("bind", self.httpAddress()));
-        if (!trustedProxies.isEmpty()) {
-            yaml.append("  trusted_proxies:\n");
-            trustedProxies.forEach(
-                    proxy -> yaml.append("    - ").append(quoted(proxy)).append('\n'));
-        }
+        http.forEach(line -> yaml.append("  ").append(line).append('\n'));
         section(yaml, "raft", Map.of("bind", self.raftAddress()));
         yaml.append("peers:\n");
         for (NodeSpec peer : nodes) {

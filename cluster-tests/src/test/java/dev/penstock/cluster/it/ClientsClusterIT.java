@@ -1,5 +1,6 @@
 package dev.penstock.cluster.it;
 
+import dev.penstock.cluster.process.Balancer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.client.GroupSpec;

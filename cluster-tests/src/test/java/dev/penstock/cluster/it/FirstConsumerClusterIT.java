@@ -41,18 +41,17 @@ class FirstConsumerClusterIT {
 
     private final TestCluster cluster;
     private final PenstockClient client;
-    private final Map<String, String> code;
+    
     /** What the page's commands wrote for the programs; empty before they ran. */
     private final Map<String, String> environment = new LinkedHashMap<>();
 
     @TempDir
     private Path directory;
 
-    FirstConsumerClusterIT(TestCluster cluster) throws IOException {
+    FirstConsumerClusterIT(TestCluster cluster) {
         this.cluster = cluster;
         client = cluster.client(0);
-        code = blocks(PAGE).collect(Collectors.toMap(block -> block.group(1), block -> block.group(2), String::concat));
-    }
+        }
 
     private static Stream<MatchResult> blocks(Path page) throws IOException {
         return BLOCK.matcher(Files.readString(page)).results();
@@ -67,9 +66,10 @@ class FirstConsumerClusterIT {
                 .orElseThrow();
     }
 
-    private String code(String language) {
-        return Objects.requireNonNull(code.get(language), language);
-    }
+    /** Returns all code of the quickstart in one language. */
+static String code(String language) throws IOException {
+return blocks(PAGE).filter(block -> block.group(1).equals(language)).map(block -> block.group(2)).reduce(String::concat).orElseThrow();
+}
 
     /** Once: a second key cannot have the same name. */
     @BeforeEach
@@ -84,7 +84,7 @@ class FirstConsumerClusterIT {
 
         Application shell = start(directory, "sh", "-euc", code("sh"));
         shell.awaitExit(0);
-        assertThat(shell.printed()).contains("\"event\":{").endsWith("{\"results\":[{\"ok\":true}]}");
+        assertThat(shell.printed()).contains("an AWS SDK takes one address", "\"event\":{").endsWith("{\"results\":[{\"ok\":true}]}");
         for (String line : Files.readAllLines(directory.resolve("my-service.env"))) {
             environment.put(line.substring(0, line.indexOf('=')), line.substring(line.indexOf('=') + 1));
         }

@@ -1,5 +1,7 @@
 package dev.penstock.broker.base.tls;
 
+import java.util.List;
+import org.bouncycastle.util.IPAddress;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -99,6 +101,18 @@ public final class CertificateAuthority {
 
     /** @param until end of the certificate, which never outlasts the authority */
     public Issued issue(String nodeId, Instant from, Instant until) {
+// A node connects, and is connected to.
+return issue(nodeId, new GeneralNames(new GeneralName(GeneralName.dNSName, nodeId)), from, until, KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth);
+}
+
+/** Issues a certificate for an HTTP port with these host names or addresses. Its holder cannot connect to a Raft port with it. */
+public Issued issueForHttp(List<String> hosts, Instant now) {
+GeneralName[] names = hosts.stream().map(host -> host.replaceAll("[\\[\\]]", "")).distinct()
+ .map(host -> new GeneralName(IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host)).toArray(GeneralName[]::new);
+return issue("Penstock HTTP", new GeneralNames(names), now.minus(CLOCKS_DIFFER), now.plus(NODE_LASTS), KeyPurposeId.id_kp_serverAuth);
+}
+
+private Issued issue(String subject, GeneralNames names, Instant from, Instant until, KeyPurposeId... purposes) {
         KeyPair keys = newKeys();
         Instant end = certificate.getNotAfter().toInstant();
         X509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
@@ -106,20 +120,13 @@ public final class CertificateAuthority {
                 serial(random),
                 Date.from(from),
                 Date.from(until.isAfter(end) ? end : until),
-                new X500Principal("CN=" + nodeId),
+                new X500Principal("CN=" + subject),
                 keys.getPublic());
         try {
             JcaX509ExtensionUtils identifiers = new JcaX509ExtensionUtils();
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
                     .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
-                    // A node connects, and is connected to.
-                    .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(new KeyPurposeId[] {
-                        KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth
-                    }))
-                    .addExtension(
-                            Extension.subjectAlternativeName,
-                            false,
-                            new GeneralNames(new GeneralName(GeneralName.dNSName, nodeId)))
+                    .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes)).addExtension(Extension.subjectAlternativeName, false, names)
                     .addExtension(
                             Extension.authorityKeyIdentifier,
                             false,

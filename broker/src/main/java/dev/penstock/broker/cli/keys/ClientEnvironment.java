@@ -1,5 +1,7 @@
 package dev.penstock.broker.cli.keys;
 
+import java.util.List;
+import dev.penstock.client.PenstockClient;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.Session;
@@ -20,7 +22,11 @@ import picocli.CommandLine.Option;
  */
 public final class ClientEnvironment {
 
-    @Option(
+    /** What it costs that a cluster has no address for clients. */
+public static final String ONE_NODE = "an AWS SDK takes one address, so its consumer fails with the node in AWS_ENDPOINT_URL_SQS, unless"
+ + " that is a load balancer. Name a load balancer, or a DNS name of all nodes, in http.client_url: docs/production/proxy.md";
+
+@Option(
             names = "--env-file",
             paramLabel = "FILE",
             description =
@@ -28,11 +34,16 @@ public final class ClientEnvironment {
                             + " commands, instead of showing the secret.")
     private @Nullable Path file;
 
-    /** @param urls of the nodes, separated by commas */
-    public static String text(String urls, String keyId, String keySecret) {
-        return "PENSTOCK_URL=" + urls + "\n"
+    /**
+     * @param urls of the nodes, separated by commas
+     * @param clientUrl the cluster's one address for clients; empty if it has none
+     */
+public static String text(String urls, String clientUrl, String keyId, String keySecret) {
+String oneUrl = clientUrl.isEmpty() ? urls.split(",", -1)[0] : clientUrl;
+// Our own clients are faster if they can choose the leader among the nodes.
+        return "PENSTOCK_URL=" + (urls.contains(",") ? urls : oneUrl) + "\n"
                 + "PENSTOCK_TOKEN=" + keyId + "." + keySecret + "\n"
-                + "AWS_ENDPOINT_URL_SQS=" + urls.split(",", -1)[0] + "\n"
+                + "AWS_ENDPOINT_URL_SQS=" + oneUrl + "\n"
                 + "AWS_ACCESS_KEY_ID=" + keyId + "\n"
                 + "AWS_SECRET_ACCESS_KEY=" + keySecret + "\n"
                 + "AWS_REGION=us-east-1\n"
@@ -59,19 +70,25 @@ public final class ClientEnvironment {
         } catch (IOException e) {
             throw failed("no key was issued: cannot write " + created, e);
         }
-        IssuedKey key;
+        String clientUrl;
+boolean hasOtherNodes;
+IssuedKey key;
         try {
+PenstockClient client = session.client();
+clientUrl = client.me().clientUrl();
+hasOtherNodes = clientUrl.isEmpty() && client.cluster().nodes().size() > 1;
             key = request.get();
         } catch (RuntimeException e) {
             created.toFile().delete();
             throw e;
         }
         try {
-            Files.writeString(created, text(urls, key.id(), key.secret()));
+            Files.writeString(created, text(urls, clientUrl, key.id(), key.secret()));
         } catch (IOException e) {
             throw failed("key " + key.id() + " was issued, but cannot be written to " + created + ": revoke it", e);
         }
         session.err().println("key " + key.id() + " is in " + created);
+if (hasOtherNodes) { session.warn(List.of(ONE_NODE)); }
     }
 
     private static CommandFailed failed(String message, IOException e) {

@@ -97,7 +97,7 @@ public final class RehearseCommand implements Callable<Integer> {
 
     private static List<NodeConfig> configs(ClusterPlan plan, Path scratch) throws IOException, ConfigRefused {
         List<NodeConfig> configs = new ArrayList<>();
-        Map<String, String> files = plan.files();
+        Map<String, String> files = plan.files(scratch);
         for (Map.Entry<String, String> file : files.entrySet()) {
             Path path = scratch.resolve(file.getKey());
             Files.createDirectories(path.resolveSibling(""));
@@ -114,7 +114,7 @@ public final class RehearseCommand implements Callable<Integer> {
     /** False if a node did not start, for example because another program has taken its port, or if the leader changed. */
     boolean rehearse(List<Address> ports, Path directory)
             throws IOException, ConfigRefused, InterruptedException, StartRefused {
-        ClusterPlan plan = ClusterPlan.create(ports, "", Optional.empty(), random);
+        ClusterPlan plan = ClusterPlan.create(ports, Optional.empty(), "", Optional.empty(), random);
         List<NodeConfig> configs = configs(plan, directory);
         NodeLog.begin(configs.get(0).log());
         // At its first start each node waits for the others.

@@ -1,5 +1,6 @@
 package dev.penstock.broker.cli.setup;
 
+import java.net.URI;
 import dev.penstock.broker.base.config.Address;
 import dev.penstock.broker.base.tls.CertificateAuthority;
 import dev.penstock.broker.cli.keys.ClientEnvironment;
@@ -21,10 +22,11 @@ import java.util.Optional;
  * New cluster, with the files that {@code init} writes for it.
  *
  * @param http one address per node; node {@code n<i>} is the i-th
+ * @param clientUrl the one address for clients
  * @param dataDirectory empty = {@code data} beside the configuration
  */
 public record ClusterPlan(
-        List<Address> http,
+        List<Address> http, Optional<URI> clientUrl,
         String dataDirectory,
         Optional<PlannedSource> source,
         String clusterId,
@@ -58,15 +60,17 @@ public record ClusterPlan(
                 ca_file: %s
             """.formatted(CertificateFiles.CERTIFICATE, CertificateFiles.KEY, CertificateFiles.AUTHORITY);
 
-    /** 256 bits. */
+    private static final String HTTP_TLS = "  tls: { certificate_file: %s, key_file: %s }\n".formatted(CertificateFiles.HTTP_CERTIFICATE, CertificateFiles.HTTP_KEY);
+
+/** 256 bits. */
     private static final int SECRET_BYTES = 32;
 
     public static ClusterPlan create(
-            List<Address> http, String dataDirectory, Optional<PlannedSource> source, SecureRandom random) {
+            List<Address> http, Optional<URI> clientUrl, String dataDirectory, Optional<PlannedSource> source, SecureRandom random) {
         Instant now = Instant.now();
         String clusterId = "c-" + hex(random, 6);
         return new ClusterPlan(
-                List.copyOf(http),
+                List.copyOf(http), clientUrl,
                 dataDirectory,
                 source,
                 clusterId,
@@ -94,7 +98,9 @@ public record ClusterPlan(
         return http.stream().allMatch(Address::isLoopback);
     }
 
-    private static String id(int node) {
+    private boolean hasHttps() { return clientUrl.filter(url -> url.getScheme().equals("https")).isPresent(); }
+
+private static String id(int node) {
         return "n" + (node + 1);
     }
 
@@ -104,8 +110,8 @@ public record ClusterPlan(
         return hosts == http.size() ? http.get(node).host().replace(':', '_') : id(node);
     }
 
-    /** Content by file name, relative to {@code --dir}. Each call issues new certificates for the nodes. */
-    public Map<String, String> files() {
+    /** Content by file name, relative to {@code root}. Each call issues new certificates for the nodes. */
+    public Map<String, String> files(Path root) {
         Map<String, String> files = new LinkedHashMap<>();
         for (int node = 0; node < http.size(); node++) {
             String directory = directory(node);
@@ -113,16 +119,19 @@ public record ClusterPlan(
             source.flatMap(PlannedSource::password)
                     .ifPresent(password -> files.put(directory + "/" + PASSWORD_FILE, password + "\n"));
             files.putAll(certificates.ofNode(directory, id(node)));
+if (hasHttps()) { files.putAll(certificates.forClients(directory, List.of(clientUrl.orElseThrow().getHost(), http.get(node).host()))); }
         }
-        files.put(CLIENT_FILE, clientEnvironment());
+        files.put(CLIENT_FILE, clientEnvironment(root));
         files.putAll(certificates.ofAuthority());
         return files;
     }
 
-    private String clientEnvironment() {
-        List<String> urls = http.stream().map(address -> "http://" + address).toList();
+    private String clientEnvironment(Path root) {
+String authority = root.resolve(CertificateFiles.AUTHORITY).toAbsolutePath().normalize().toString();
+        List<String> urls = http.stream().map(address -> (hasHttps() ? "https://" : "http://") + address).toList();
         return "# URL and key for the client commands: set -a; . ./" + CLIENT_FILE + "; set +a\n"
-                + ClientEnvironment.text(String.join(",", urls), keyId, keySecret);
+                + ClientEnvironment.text(String.join(",", urls), clientUrl.map(URI::toString).orElse(""), keyId, keySecret)
++ (hasHttps() ? "PENSTOCK_CA_FILE='" + authority.replace("'", "'\\''") + "'\n" : "");
     }
 
     private String yaml(int node) {
@@ -153,7 +162,8 @@ public record ClusterPlan(
     private String listeners(Address own) {
         String host = isLocal() ? own.host() : "0.0.0.0";
         return "\nhttp:\n  bind: " + quoted(new Address(host, own.port()).toString()) + "\n"
-                + (isLocal() ? "" : OPEN_HTTP)
+                + clientUrl.map(url -> "  client_url: " + quoted(url.toString()) + "\n").orElse("")
++ (hasHttps() ? HTTP_TLS : isLocal() ? "" : OPEN_HTTP)
                 + "\nraft:\n  bind: "
                 + quoted(new Address(host, NodeAddresses.raftOf(own).port()).toString()) + "\n"
                 + RAFT_TLS;
@@ -237,7 +247,12 @@ public record ClusterPlan(
         }
         steps.add("Keep " + shown(directory.resolve(CertificateFiles.AUTHORITY_KEY))
                 + " offline, not on a node: it issues certificates for nodes ('penstock certificates').");
-        return steps;
+        if (hasHttps()) {
+steps.add("Clients must trust " + shown(directory.resolve(CertificateFiles.AUTHORITY)) + ": docs/production/security.md");
+} else if (clientUrl.isEmpty() && http.size() > 1) {
+steps.add("warning: there is no --client-url, and " + ClientEnvironment.ONE_NODE);
+}
+return steps;
     }
 
     /** Path for a shell, where {@code .} searches a name without a slash in PATH. */

@@ -43,7 +43,12 @@ public final class InitCommand implements Callable<Integer> {
                             + " by default 7800; Raft uses PORT + 100. Default: one node on this machine.")
     private List<String> nodes = List.of();
 
-    @Option(
+    @Option(names = "--client-url", paramLabel = "URL",
+description = "One address for clients, with which AWS SDKs survive the loss of a node: a load balancer, or a DNS name with the"
+ + " addresses of all nodes. With https the nodes get certificates for it, and use TLS.")
+private @Nullable String clientUrl;
+
+@Option(
             names = "--dir",
             paramLabel = "DIR",
             defaultValue = ".",
@@ -88,8 +93,8 @@ public final class InitCommand implements Callable<Integer> {
         List<Address> addresses = NodeAddresses.of(nodes);
         Optional<PlannedSource> source =
                 PlannedSource.of(databaseUrl, tables, Optional.ofNullable(slot), Optional.ofNullable(publication));
-        ClusterPlan plan = ClusterPlan.create(addresses, dataDirectory, source, new SecureRandom());
-        List<Path> files = NewFiles.write(directory, plan.files());
+        ClusterPlan plan = ClusterPlan.create(addresses, Optional.ofNullable(clientUrl).map(NodeAddresses::clientUrl), dataDirectory, source, new SecureRandom());
+        List<Path> files = NewFiles.write(directory, plan.files(directory));
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();
         files.forEach(out::println);

@@ -1,5 +1,8 @@
 package dev.penstock.broker.cli.setup;
 
+import dev.penstock.broker.base.config.HttpSettings;
+import java.net.URISyntaxException;
+import java.net.URI;
 import dev.penstock.broker.base.config.Address;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
@@ -56,7 +59,18 @@ public final class NodeAddresses {
         }
     }
 
-    public static Address raftOf(Address http) {
+    /** Parses {@code --client-url}. */
+static URI clientUrl(String text) {
+try {
+ URI url = new URI(text.replaceFirst("/+$", ""));
+ if (text.matches(HttpSettings.CLIENT_URL) && url.getHost() != null && url.getPort() <= 65_535) { return url; }
+} catch (URISyntaxException e) {
+ // The message below says more than the parser's.
+}
+throw new CommandFailed(ExitCode.USAGE, "expected " + HttpSettings.CLIENT_URL_IN_WORDS + " for --client-url, but got '" + text + "'", "");
+}
+
+public static Address raftOf(Address http) {
         return new Address(http.host(), http.port() + RAFT_DISTANCE);
     }
 

@@ -31,7 +31,7 @@ class SettingsDefaultsTest {
                         Optional.empty(),
                         false,
                         List.of(),
-                        List.of()));
+                        List.of(), Optional.empty()));
     }
 
     @Test

@@ -38,6 +38,7 @@ class SettingsMappingTest {
                 certificate_file: tls.crt
                 key_file: /etc/penstock/tls.key
               cors_origins: [https://app.example, "*"]
+              client_url: https://penstock.example/events/
               trusted_proxies: [10.1.2.0/24, "::1"]
               insecure: true
             raft:
@@ -185,7 +186,7 @@ class SettingsMappingTest {
                                         directory.resolve("tls.crt"), Path.of("/etc/penstock/tls.key"))),
                                 true,
                                 List.of("https://app.example", "*"),
-                                List.of("10.1.2.0/24", "::1")),
+                                List.of("10.1.2.0/24", "::1"), Optional.of("https://penstock.example/events")),
                         new RaftSettings(
                                 new Address("0.0.0.0", 7101),
                                 Optional.of(new Address("b.example", 7101)),

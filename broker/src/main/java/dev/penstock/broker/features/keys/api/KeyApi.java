@@ -69,7 +69,8 @@ public final class KeyApi {
             @Range(max = ApiKeyState.MAX_OVERLAP_MILLIS)
             Duration overlap) {}
 
-    record OwnKey(@Safe String id, @Safe List<String> scopes) {}
+    record OwnKey(@Safe String id, @Safe List<String> scopes,
+@Safe @Doc("The address that leads clients to any working node, if the cluster has one.") Optional<String> clientUrl) {}
 
     record Keys(@Safe List<Key> keys) {}
 
@@ -112,14 +113,16 @@ public final class KeyApi {
     private final List<ApiKey> configured;
     private final ClusterKeyUses uses;
     private final ReaderPool readers;
+private final Optional<String> clientUrl;
 
     /** @param configured the keys of this node's configuration */
-    public KeyApi(KeyService keys, List<ApiKey> configured, ClusterKeyUses uses, ReaderPool readers) {
+    public KeyApi(KeyService keys, List<ApiKey> configured, ClusterKeyUses uses, ReaderPool readers, Optional<String> clientUrl) {
         this.keys = keys;
         this.configured =
                 configured.stream().sorted(Comparator.comparing(ApiKey::id)).toList();
         this.uses = uses;
         this.readers = readers;
+this.clientUrl = clientUrl;
     }
 
     public List<Route> routes() {
@@ -160,8 +163,8 @@ public final class KeyApi {
                         .onLeaderThenHere(Repeat.SAFE));
     }
 
-    private static OwnKey own(Identity identity) {
-        return new OwnKey(identity.keyId(), scopes(identity.permissions()));
+    private OwnKey own(Identity identity) {
+        return new OwnKey(identity.keyId(), scopes(identity.permissions()), clientUrl);
     }
 
     private CompletableFuture<Reply<IssuedKey>> create(CreateKeyRequest request) {

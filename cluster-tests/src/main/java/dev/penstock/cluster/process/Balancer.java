@@ -1,4 +1,4 @@
-package dev.penstock.cluster.it;
+package dev.penstock.cluster.process;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,10 +16,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * What stands before a cluster where clients know one address only, as AWS SDKs do: a TCP balancer that gives each connection
- * to the next node that takes it, and knows nothing of HTTP. Thread-safe.
+ * One address for a cluster, which AWS SDKs need: a TCP load balancer that gives each connection to the next node that takes it.
+ * Thread-safe.
  */
-final class Balancer implements AutoCloseable {
+public final class Balancer implements AutoCloseable {
     private static final int BUFFER_BYTES = 16_384;
 
     private final List<URI> nodes;
@@ -33,13 +33,18 @@ final class Balancer implements AutoCloseable {
         this.listener = listener;
     }
 
-    static Balancer before(List<URI> nodes) throws IOException {
-        Balancer balancer = new Balancer(nodes, new ServerSocket(0, 200, InetAddress.getLoopbackAddress()));
+    public static Balancer before(List<URI> nodes) throws IOException {
+return before(nodes, 0);
+}
+
+/** @param port on the loopback address; 0 for any free one */
+public static Balancer before(List<URI> nodes, int port) throws IOException {
+        Balancer balancer = new Balancer(nodes, new ServerSocket(port, 200, InetAddress.getLoopbackAddress()));
         balancer.threads.execute(balancer::accept);
         return balancer;
     }
 
-    URI uri() {
+    public URI uri() {
         return URI.create("http://127.0.0.1:" + listener.getLocalPort());
     }
 
@@ -56,10 +61,11 @@ final class Balancer implements AutoCloseable {
 
     private void join(Socket client) {
         open.add(client);
-        for (int i = 0; i < nodes.size(); i++) {
-            URI node = nodes.get(Math.floorMod(next.getAndIncrement(), nodes.size()));
-            try {
-                Socket server = new Socket();
+        int first = next.getAndIncrement();
+for (int i = 0; i < nodes.size(); i++) {
+            URI node = nodes.get(Math.floorMod(first + i, nodes.size()));
+            Socket server = new Socket();
+try {
                 server.connect(new InetSocketAddress(node.getHost(), node.getPort()), 1_000);
                 client.setTcpNoDelay(true);
                 server.setTcpNoDelay(true);
@@ -68,7 +74,7 @@ final class Balancer implements AutoCloseable {
                 copy(client, server);
                 return;
             } catch (IOException dead) {
-                // The next one, as a balancer does that finds a node down.
+                close(server);
             }
         }
         close(client);
