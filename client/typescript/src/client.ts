@@ -75,7 +75,7 @@ export class PenstockClient<T extends object = Record<string, Row>> {
     }
 
     /**
-     * Follows a stream. The position is yours to keep: `offset` of the last event is the `from` of the next time.
+     * Follows a stream. The position is yours to keep: `offset` of the last event is the `after` of the next time.
      * Connections that end are replaced; an error that does not pass, such as `OFFSET_TRIMMED`, is thrown.
      */
     stream<P extends TablePattern<T> = keyof T & string, A extends AnyAction = Action>(

@@ -1,12 +1,12 @@
 import {Connection} from './connection.js';
-import {isAfter, positionOf, type Position} from './position.js';
+import {isAfter, startOf, type Position, type Start} from './position.js';
 import type {ServerSentEvent} from './sse.js';
 import type {Transform} from './transforms.js';
 import {Retries, type OnRetry, type Transport} from './transport.js';
 import {isAborted} from './watchdog.js';
 
-export interface FollowOptions {
-    /** `earliest`, the default, `latest`, or an offset: begin after this event. */
+export interface FollowOptions extends Start {
+    /** Like `after` for an offset, and like `at` for a word. Without any of them the loop begins at `earliest`. */
     from?: string | number | bigint | undefined;
     /** Such as `public.orders` or `audit.*`. */
     tables?: readonly string[] | undefined;
@@ -28,7 +28,7 @@ export async function* follow<E>(
 ): AsyncGenerator<E, void, undefined> {
     const {signal, onRetry} = options;
     const retries = new Retries(transport.nodes, {onRetry, retryMillis: Infinity});
-    let position = positionOf(options.from ?? 'earliest');
+    let position = startOf(options);
     let node = '';
     let connection: Connection | undefined;
     try {

@@ -29,7 +29,7 @@ export interface Filter {
 export interface GroupSettings {
     name: string;
     stream?: string;
-    start?: 'earliest' | 'latest' | {offset: string} | {time: string} | {lsn: string};
+    start?: 'earliest' | 'latest' | {at: string} | {after: string} | {offset: string} | {time: string} | {lsn: string};
     filter?: Filter;
     transform?: Transform;
     /** Delivers a delete for a row that leaves the filter or is deleted. */

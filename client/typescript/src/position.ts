@@ -3,8 +3,32 @@ export type Position = string;
 
 const OFFSET_DIGITS = 16;
 
-/** Where to begin; an offset may lack its zeros, be a number, or come from a file with a line end. */
-export function positionOf(from: string | number | bigint): Position {
+/** An offset may lack its zeros, be a number, or come from a file with a line end. */
+type Offset = string | number | bigint;
+
+/** Where to begin. Give at most one of the two. */
+export interface Start {
+    /** Begin with the event at this offset, or at `earliest` or `latest`. */
+    at?: Offset | undefined;
+    /** Begin with the event after this offset, which is that of the last event that you have. */
+    after?: Offset | undefined;
+}
+
+/** Unlike `-1`, this position is refused if the first event is gone. */
+const BEFORE_FIRST = '-000000000000001';
+
+export function startOf({at, after, from}: Start & {from?: Offset | undefined}): Position {
+    if ([at, after, from].filter((given) => given !== undefined).length > 1) {
+        throw new TypeError("expected only one of 'at', 'after' and 'from'");
+    }
+    const position = positionOf(at ?? after ?? from ?? 'earliest');
+    if (at === undefined || !isOffset(position)) {
+        return position;
+    }
+    return BigInt(position) === 0n ? BEFORE_FIRST : positionOf(BigInt(position) - 1n);
+}
+
+export function positionOf(from: Offset): Position {
     const text = String(from).trim();
     if (text === 'earliest') {
         return '-1';

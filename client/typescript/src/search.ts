@@ -7,7 +7,7 @@ export interface SearchOptions<P extends string = string, A extends AnyAction = 
     /** `desc`, the default, begins with the newest event. */
     order?: 'asc' | 'desc' | undefined;
     /** The first event. Default: the newest or the oldest one. */
-    from?: {offset: string} | {time: string} | {lsn: string} | undefined;
+    from?: {at: string} | {after: string} | {offset: string} | {time: string} | {lsn: string} | undefined;
     tables?: readonly P[] | undefined;
     actions?: readonly A[] | undefined;
     /** An expression such as `record.amount > 100`. An event on which it fails is listed too, with `filter_error`. */

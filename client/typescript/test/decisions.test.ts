@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {redeliveryMillis, retryMillis} from '../src/backoff.js';
 import {Nodes} from '../src/nodes.js';
-import {isAfter, positionOf} from '../src/position.js';
+import {isAfter, positionOf, startOf} from '../src/position.js';
 
 test('pauses are random below a limit that doubles', () => {
     assert.deepEqual([1, 2, 3, 4, 50].map((round) => retryMillis(round, 0, 0.5)), [50, 100, 200, 400, 2_500]);
@@ -60,6 +60,12 @@ test('a URL that is none is refused', () => {
         assert.throws(() => new Nodes(url, 0), /expected the URL of a node such as http:\/\/127\.0\.0\.1:7800, but got/);
     }
     assert.throws(() => new Nodes([], 0), /expected at least one URL/);
+});
+
+test('a reader begins at an offset or after it', () => {
+    assert.deepEqual([{at: 42}, {after: 41}, {from: 41}].map(startOf), Array(3).fill('0000000000000041'));
+    assert.deepEqual([{}, {at: 'latest'}, {at: 0}].map(startOf), ['-1', 'now', '-000000000000001']);
+    assert.throws(() => startOf({at: 1, after: 1}), /only one of/);
 });
 
 test('a position is the beginning, the end or an offset', () => {

@@ -34,7 +34,7 @@ export const consumers = {
         await press(tab, 'Seek');
         await tick(tab, /^The beginning/);
         await sees(tab, '3 events will be delivered again.');
-        await sees(tab, 'penstock groups seek replayed --to earliest');
+        await sees(tab, 'penstock groups seek replayed --at earliest');
         await confirm(tab, 'Seek');
         await sees(tab, 'replayed continues at offset 0.');
         assert.deepEqual((await receive(demo, 'replayed', 3)).notes, ['one', 'three', 'two']);

@@ -202,7 +202,7 @@ export const discard = (group, offset) => post(['groups', group, 'discard'], wor
 
 /** @type {(group: string, to: Api.Start, dryRun?: boolean) => Api.Action<Api.Seek>} */
 export const seek = (group, to, dryRun) =>
-    post(['groups', group, 'seek'], words('groups seek', [group], {'to': positionWord(to), 'dry-run': dryRun}), {to, dry_run: dryRun});
+    post(['groups', group, 'seek'], words('groups seek', [group], {'at': positionWord(to), 'dry-run': dryRun}), {to, dry_run: dryRun});
 
 /** @type {(group: string, numbers?: string[], offset?: string) => Api.Action<{redriven: number, next: string | null}>} */
 export const redrive = (group, numbers, offset) => post(['groups', group, 'redrive'],

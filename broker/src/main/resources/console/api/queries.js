@@ -49,7 +49,7 @@ export const events = (stream, {tables, actions, where}, query) =>
 export const event = (stream, event, preview) => getRows(['streams', stream, 'events', event], {preview});
 
 /** @type {(stream: string, event: string, offset?: string) => Api.Query<Api.Transaction>} */
-export const transaction = (stream, event, offset) => getRows(['streams', stream, 'events', event, 'transaction'], {offset, limit: 25});
+export const transaction = (stream, event, at) => getRows(['streams', stream, 'events', event, 'transaction'], {at, limit: 25});
 
 /** @type {(stream: string, event: string, query: QueryValues) => Api.Query<Api.Trace>} */
 export const trace = (stream, event, query) => get(['streams', stream, 'events', event, 'trace'], query);

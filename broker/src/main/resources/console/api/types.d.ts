@@ -75,7 +75,7 @@ declare namespace Api {
     type Group = Edited<'DescribedGroup', 'mode' | 'retention' | 'filter'>;
     type Seek = Schema<'Sought'>;
     type DeadLetter = Schema<'DeadLetter'>;
-    type Position = Exclude<Form<'Start'>, string>;
+    type Position = Exclude<Form<'Start'>, string | {offset: unknown} | {after: unknown}>;
     type NewConsumer = Omit<Form<'NewGroup'>, 'start' | 'transform'> & Settings & {stream: string; start?: string};
     type GroupPage = Required<Schema<'GroupList'>>;
     type Warned = Pick<Group, 'warnings' | 'needs_full_identity'>;

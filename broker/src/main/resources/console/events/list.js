@@ -32,7 +32,7 @@ function searchOf(stream, {tables, actions, where, from, since, until}) {
     const position = positionOf(since ?? from ?? '', preferences.get().utc, Date.now());
     return position
         ? {stream, filter, start: position, keep: 'oldest', live: false}
-        : {stream, filter, start: {offset: until}, keep: 'newest', live: until === undefined};
+        : {stream, filter, start: {at: until}, keep: 'newest', live: until === undefined};
 }
 
 /** An age or a local time becomes a time in UTC, so that the address means the same later and elsewhere. @param {string} typed */

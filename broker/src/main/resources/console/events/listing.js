@@ -63,7 +63,7 @@ class Reader {
         }
         while (!once && page?.next && this.listing && wantsMore(this.listing, keep) && !this.signal.aborted) {
             await pause(isStopped() ? 200 : 0);
-            page = isStopped() ? page : await this.read({order, offset: page.next});
+            page = isStopped() ? page : await this.read({order, at: page.next});
         }
     }
 
@@ -74,7 +74,7 @@ class Reader {
             await pause(LIVE_PAUSE_MILLIS);
             if (!this.isHeld()) {
                 const top = this.listing.to;
-                const page = await this.read(isFlooded ? {order: 'desc'} : {order: 'asc', offset: top, wait: '10s'});
+                const page = await this.read(isFlooded ? {order: 'desc'} : {order: 'asc', at: top, wait: '10s'});
                 if (!page) {
                     return;
                 }

@@ -14,7 +14,7 @@ export const POSITION_FORMS = 'Enter an offset (4711), an LSN (0/16B3748), a tim
 export function positionOf(typed, utc, nowMillis) {
     const text = typed.trim();
     if (/^\d{1,18}$/.test(text)) {
-        return {offset: text};
+        return {at: text};
     }
     if (/^[\da-f]{1,8}\/[\da-f]{1,8}$/i.test(text)) {
         return {lsn: text.toUpperCase()};
@@ -30,5 +30,5 @@ export function positionWord(start) {
     if (typeof start === 'string') {
         return start;
     }
-    return 'lsn' in start ? `@lsn:${start.lsn}` : 'time' in start ? start.time : start.offset;
+    return 'lsn' in start ? `@lsn:${start.lsn}` : 'time' in start ? start.time : start.at;
 }

@@ -325,13 +325,11 @@ public final class PenstockClient {
     /**
      * Reads events of a stream.
      *
-     * @param offset first offset; null = the earliest
+     * @param at the offset of the first event, such as {@code next} of the previous page; null = the earliest
      * @param limit 1 to 1,000
      * @param wait time to wait for the first event
      */
-    public EventPage events(String stream, @Nullable String offset, int limit, Duration wait) {
-        return await(eventsAsync(stream, offset, limit, wait));
-    }
+public EventPage events(String stream, @Nullable String at, int limit, Duration wait) { return await(eventsAsync(stream, at, limit, wait)); }
 
     public CompletableFuture<EventPage> eventsAsync(String stream, @Nullable String offset, int limit, Duration wait) {
         StringBuilder path = new StringBuilder("/v1/streams/")

@@ -35,7 +35,7 @@ line(text, "Clients", url + " (a load balancer in front of the nodes)");
                 text,
                 "Events",
                 "curl -H 'Authorization: Bearer " + key.token() + "' '" + url
-                        + "/v1/streams/main/events?offset=0&limit=10'");
+                        + "/v1/streams/main/events?at=earliest&limit=10'");
         line(text, "Postgres", "psql " + demo.parts().postgres().url());
         line(text, "Data", demo.directory() + " (" + kept + ")");
         options.infoFile().ifPresent(file -> line(text, "Info", file.toString()));

@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
             GroupChangeCommands.RetryNow.class,
             DiscardCommand.class,
             GroupChangeCommands.AcceptLoss.class,
-            GroupsCommand.Seek.class,
+            SeekCommand.class,
             GroupsCommand.Remove.class
         })
 public final class GroupsCommand extends ParentCommand {
@@ -59,46 +59,7 @@ public final class GroupsCommand extends ParentCommand {
         table.print(out);
     }
 
-    static void seek(Session session, ConfirmOption consent, String group, String to, boolean dryRun) {
-        StartAt position = StartPositionOption.parse(to);
-        PenstockClient client = session.client();
-        if (!dryRun && consent.willAsk()) {
-            GroupInfo before = client.group(group);
-            Sought planned = client.seek(group, position, true);
-            consent.ask("group '" + group + "', which has a backlog of " + before.backlog() + ", would move from "
-                    + planned.from() + " to " + planned.to() + ": " + effect(planned)
-                    + matching(planned).map(text -> "; " + text).orElse(""));
-        }
-        Sought sought = client.seek(group, position, dryRun);
-        if (session.isJson()) {
-            session.out().println(sought.toJson());
-        } else {
-            new TextTable("group", "from", "to", "events")
-                    .row(group, sought.from(), sought.to(), sought.events())
-                    .print(session.out());
-        }
-        if (dryRun) {
-            matching(sought).ifPresent(session.err()::println);
-            session.err().println("nothing was changed (--dry-run)");
-        } else {
-            session.err().println("moved " + group + ": " + effect(sought));
-        }
-    }
-
-    private static Optional<String> matching(Sought seek) {
-        return Optional.ofNullable(seek.matching())
-                .map(found -> "its filter selects " + (found.exact() ? "" : "about ")
-                        + Quantities.count(found.events(), "event") + " from there on; " + found.again()
-                        + " would come again, and " + found.skipped() + " would be skipped");
-    }
-
-    private static String effect(Sought seek) {
-        long forward =
-                Objects.requireNonNullElse(seek.moved(), Long.parseLong(seek.to()) - Long.parseLong(seek.from()));
-        String moved = Quantities.count(Math.abs(forward), "event") + " of the stream";
-        return (forward > 0 ? "it skips " + moved + ", " : forward < 0 ? "it reads " + moved + " again, " : "it ")
-                + "drops its unacknowledged messages before the new position, and its receipts become invalid";
-    }
+    
 
     @Command(
             name = "create",
@@ -183,28 +144,7 @@ public final class GroupsCommand extends ParentCommand {
         }
     }
 
-    @Command(
-            name = "seek",
-            description =
-                    "Moves a group to a position. It delivers all events from there on, and none before. Receipts become"
-                            + " invalid.",
-            footer = {"", "Example: penstock groups seek workers --to earliest --dry-run"})
-    static final class Seek extends ClientCommand.OfGroup implements Runnable {
-
-        @Option(names = "--to", paramLabel = "POSITION", required = true, description = StartPositionOption.FORMS + ".")
-        private String to = "";
-
-        @Option(names = "--dry-run", description = "Show the number of events, and change nothing.")
-        private boolean dryRun;
-
-        @Mixin
-        private final ConfirmOption consent = new ConfirmOption();
-
-        @Override
-        public void run() {
-            seek(session, consent, group, to, dryRun);
-        }
-    }
+    
 
     @Command(
             name = "delete",

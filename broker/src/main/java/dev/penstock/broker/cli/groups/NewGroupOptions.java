@@ -16,12 +16,11 @@ public final class NewGroupOptions {
             description = "Stream of the group. Default: the stream of the default source.")
     private String stream = "";
 
-    @Option(
-            names = "--start",
-            paramLabel = "POSITION",
-            defaultValue = "latest",
-            description = "First event: " + StartPositionOption.FORMS + ". Default: ${DEFAULT-VALUE}.")
-    private String start = "latest";
+    @Mixin
+private final StartPositionOption position = new StartPositionOption();
+
+@Option(names = "--start", paramLabel = "POSITION", description = "Another name for --at. Default: latest.")
+private @Nullable String start;
 
     @Mixin
     private final EventOptions events = new EventOptions();
@@ -33,7 +32,7 @@ public final class NewGroupOptions {
     private @Nullable String where;
 
     public GroupSpec of(String name) {
-        GroupSpec group = GroupSpec.named(name).from(StartPositionOption.parse(start));
+        GroupSpec group = GroupSpec.named(name).from(StartPositionOption.parse(position.or(start).orElse("latest")));
         group = events.narrow(stream.isEmpty() ? group : group.on(stream));
         return where == null ? group : group.matching(where);
     }

@@ -18,21 +18,7 @@ import picocli.CommandLine.Option;
             "",
             "To replay events without moving a group, create another one: penstock groups create again --start earliest",
             "",
-            "Example: penstock replay orders-worker --from -15m --dry-run"
+            "Example: penstock replay orders-worker --at -15m --dry-run"
         })
-public final class ReplayCommand extends ClientCommand.OfGroup implements Runnable {
-
-    @Option(names = "--from", paramLabel = "POSITION", required = true, description = StartPositionOption.FORMS + ".")
-    private String from = "";
-
-    @Option(names = "--dry-run", description = "Show the number of events, and change nothing.")
-    private boolean dryRun;
-
-    @Mixin
-    private final ConfirmOption consent = new ConfirmOption();
-
-    @Override
-    public void run() {
-        GroupsCommand.seek(session, consent, group, from, dryRun);
-    }
+public final class ReplayCommand extends SeekCommand {
 }

@@ -38,10 +38,13 @@ public final class EventsCommand extends ClientCommand implements Runnable {
     @Option(names = "--where", paramLabel = "EXPRESSION", description = "Only events for which this filter is true.")
     private String where = "";
 
-    @Option(names = "--oldest-first", description = "List from old to new.")
+    @Option(names = "--oldest-first", description = "List from old to new, as --after and --at earliest do.")
     private boolean oldestFirst;
 
-    @Option(names = "--offset", paramLabel = "OFFSET", description = "Start at this offset.")
+    @Mixin
+private final StartPositionOption position = new StartPositionOption();
+
+@Option(names = "--offset", paramLabel = "OFFSET", description = "Another name for --at.")
     private @Nullable String offset;
 
     @Option(
@@ -64,7 +67,9 @@ public final class EventsCommand extends ClientCommand implements Runnable {
 
     @Override
     public void run() {
-        checkOptions();
+        offset = position.or(offset).orElse(null);
+oldestFirst |= position.isAfter() || "earliest".equals(offset);
+checkOptions();
         EventSearch search = options.search(session);
         if (id != null) {
             session.out().println(search.event(id));
@@ -86,7 +91,7 @@ public final class EventsCommand extends ClientCommand implements Runnable {
             session.printPage("events", found, next);
         }
         if (next != null) {
-            session.err().println("there may be more: --offset " + next);
+            session.err().println("there may be more: --at " + next + (oldestFirst ? " --oldest-first" : ""));
         } else if (left == options.limit()) {
             session.err().println("no event was found");
         }
@@ -94,7 +99,7 @@ public final class EventsCommand extends ClientCommand implements Runnable {
 
     private void checkOptions() {
         if (Stream.of(offset, time, lsn).filter(Objects::nonNull).count() > 1) {
-            throw new CommandFailed(ExitCode.USAGE, "expected only one of --offset, --time and --lsn", "");
+            throw new CommandFailed(ExitCode.USAGE, "expected only one of --at, --after, --time and --lsn", "");
         }
         boolean searches = time != null
                 || lsn != null
@@ -115,7 +120,8 @@ public final class EventsCommand extends ClientCommand implements Runnable {
                 .filteredBy(events.tables(), events.actions(), where)
                 .withPreview(session.isJson() ? 0 : PREVIEW_BYTES);
         if (from != null) {
-            query = query.startingAt(StartAt.offset(from));
+            StartAt start = StartPositionOption.parse(from);
+query = query.startingAt(start instanceof StartAt.Word ? new StartAt.Named("at", from) : start);
         } else if (time != null) {
             query = query.startingAt(
                     StartAt.time(StartPositionOption.time(time, "--time 2026-11-21T10:00:00Z or -15m")));

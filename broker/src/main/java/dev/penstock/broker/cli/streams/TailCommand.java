@@ -1,5 +1,8 @@
 package dev.penstock.broker.cli.streams;
 
+import dev.penstock.client.EventQuery;
+import org.jspecify.annotations.Nullable;
+import dev.penstock.client.StartAt;
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
@@ -28,7 +31,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "tail",
         description = "Prints the events of a stream as they arrive, until Ctrl-C.",
-        footer = {"", "Example: penstock tail --from -15m --table public.orders --where 'record.amount > 100'"})
+        footer = {"", "Example: penstock tail --at -15m --table public.orders --where 'record.amount > 100'"})
 public final class TailCommand extends ClientCommand implements Runnable {
 
     private static final int PAGE_EVENTS = 200;
@@ -36,17 +39,16 @@ public final class TailCommand extends ClientCommand implements Runnable {
     /** Long, so that there are few requests, but shorter than the time-outs of proxies. */
     private static final Duration WAIT = Duration.ofSeconds(20);
 
-    private static final String FORMS = "earliest, latest, an offset or a time (2026-11-21T10:00:00Z or -15m)";
+    
 
     @Parameters(paramLabel = "STREAM", arity = "0..1", description = "Name of the stream. Default: the only stream.")
     private String stream = "";
 
-    @Option(
-            names = "--from",
-            paramLabel = "POSITION",
-            defaultValue = "latest",
-            description = "First event: " + FORMS + ". Default: ${DEFAULT-VALUE}, which prints new events only.")
-    private String from = "latest";
+    @Mixin
+private final StartPositionOption position = new StartPositionOption();
+
+@Option(names = "--from", paramLabel = "POSITION", description = "Another name for --at. Default: latest, which prints new events only.")
+private @Nullable String alias;
 
     @Option(names = "--limit", paramLabel = "N", defaultValue = "0", description = "End after this number of events.")
     private long limit;
@@ -162,14 +164,19 @@ public final class TailCommand extends ClientCommand implements Runnable {
     }
 
     private String firstOffset(PenstockClient client) {
+String from = position.or(alias).orElse("latest");
         if (from.equals("latest")) {
             return client.stream(stream).latest();
         }
         if (from.equals("earliest")) {
             return client.stream(stream).earliest();
         }
-        if (!from.matches("[0-9]{1,18}")) {
-            since = StartPositionOption.time(from, "--from " + FORMS);
+        StartAt.Named start = (StartAt.Named) StartPositionOption.parse(from);
+if (start.what().equals("lsn")) {
+return client.search(stream).list(EventQuery.OLDEST.startingAt(start), 1).scan().from();
+}
+if (start.what().equals("time")) {
+since = Instant.parse(start.value());
             return Long.toString(TimeSearch.shortlyBefore(client, client.stream(stream), since));
         }
         String end = client.stream(stream).latest();

@@ -67,7 +67,8 @@ record EventApi(
     record EventsQuery(
             @As(GroupNames.OfStream.class) String stream,
 
-            @Doc("The first event. By default it is the oldest, or the newest with `order=desc`.")
+            @JsonUnwrapped StartMembers from,
+@Doc("Another name for `at`. By default the first event is the oldest, or the newest with `order=desc`.")
             @As(Codecs.Offset.class)
             Optional<Long> offset,
 
@@ -91,11 +92,9 @@ record EventApi(
             @JsonUnwrapped ReaderTransform transform) {
 
         Optional<StartPosition> start() {
-            List<StartPosition> given = new StartPositions.Position(offset, time, lsn).given();
-            if (given.size() > 1) {
-                throw HttpFailure.invalid("expected only one of 'offset', 'time' and 'lsn'");
-            }
-            return given.stream().findFirst();
+            if (order.equals("desc") && from.after().isPresent()) {
+throw HttpFailure.invalid("expected 'at' with order=desc, because 'after' leads to newer events"); }
+return from.or(new StartPositions.Position(Optional.empty(), Optional.empty(), offset, time, lsn).given());
         }
 
         long untilNanos() {
@@ -113,7 +112,8 @@ record EventApi(
             @As(GroupNames.OfStream.class) String stream,
             @Doc(EVENT) String event,
 
-            @Doc("The member `next` of the previous response.") @As(Codecs.Offset.class)
+            @JsonUnwrapped StartMembers from,
+@Doc("Another name for `at`.") @As(Codecs.Offset.class)
             Optional<Long> offset,
 
             @Default("100") @As(Codecs.Limit.class) int limit,
@@ -123,7 +123,7 @@ record EventApi(
     record EventPage(
             @As(Event.OrMessage.class) List<JsonSlice> events,
 
-            @Doc("The next `offset`. It is null only with `order=desc`, at the oldest event.")
+            @Doc("The `at` of the next request. It is null only with `order=desc`, at the oldest event.")
             @As(Codecs.Offset.class)
             @Nullable
             Long next,
@@ -155,7 +155,7 @@ record EventApi(
         return List.of(
                 API.get("/v1/streams/{stream}/events", Access.stream())
                         .named("readEvents", """
-                                Read or search events, in either direction. A request with a parameter other than `offset`,
+                                Read or search events, in either direction. A request with a parameter other than `at`, `after`, `offset`,
                                 `limit`, `wait` and `transform` is a search: it stops after about half a second, and `scan` says
                                 what it has covered. Messages to a queue are left out unless the key may receive from it.""")
                         .parameters(EventsQuery.class)
@@ -181,28 +181,30 @@ record EventApi(
         if (query.order().equals("desc")) {
             return newestFirst(exchange, query);
         }
-        boolean isSearch = exchange.request().hasQueryBeside("offset", "limit", "wait", "transform");
-        return end.refuseOtherBranches(query.stream(), query.offset().orElse(0L), exchange.executor())
-                .thenCompose(reached -> isSearch ? oldestFirst(exchange, query) : read(exchange, query));
+        boolean isSearch = exchange.request().hasQueryBeside("at", "after", "offset", "limit", "wait", "transform");
+        StartPosition start = query.start().orElseGet(StartPosition.Earliest::new);
+return end.refuseOtherBranches(query.stream(), start instanceof StartPosition.AtOffset at ? at.offset() : 0, exchange.executor())
+                .thenCompose(reached -> isSearch ? oldestFirst(exchange, query, start) : read(exchange, query, start));
     }
 
-    private CompletableFuture<Response> read(Exchange exchange, EventsQuery query) {
+    private CompletableFuture<Response> read(Exchange exchange, EventsQuery query, StartPosition start) {
         // This request has no filter that could name the messages to queues, so the key's scopes decide.
         EventSelector selector = EventSelector.withQueues(
                         queue -> exchange.identity().may(Scope.CONSUME, queue))
                 .with(query.transform().withToken(exchange));
         TransformMembers.requireLevel(state, selector.transforms().asked());
         LongFunction<Page> from = next -> pages.read(query.stream(), next, selector, query.limit(), MAX_BYTES);
-        Supplier<Page> first = () -> from.apply(query.offset().orElseGet(() -> earliest(query.stream())));
+        Supplier<Page> first = () -> from.apply(offsetOf(start, query.stream()));
         return new EventPoll(growth, readers)
                 .read(exchange, first, from, query.untilNanos())
                 .thenApply(EventApi::render);
     }
 
-    private long earliest(String stream) {
+    private long offsetOf(StartPosition start, String stream) {
+if (start instanceof StartPosition.AtOffset at) { return at.offset(); }
         try (MachineView view = state.openView()) {
             StreamState found = Streams.named(stream, state, view);
-            return found.shown(found.earliest());
+            return found.shown(start.resolve(found.earliest(), found.end()));
         }
     }
 
@@ -220,8 +222,7 @@ record EventApi(
         return Response.of(200, Response.JSON, body);
     }
 
-    private CompletableFuture<Response> oldestFirst(Exchange exchange, EventsQuery query) {
-        StartPosition start = query.start().orElseGet(StartPosition.Earliest::new);
+    private CompletableFuture<Response> oldestFirst(Exchange exchange, EventsQuery query, StartPosition start) {
         return poll(exchange, start, wanted(exchange, query), query.untilNanos())
                 .thenApply(page -> found(page, page.scanned().to()));
     }
@@ -274,8 +275,9 @@ record EventApi(
     private CompletableFuture<Reply<TransactionPage>> transaction(Exchange exchange, TransactionQuery query) {
         EventSearch.Wanted wanted =
                 wanted(selector(exchange, Optional.empty(), query.transform()), query.limit(), query.preview());
-        long offset = query.offset().orElse(0L);
-        return readers.search(timeOver -> {
+        Optional<StartPosition> start = query.from().or(query.offset().<StartPosition>map(StartPosition.AtOffset::new).stream().toList());
+return readers.search(timeOver -> {
+long offset = start.map(given -> offsetOf(given, query.stream())).orElse(0L);
             var found = search.transaction(query.stream(), query.event(), offset, wanted, timeOver);
             Scan scan = Scan.of(found.page().scanned());
             return Reply.ok(new TransactionPage(

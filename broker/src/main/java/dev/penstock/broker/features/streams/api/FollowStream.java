@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.streams.api;
 
+import dev.penstock.storage.model.StartPosition;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.penstock.broker.base.ports.AppliedState;
@@ -37,7 +38,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * {@code GET /v1/streams/{stream}?offset=&live=}: the log after an offset, as this node has it. With {@code live} it
+ * {@code GET /v1/streams/{stream}?after=&live=}: the log after an offset, as this node has it. With {@code live} it
  * does not end: new events are sent as they are appended. A client has one piece of events in memory; the next is read
  * when it has taken that.
  */
@@ -54,8 +55,8 @@ public final class FollowStream {
     record Query(
             @As(GroupNames.OfStream.class) String stream,
 
-            @Doc(
-                    "Reads the events after this offset. The default `-1` is the start of the stream, and `now` is its end.")
+            @JsonUnwrapped StartMembers start,
+@Doc("The name that Durable Streams has for `after`. The default `-1` is the start of the stream, and `now` is its end.")
             Optional<String> offset,
 
             @Doc("With `sse` and `ndjson` the response does not end. With `long-poll` it waits for the first event.")
@@ -147,24 +148,19 @@ public final class FollowStream {
         TransformMembers.requireLevel(state, reader.transforms().asked());
         EventSelector selector = selector(reader);
         // A browser that comes again has its old URL, and this field; other clients send it without a value at first.
-        String after = request.headers()
-                .first("Last-Event-ID")
-                .filter(id -> !id.isEmpty())
-                .or(query::offset)
-                .orElse(StreamPositions.BEGINNING);
-        CompletableFuture<Void> isThere = StreamPositions.isOffset(after)
-                ? end.reaches(stream, StreamPositions.firstAfter(after), exchange.executor())
-                : CompletableFuture.completedFuture(null);
+        StartPosition start = request.headers().first("Last-Event-ID").filter(id -> !id.isEmpty()).map(StreamPositions::parse)
+.or(() -> query.start().or(query.offset().map(StreamPositions::parse).stream().toList())).orElseGet(StartPosition.Earliest::new);
+CompletableFuture<Void> isThere = start instanceof StartPosition.AtOffset at ? end.reaches(stream, at.offset(), exchange.executor()) : CompletableFuture.completedFuture(null);
         return isThere.thenCompose(yes -> firstPage(
-                        exchange, reader, selector, after, query.maxWait().orElse(HEARTBEAT)))
+                        exchange, reader, selector, start, query.maxWait().orElse(HEARTBEAT)))
                 .thenApply(page -> framing.isEndless()
                         ? endless(exchange, reader, page)
-                        : array(reader, page, !after.equals(StreamPositions.END)));
+                        : array(reader, page, !(start instanceof StartPosition.Latest)));
     }
 
     private CompletableFuture<Page> firstPage(
-            Exchange exchange, Reader reader, EventSelector selector, String after, Duration maxWait) {
-        Supplier<Page> first = () -> readAfter(reader.stream(), after, selector);
+            Exchange exchange, Reader reader, EventSelector selector, StartPosition start, Duration maxWait) {
+        Supplier<Page> first = () -> readFrom(reader.stream(), start, selector);
         if (reader.framing() != EventFraming.LONG_POLL) {
             return readers.readEvents(first);
         }
@@ -236,16 +232,13 @@ public final class FollowStream {
         }
     }
 
-    private Page readAfter(String stream, String after, EventSelector selector) {
-        if (StreamPositions.isOffset(after)) {
-            return read(stream, StreamPositions.firstAfter(after), selector);
-        }
+    private Page readFrom(String stream, StartPosition start, EventSelector selector) { if (start instanceof StartPosition.AtOffset at) { return read(stream, at.offset(), selector); }
         StreamState found;
         try (MachineView view = state.openView()) {
             found = Streams.named(stream, state, view);
         }
         // Nothing is read at the end: it must have no events, even if the stream grows at this moment.
-        return after.equals(StreamPositions.END)
+        return start instanceof StartPosition.Latest
                 ? new Page(List.of(), found.shown(found.end()), true)
                 : read(stream, found.shown(found.earliest()), selector);
     }

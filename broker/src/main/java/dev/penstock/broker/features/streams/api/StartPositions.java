@@ -24,13 +24,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Start positions and seek targets of groups: {@code "earliest"}, {@code "latest"}, {@code {"offset":"…"}}, {@code
- * {"time":"…"}} or {@code {"lsn":"…"}}. Stateless.
+ * Start positions and seek targets of groups: {@code "earliest"}, {@code "latest"}, or one member of
+ * {@link Position}. Stateless.
  */
 public final class StartPositions implements Codec<StartPosition> {
 
     /** A position in a stream, which exactly one of the members gives. */
     record Position(
+@Safe @As(Codecs.Offset.class) Optional<Long> at,
+@Safe @As(Codecs.Offset.class) Optional<Long> after,
             @Safe @As(Codecs.Offset.class) Optional<Long> offset,
 
             @Safe @Doc("Stands for the first event that was committed at this time or later.")
@@ -41,10 +43,12 @@ public final class StartPositions implements Codec<StartPosition> {
 
         List<StartPosition> given() {
             List<StartPosition> given = new ArrayList<>();
-            offset.ifPresent(at -> given.add(new StartPosition.AtOffset(at)));
-            time.ifPresent(at -> given.add(new StartPosition.AtTime(micros(at), StartPosition.UNRESOLVED)));
-            lsn.ifPresent(at -> given.add(new StartPosition.AtLsn(at, StartPosition.UNRESOLVED)));
-            return given;
+            at.map(StartPosition.AtOffset::new).ifPresent(given::add);
+after.map(StreamPositions::after).ifPresent(given::add);
+offset.map(StartPosition.AtOffset::new).ifPresent(given::add);
+time.ifPresent(from -> given.add(new StartPosition.AtTime(micros(from), StartPosition.UNRESOLVED)));
+lsn.ifPresent(from -> given.add(new StartPosition.AtLsn(from, StartPosition.UNRESOLVED)));
+return given;
         }
     }
 
@@ -52,10 +56,11 @@ public final class StartPositions implements Codec<StartPosition> {
     @Override
     public ObjectNode schema(Schemas schemas) {
         ObjectNode members = schemas.object(Position.class).withObjectProperty("properties");
-        members.set("offset", schemas.safe(schemas.textOr("integer", "StartOffset", "An offset, padded or not.")));
+        for (String name : List.of("at", "after", "offset")) {
+members.set(name, schemas.safe(schemas.textOr("integer", "StartOffset", "An offset, padded or not."))); }
         List<ObjectNode> forms = new ArrayList<>(List.of(Schemas.words(List.of("earliest", "latest"))));
         members.forEachEntry((name, member) ->
-                forms.add(schemas.named("StartAt" + Character.toUpperCase(name.charAt(0)) + name.substring(1), () -> {
+                forms.add(schemas.named(schemaName(name), () -> {
                     ObjectNode form = Schemas.type("object").put("additionalProperties", false);
                     form.putObject("properties").set(name, member);
                     form.putArray("required").add(name);
@@ -64,7 +69,11 @@ public final class StartPositions implements Codec<StartPosition> {
         return schemas.named("Start", () -> Schemas.anyOf(forms));
     }
 
-    @Override
+    private static String schemaName(String member) {
+return (List.of("at", "after").contains(member) ? "Start" : "StartAt") + Character.toUpperCase(member.charAt(0)) + member.substring(1);
+}
+
+@Override
     public void write(StartPosition start, JsonGenerator out) throws IOException {
         Object json = start instanceof StartPosition.Earliest ? "earliest" : "latest";
         if (start instanceof StartPosition.AtOffset at) {
@@ -95,7 +104,7 @@ public final class StartPositions implements Codec<StartPosition> {
 
     private static HttpFailure notUnderstood(String name) {
         return HttpFailure.invalid(
-                "expected \"earliest\", \"latest\", {\"offset\":\"…\"}, {\"time\":\"…\"} or {\"lsn\":\"X/Y\"}"
+                "expected \"earliest\", \"latest\", {\"at\":\"…\"}, {\"after\":\"…\"}, {\"time\":\"…\"} or {\"lsn\":\"X/Y\"}"
                         + " for '" + name + "'");
     }
 

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.streams.api;
 
+import dev.penstock.storage.model.StartPosition;
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.engine.events.Offsets;
 import dev.penstock.broker.http.OffsetInput;
@@ -8,9 +9,9 @@ import dev.penstock.broker.http.OffsetInput;
 final class StreamPositions {
 
     /** Asks for the oldest event that is left. */
-    static final String BEGINNING = "-1";
+    private static final String BEGINNING = "-1";
 
-    static final String END = "now";
+    private static final String END = "now";
 
     /**
      * The position before offset 0. The protocol reserves {@link #BEGINNING} for requests. This has the same value as a number,
@@ -35,12 +36,17 @@ final class StreamPositions {
         return state.hasFeatureLevel(FEATURE_LEVEL) ? BEFORE_FIRST : BEGINNING;
     }
 
-    static boolean isOffset(String position) {
-        return !position.equals(BEGINNING) && !position.equals(END);
-    }
+    /** Returns where a client with this position continues. */
+static StartPosition parse(String position) {
+return switch (position) {
+case BEGINNING -> new StartPosition.Earliest();
+case END -> new StartPosition.Latest();
+case BEFORE_FIRST -> new StartPosition.AtOffset(0);
+default -> after(OffsetInput.parse(position));
+};
+}
 
-    /** @param position one for which {@link #isOffset} is true */
-    static long firstAfter(String position) {
-        return position.equals(BEFORE_FIRST) ? 0 : Math.min(OffsetInput.parse(position), Long.MAX_VALUE - 1) + 1;
-    }
+static StartPosition after(long offset) {
+return new StartPosition.AtOffset(Math.min(offset, Long.MAX_VALUE - 1) + 1);
+}
 }

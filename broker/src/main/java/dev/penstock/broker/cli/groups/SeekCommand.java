@@ -1,0 +1,77 @@
+package dev.penstock.broker.cli.groups;
+
+import java.util.Objects;
+import dev.penstock.broker.cli.common.ConfirmOption;
+import org.jspecify.annotations.Nullable;
+import dev.penstock.client.StartAt;
+import dev.penstock.broker.cli.common.Quantities;
+import picocli.CommandLine.Mixin;
+import dev.penstock.client.GroupInfo;
+import dev.penstock.broker.cli.common.TextTable;
+import java.util.Optional;
+import dev.penstock.client.Sought;
+import dev.penstock.client.PenstockClient;
+import picocli.CommandLine.Option;
+import dev.penstock.broker.cli.common.CommandFailed;
+import dev.penstock.broker.cli.common.StartPositionOption;
+import dev.penstock.broker.cli.common.ClientCommand;
+import dev.penstock.broker.cli.common.ExitCode;
+import picocli.CommandLine.Command;
+/** Moves a group in its stream. */
+@Command(name = "seek", description = "Moves a group to a position. It delivers all events from there on, and none before. Receipts become invalid.",
+footer = {"", "Example: penstock groups seek workers --after 4711 --dry-run"})
+class SeekCommand extends ClientCommand.OfGroup implements Runnable {
+
+@Mixin
+private final StartPositionOption start = new StartPositionOption();
+
+@Option(names = {"--to", "--from"}, paramLabel = "POSITION", description = "Other names for --at.")
+private @Nullable String to;
+
+@Option(names = "--dry-run", description = "Show the number of events, and change nothing.")
+private boolean dryRun;
+
+@Mixin
+private final ConfirmOption consent = new ConfirmOption();
+
+@Override
+public void run() {
+StartAt position = start.or(to).map(StartPositionOption::parse).orElseThrow(() -> new CommandFailed(ExitCode.USAGE, "expected --at POSITION or --after OFFSET", ""));
+        PenstockClient client = session.client();
+        if (!dryRun && consent.willAsk()) {
+            GroupInfo before = client.group(group);
+            Sought planned = client.seek(group, position, true);
+            consent.ask("group '" + group + "', which has a backlog of " + before.backlog() + ", would move from "
+                    + planned.from() + " to " + planned.to() + ": " + effect(planned)
+                    + matching(planned).map(text -> "; " + text).orElse(""));
+        }
+        Sought sought = client.seek(group, position, dryRun);
+        if (session.isJson()) {
+            session.out().println(sought.toJson());
+        } else {
+            new TextTable("group", "from", "to", "events")
+                    .row(group, sought.from(), sought.to(), sought.events())
+                    .print(session.out());
+        }
+        if (dryRun) {
+            matching(sought).ifPresent(session.err()::println);
+            session.err().println("nothing was changed (--dry-run)");
+        } else {
+            session.err().println("moved " + group + ": " + effect(sought));
+        }
+    }
+
+    private static Optional<String> matching(Sought seek) {
+        return Optional.ofNullable(seek.matching())
+                .map(found -> "its filter selects " + (found.exact() ? "" : "about ")
+                        + Quantities.count(found.events(), "event") + " from there on; " + found.again()
+                        + " would come again, and " + found.skipped() + " would be skipped");
+    }
+
+    private static String effect(Sought seek) {
+        long forward =
+                Objects.requireNonNullElse(seek.moved(), Long.parseLong(seek.to()) - Long.parseLong(seek.from()));
+        String moved = Quantities.count(Math.abs(forward), "event") + " of the stream";
+        return (forward > 0 ? "it skips " + moved + ", " : forward < 0 ? "it reads " + moved + " again, " : "it ")
+                + "drops its unacknowledged messages before the new position, and its receipts become invalid";
+    }}
