@@ -47,7 +47,7 @@ export const checkDatabase = (database) =>
 
 /** @type {(database: Api.Database, statements: string[], as?: Api.Role) => Api.Action<Api.Report>} */
 export const fixDatabase = (database, statements, as) => postDatabase(['databases', 'fix'],
-    words('doctor', [withoutPassword(database.url)], {...doctorOptions(database), 'fix': true, 'fix-as': as?.user}),
+    words('doctor', [withoutPassword(database.url)], {...doctorOptions(database), 'run': statements, 'fix-as': as?.user}),
     {...database, statements, as});
 
 /** @type {(database: Api.Database) => Api.Action<Api.Tables>} */
@@ -82,7 +82,7 @@ export const checkSource = (source, tables) =>
 
 /** @type {(source: string, statements: string[], as?: Api.Role) => Api.Action<Api.Report>} */
 export const fixSource = (source, statements, as) => ({
-    ...post(['sources', source, 'fix'], words('sources check', [source], {fix: true, as: as?.user}), {statements, as}),
+    ...post(['sources', source, 'fix'], words('sources check', [source], {run: statements, as: as?.user}), {statements, as}),
     shown: {statements, as: maskedRole(as)},
 });
 

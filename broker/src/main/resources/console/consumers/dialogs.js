@@ -87,7 +87,7 @@ export const Settings = component(({group}) => {
                 Select({label: 'Gets', value: fields.mode, onChange: (mode) => set({mode}),
                     options: [['changes', 'Every change'], ['rows', 'The newest versions, and no deletes']]}),
                 Select({label: 'Retention', value: fields.retention, onChange: (retention) => set({retention}),
-                    options: [['trim', 'Does not wait for it'], ['hold', 'Keeps its events']]})),
+                    options: [['trim', 'Limits of time and size do not wait'], ['hold', 'Keeps its events']]})),
             filterFields(group.stream, published, fields.filter, (filter) => set({filter})),
             removalField(fields, group.delivery === 'sink', (removes) => set({removes})),
             change.filter && h('p.hint', 'A new filter applies to events that the group has not read yet. For older ones, seek back.',

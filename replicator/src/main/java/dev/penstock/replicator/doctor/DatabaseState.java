@@ -1,5 +1,7 @@
 package dev.penstock.replicator.doctor;
 
+import java.util.stream.Stream;
+import dev.penstock.storage.model.TablePattern;
 import dev.penstock.storage.model.TableName;
 import java.util.Set;
 import java.util.List;
@@ -136,7 +138,17 @@ public record DatabaseState(
             Set<TableName> tables,
             boolean isRestricted) {
 
-        /** Also true for a partitioned table without partitions, which Postgres does not show among the published ones. */
+        /** Returns the operations that it does not publish. */
+public List<String> leftOut() {
+return Stream.of(insert ? "" : "insert", update ? "" : "update", delete ? "" : "delete", truncate ? "" : "truncate").filter(name -> !name.isEmpty()).toList();
+}
+
+/** Returns its tables and schemas, as the names and patterns of a source. */
+public List<String> listed() {
+return allTables ? List.of("*.*") : Stream.concat(schemas.stream().map(TablePattern::ofSchema), tables.stream().map(TableName::exactText)).sorted().toList();
+}
+
+/** Also true for a partitioned table without partitions, which Postgres does not show among the published ones. */
         public boolean lists(String table) {
             TableName name = TableName.parse(table);
             return allTables || schemas.contains(name.schema()) || tables.contains(name);

@@ -156,19 +156,7 @@ final class PublicationCheck {
     }
 
     private static Optional<Finding> operations(Target target, Publication publication) {
-        List<String> left = new ArrayList<>();
-        if (!publication.insert()) {
-            left.add("insert");
-        }
-        if (!publication.update()) {
-            left.add("update");
-        }
-        if (!publication.delete()) {
-            left.add("delete");
-        }
-        if (!publication.truncate()) {
-            left.add("truncate");
-        }
+        List<String> left = publication.leftOut();
         if (left.isEmpty()) {
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package dev.penstock.replicator.postgres;
 
+import dev.penstock.replicator.doctor.DatabaseState.Publication;
 import dev.penstock.storage.model.TablePattern;
 import java.util.Optional;
 import dev.penstock.replicator.doctor.WantedTables;
@@ -45,14 +46,7 @@ final class PgPublication {
             limit 1000
             """;
 
-    private static final String SETTINGS = """
-            select u.puballtables, array(
-              select o.name from (values ('insert', u.pubinsert), ('update', u.pubupdate), ('delete', u.pubdelete),
-                ('truncate', u.pubtruncate)) o(name, sent)
-              where not o.sent)
-            from pg_catalog.pg_publication u
-            where u.pubname = ?
-            """;
+    
 
     /**
      * Those of the tables that exist, and whose changes are not sent under other names: a partition's under that of a
@@ -175,18 +169,8 @@ final class PgPublication {
     private PublicationFacts facts(
             Map<String, PublicationFacts.Table> tables, Map<String, PublicationFacts.Unpublished> unpublished)
             throws SQLException {
-        try (PreparedStatement statement = admin.prepareStatement(SETTINGS)) {
-            statement.setString(1, settings.publication());
-            try (ResultSet row = statement.executeQuery()) {
-                boolean exists = row.next();
-                return new PublicationFacts(
-                        settings.publication(),
-                        exists && row.getBoolean(1),
-                        exists ? FactFinder.texts(row, 2) : List.of(),
-                        tables,
-                        unpublished);
-            }
-        }
+        Optional<Publication> found = TableFinder.publication(admin, settings.publication());
+return new PublicationFacts(settings.publication(), found.filter(Publication::allTables).isPresent(), found.map(Publication::leftOut).orElse(List.of()), tables, unpublished, found.map(Publication::listed).orElse(List.of()));
     }
 
     private Map<String, String> children() throws SQLException {

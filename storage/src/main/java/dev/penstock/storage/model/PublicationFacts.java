@@ -12,20 +12,26 @@ import java.util.stream.Collectors;
  * @param leftOut actions that are not published
  * @param tables published tables by {@linkplain TableName#text() name}
  * @param unpublished other relations by name; not all of them in a database with thousands
+ * @param listed the names and patterns that create a publication of the same tables
  */
 public record PublicationFacts(
         String name,
         boolean allTables,
         List<String> leftOut,
         Map<String, Table> tables,
-        Map<String, Unpublished> unpublished) {
+        Map<String, Unpublished> unpublished, List<String> listed) {
     public static final PublicationFacts UNKNOWN = new PublicationFacts("", false, List.of(), Map.of(), Map.of());
 
     public PublicationFacts {
         leftOut = List.copyOf(leftOut);
         tables = Map.copyOf(tables);
-        unpublished = Map.copyOf(unpublished);
-    }
+        unpublished = Map.copyOf(unpublished); listed = List.copyOf(listed); }
+
+public PublicationFacts(String name, boolean allTables, List<String> leftOut, Map<String, Table> tables, Map<String, Unpublished> unpublished) {
+this(name, allTables, leftOut, tables, unpublished, List.of()); }
+
+/** True if a column list or a row filter keeps values out. */
+public boolean isRestricted() { return tables.values().stream().anyMatch(table -> table.hasColumnList() || !table.rowFilter().isEmpty()); }
 
     /**
      * A published table.

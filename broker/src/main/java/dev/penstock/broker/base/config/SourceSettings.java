@@ -51,7 +51,7 @@ public record SourceSettings(
 
         @ConfigKey(
                 key = "tables",
-                doc = "Tables for a publication that Penstock creates. Change an existing one in SQL.",
+                doc = "Tables or patterns for a publication that Penstock creates. Change an existing one in SQL.",
                 pattern = SourceSettings.TABLE,
                 patternInWords = SourceSettings.TABLE_IN_WORDS)
         List<String> tables,
@@ -106,13 +106,13 @@ public record SourceSettings(
     public static final String SLOT_IN_WORDS = "1 to 63 lower-case letters, digits or underscores";
     public static final String PUBLICATION = "[\\p{L}\\p{N}_. -]{1,63}";
     public static final String PUBLICATION_IN_WORDS = "1 to 63 letters, digits, spaces, or _ - .";
-    private static final String PLAIN = "[^\".*\\p{Cntrl}][^.*\\p{Cntrl}]{0,62}";
+    private static final String PLAIN = "[^\".\\p{Cntrl}][^.\\p{Cntrl}]{0,62}";
     private static final String QUOTED = "\"(?:[^\"\\x00]|\"\"){1,63}\"";
-    /** Syntax of {@link TableName}. */
+    /** Syntax of {@link TableName}, with wildcards. */
     public static final String TABLE = "(?:" + PLAIN + "|" + QUOTED + ")\\.(?:" + PLAIN + "|" + QUOTED + ")";
 
     public static final String TABLE_IN_WORDS = TableName.RULE
-            + "; no pattern, because Postgres publishes later tables only FOR TABLES IN SCHEMA or FOR ALL TABLES";
+            + "; or a pattern, such as public.*";
     public static final String NUMERIC = "string|number";
     public static final String NUMERIC_IN_WORDS = "string or number";
     public static final String BIGINT = "number|text|safe";

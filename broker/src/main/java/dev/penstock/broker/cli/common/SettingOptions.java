@@ -31,6 +31,9 @@ import picocli.CommandLine.TypeConversionException;
 @Command
 public final class SettingOptions {
 
+/** The command gives a new source this form, because JavaScript would round large ids in the default of the API. */
+public static final String NEW_BIGINT = "safe";
+
     private final Map<Setting<?>, OptionSpec> options = new LinkedHashMap<>();
 
     /** For each secret, the option that names an environment variable. */
@@ -82,7 +85,7 @@ public final class SettingOptions {
     }
 
     public static SettingOptions ofSource() {
-        return new SettingOptions(AddedSourceSettings.ALL, " Default: ");
+        return new SettingOptions(AddedSourceSettings.ALL, setting -> setting.description() + " Default: " + (setting.equals(AddedSourceSettings.BIGINT) ? NEW_BIGINT : setting.defaultInWords()) + ".");
     }
 
     public static SettingOptions ofChangedSource() {

@@ -72,7 +72,7 @@ private @Nullable String clientUrl;
             names = "--table",
             paramLabel = "SCHEMA.TABLE",
             split = ",",
-            description = "Table for the publication, which Penstock creates if it is missing. May be repeated.")
+            description = "Table or pattern for the publication, which Penstock creates if it is missing. May be repeated.")
     private List<String> tables = List.of();
 
     @Option(

@@ -1,5 +1,7 @@
 package dev.penstock.broker.cli.sources;
 
+import dev.penstock.broker.cli.common.ExitCode;
+import dev.penstock.broker.cli.common.CommandFailed;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.cli.common.CliEnvironment;
 import dev.penstock.broker.cli.common.CommandName;
@@ -29,7 +31,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Checks a Postgres database, and prints the SQL to fix it.",
-            "Each check shows its result, and for a problem the reason and the fix. Changes nothing without --fix."
+            "Each check shows its result, and for a problem the reason and the fix. Changes nothing without --fix or --run."
         },
         footer = {
             "",
@@ -64,11 +66,10 @@ public final class DoctorCommand implements Callable<Integer> {
                             + " Nothing is restarted or dropped.")
     private boolean fix;
 
-    @Option(
-            names = "--fix-as",
-            paramLabel = "URL",
-            description = "URL of the same database with a role that may run the fixes: the owner of the tables, or an"
-                    + " administrator.")
+    @Option(names = "--run", paramLabel = "SQL", description = "Run this statement of a fix, which may be one that --fix leaves to you, then check again. May be repeated.")
+private List<String> run = List.of();
+
+@Option(names = "--fix-as", paramLabel = "ROLE|URL", description = "A role that may run the fixes, such as the owner of the tables, or a URL of the same database with it.")
     private @Nullable String fixAs;
 
     @Option(
@@ -103,7 +104,7 @@ public final class DoctorCommand implements Callable<Integer> {
         PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();
         SourceConfig source = source();
         Report report = examined(source);
-        FixResult fixes = fix || fixAs != null ? fixed(source, report, err) : FixResult.NONE;
+        FixResult fixes = fix || fixAs != null || !run.isEmpty() ? fixed(source, report, err) : FixResult.NONE;
         JsonNode result = RecordWriter.tree(
                 DoctorReport.of(source, fixes.applied().isEmpty() ? report : examined(source), fixes));
         DoctorOutput.refusals(err, result, fixAs == null ? "--fix-as" : "");
@@ -115,9 +116,11 @@ public final class DoctorCommand implements Callable<Integer> {
         return DoctorOutput.exitCode(result);
     }
 
-    /** Runs the safe fixes. */
+    /** Runs the named statements, or else the safe fixes. */
     private FixResult fixed(SourceConfig source, Report report, PrintWriter err) {
-        List<String> statements = report.statements(Fix::safe);
+        List<String> statements = run.isEmpty() ? report.statements(Fix::safe) : run.stream().map(sql -> sql.replaceFirst(";$", "")).toList();
+if (!report.statements(Fix::runnable).containsAll(statements)) {
+throw new CommandFailed(ExitCode.CONFLICT, "expected statements of fixes that Penstock can run; nothing was run", "check again without --run"); }
         if (statements.isEmpty()) {
             err.println("penstock: there is no fix that --fix may run");
             return FixResult.NONE;
@@ -144,7 +147,8 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     private SourceConfig as(SourceConfig source, String text) {
-        DatabaseArgument target = DatabaseArgument.parse(text, "", cli);
+        if (!text.contains("://") && !text.contains("=")) { return source.withAccount(source.jdbcUrl(), text, () -> cli.variable("PGPASSWORD")); }
+DatabaseArgument target = DatabaseArgument.parse(text, "", cli);
         return source.withAccount(target.url().jdbcUrl(), target.url().user(), target::password);
     }
 }

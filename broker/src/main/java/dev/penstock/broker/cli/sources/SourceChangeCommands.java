@@ -1,5 +1,6 @@
 package dev.penstock.broker.cli.sources;
 
+import dev.penstock.broker.engine.settings.AddedSourceSettings;
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ConfirmOption;
@@ -83,7 +84,7 @@ final class SourceChangeCommands {
                 names = "--table",
                 paramLabel = "SCHEMA.TABLE",
                 split = ",",
-                description = "Table for the publication, which is created if it is missing. May be repeated.")
+                description = "Table or pattern for the publication, which is created if it is missing. May be repeated.")
         private List<String> tables = new ArrayList<>();
 
         @Mixin
@@ -96,8 +97,11 @@ final class SourceChangeCommands {
         public void run() {
             DatabaseArgument target = DatabaseArgument.parse(url, "", session.cli());
             String password = passwordFile.password().orElse(target.password());
-            SourceInfo added = session.client()
-                    .sources()
+            Sources sources = session.client().sources();
+Map<String, Object> given = settings.given();
+if (sources.list().stream().noneMatch(source -> source.name().equals(name))) {
+given.putIfAbsent(AddedSourceSettings.BIGINT.name(), SettingOptions.NEW_BIGINT); }
+SourceInfo added = sources
                     .add(
                             new Sources.NewSource(
                                     name,
@@ -106,8 +110,7 @@ final class SourceChangeCommands {
                                     nodePasswordFile,
                                     slot,
                                     publication,
-                                    tables),
-                            settings.given());
+                                    tables), given);
             show(session, added);
         }
     }

@@ -63,6 +63,11 @@ final class SourceTableCommands {
         @Option(names = "--fix", description = "Run the fixes that only add something, then check again.")
         private boolean fix;
 
+@Option(names = "--run", paramLabel = "SQL", description = "Run this statement of a fix, which may be one that --fix leaves to you, then check again. May be repeated.")
+private List<String> run = List.of();
+
+
+
         @Mixin
         private final OtherRole as = new OtherRole();
 
@@ -70,11 +75,13 @@ final class SourceTableCommands {
         public Integer call() {
             Databases databases = session.client().sources().databases();
             Databases.Account account = as.account(session);
-            if (account != null && !fix) {
+            List<String> statements = run.isEmpty() ? null : run.stream().map(sql -> sql.replaceFirst(";$", "")).toList();
+fix |= statements != null;
+if (account != null && !fix) {
                 throw new CommandFailed(ExitCode.USAGE, "expected --fix with --as", "");
             }
             DatabaseReport report =
-                    fix ? databases.fix(source(), tables, null, account) : databases.check(source(), tables);
+                    fix ? databases.fix(source(), tables, statements, account) : databases.check(source(), tables);
             JsonNode result = Json.trustedObject(report.toJson().getBytes(StandardCharsets.UTF_8));
             report.applied().forEach(sql -> session.err().println("penstock: applied: " + DoctorOutput.shown(sql)));
             DoctorOutput.refusals(session.err(), result, account == null ? "--as" : "");
@@ -149,7 +156,7 @@ final class SourceTableCommands {
             footer = {"", "Example: penstock sources add-table main public.invoices --as shop_owner"})
     static final class AddTable extends ClientCommand.OfSource implements Runnable {
 
-        @Parameters(index = "1..*", arity = "1..*", paramLabel = "SCHEMA.TABLE", description = "Tables to publish.")
+        @Parameters(index = "1..*", arity = "1..*", paramLabel = "SCHEMA.TABLE", description = "Tables to publish, or patterns such as 'public.*'.")
         private List<String> tables = List.of();
 
         @Mixin

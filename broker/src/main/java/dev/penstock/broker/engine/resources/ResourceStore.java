@@ -20,7 +20,10 @@ public interface ResourceStore {
     /** Returns the members of each resource, with the secrets, which must not leave the node. */
     List<ObjectNode> read();
 
-    /** Reports to {@code checks}, or throws, what the cluster would refuse in a creation, an update or a replacement. */
+    /** Returns a resource of the cluster without what a file may leave out and still be equal to it. */
+default Resource comparedWith(Resource wanted, Resource present) { return present; }
+
+/** Reports to {@code checks}, or throws, what the cluster would refuse in a creation, an update or a replacement. */
     void check(Change change, Checks checks);
 
     /** Says what a creation, an update or a deletion does beyond storing its values. */

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.resources;
 
+import java.util.LinkedHashMap;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.base.ports.DefaultStream;
 import dev.penstock.broker.engine.resources.Change;
@@ -54,10 +55,15 @@ public record ClusterResources(
                 .filter(name -> !name.isEmpty())
                 .collect(Collectors.toSet());
         ResourceReader reader = new ResourceReader(definitions, defaultStream.with(sources));
-        List<Resource> present = all();
-        Plan plan = Planner.plan(reader.read(document), present, prune);
+        List<Resource> wanted = reader.read(document);
+Map<String, Resource> present = new LinkedHashMap<>();
+all().forEach(resource -> present.put(resource.identity(), resource));
+for (Resource one : wanted) {
+present.computeIfPresent(one.identity(), (identity, stored) -> store(stored.kind()).comparedWith(one, stored)); }
+List<Resource> compared = List.copyOf(present.values());
+Plan plan = Planner.plan(wanted, compared, prune);
         return new PlanChecks(this::store, isConfiguredSource, hasMasterKey, reader.problems())
-                .check(plan, present, ownKey);
+                .check(plan, compared, ownKey);
     }
 
     /** Says what a change does beyond storing its values. */

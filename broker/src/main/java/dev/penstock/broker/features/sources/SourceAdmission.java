@@ -1,5 +1,9 @@
 package dev.penstock.broker.features.sources;
 
+import dev.penstock.broker.engine.settings.AddedSourceSettings;
+import java.util.ArrayList;
+import dev.penstock.replicator.doctor.Finding;
+import dev.penstock.replicator.doctor.Check;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.replicator.SourceConfig;
@@ -21,12 +25,14 @@ record SourceAdmission(ClusterSources sources, Databases databases) {
     /**
      * @param adoption the warning that the source takes over a slot that exists
      * @param unpublished the warnings that its publication exists without some of its tables
+     * @param advice further warnings about a new source
      */
-    record Admitted(Optional<String> adoption, List<String> unpublished) {
+record Admitted(Optional<String> adoption, List<String> unpublished, List<String> advice) {
 
-        List<String> warnings() {
-            return Stream.concat(unpublished.stream(), adoption.stream()).toList();
-        }
+List<String> warnings() { return Stream.of(unpublished, adoption.stream().toList(), advice).flatMap(List::stream).toList(); }
+
+/** Returns what remains to be said when the missing tables are published. */
+Admitted published() { return new Admitted(adoption, List.of(), advice); }
     }
 
     /** Returns whether the source would adopt its slot, if that exists. */
@@ -51,9 +57,10 @@ record SourceAdmission(ClusterSources sources, Databases databases) {
                         + "; each source needs a slot of its own");
             });
         }
-        // Asked again, because a source whose addition is repeated may have created its slot during the check.
+        List<String> advice = sources.find(source.name()).isEmpty() ? advice(source, config, result) : List.of();
+// Asked again, because a source whose addition is repeated may have created its slot during the check.
         if (!result.slotExists() || sources.ownsSlot(source.name())) {
-            return new Admitted(Optional.empty(), result.warnings());
+            return new Admitted(Optional.empty(), result.warnings(), advice);
         }
         if (!config.adoptsSlot()) {
             throw conflict("slot '" + setup.slot() + "' exists already, and this source did not create it: to adopt"
@@ -62,10 +69,27 @@ record SourceAdmission(ClusterSources sources, Databases databases) {
         String adoption =
                 "slot '" + setup.slot() + "' exists and is adopted: the stream begins with the changes that it"
                         + " holds, and nobody else may read it from now on";
-        return new Admitted(Optional.of(adoption), result.warnings());
+        return new Admitted(Optional.of(adoption), result.warnings(), advice);
     }
 
-    /** The state machine refuses the same, but a check proposes no command. */
+    /** Names the failures that the doctor will report although the source can be read, and a default that can falsify ids. */
+private List<String> advice(NewSource source, SourceConfig config, SourcePreflight.Result checked) {
+List<String> advice = new ArrayList<>();
+for (Finding finding : databases.examine(config, false).findings()) {
+// The source creates a missing publication by itself.
+boolean endsByItself = finding.check() == Check.PUBLICATION && finding.fix().safe();
+if (finding.status() == Finding.Status.FAIL && !endsByItself && !checked.warnings().contains(finding.sentence())) {
+advice.add("a check has failed: " + finding.sentence());
+}
+}
+if (source.settings().get(AddedSourceSettings.BIGINT).isEmpty()) {
+advice.add("bigint values are written as JSON numbers, which JavaScript rounds beyond 2^53; set 'bigint' to safe to write"
++ " these as strings, or to number to accept that");
+}
+return advice;
+}
+
+/** The state machine refuses the same, but a check proposes no command. */
     private void requireStorable(AddedSource wanted) {
         SourceSetup setup = wanted.setup();
         sources.reached(wanted.name())

@@ -123,13 +123,14 @@ public final class SourceDoctor {
     }
 
     /** Adds the tables to the source's publication, all or none. Completes with the statements, if any were needed. */
-    public CompletableFuture<List<String>> publish(Existing target, Optional<Account> as) {
+    CompletableFuture<List<String>> publish(Existing target, Optional<Account> as) {
         return threads.run(() -> publish(sources.named(target.source()).config(), target.tables(), as, false));
     }
 
     /** @param rollsBack true to find out only whether Postgres accepts the statements */
     List<String> publish(SourceConfig source, List<String> tables, Optional<Account> as, boolean rollsBack) {
         SourceSetups.checkTables(tables);
+setups.requireLevel(tables);
         List<String> statements = publishing(databases.examine(
                 source.withNames(source.slot(), source.publication(), tables).withAdoption(false), false));
         applyTogether(source, statements, as, rollsBack, "the owner of the tables and of the publication", "add-table");

@@ -212,12 +212,12 @@ public final class SourceRules {
                 .map(table -> new Finding(
                         AlertCode.TABLES_UNPUBLISHED,
                         Subject.source(name),
-                        "Changes are missing, because these tables have left the publication of source " + name + ": "
+                        "Changes are missing, because these tables are not in the publication of source " + name + ": "
                                 + Words.names(progress.uncovered()) + ".",
-                        "Add each one again with `ALTER PUBLICATION name ADD TABLE name`, then run `penstock backfill start "
+                        "Add each one with `penstock sources add-table " + name + " " + table + "` or `ALTER PUBLICATION name ADD TABLE name`, then run `penstock backfill start "
                                 + table + " --source " + name
                                 + "`. If it has left on purpose, run `penstock sources forget "
-                                + name + " " + table + "`."));
+                                + name + " " + table + "`, and see that no pattern of the source selects it."));
     }
 
     private static Optional<Finding> largeEvent(String name, SourceMeasures measures) {

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.sources.api;
 
+import dev.penstock.broker.features.sources.SourceService;
 import static dev.penstock.broker.features.sources.api.SourceRequests.API;
 import static dev.penstock.broker.features.sources.api.SourceRequests.MAX_TABLES;
 import static dev.penstock.broker.features.sources.api.SourceRequests.command;
@@ -105,12 +106,14 @@ final class DoctorApi {
             @Doc("False after a dry run.") boolean applied,
             @Doc("Sentences for people.") String cost) {}
 
-    private final SourceDoctor doctor;
+    private final SourceService sources;
+private final SourceDoctor doctor;
     private final FilterCheck filters;
 
-    DoctorApi(SourceDoctor doctor, FilterCheck filters) {
+    DoctorApi(SourceService sources, FilterCheck filters) {
         this.filters = filters;
-        this.doctor = doctor;
+        this.sources = sources;
+this.doctor = sources.doctor();
     }
 
     List<Route> routes() {
@@ -195,8 +198,7 @@ final class DoctorApi {
     }
 
     private CompletableFuture<Reply<AddedTables>> publish(String source, AddTablesRequest request) {
-        return doctor.publish(
-                        new Existing(source, request.tables()), request.as().map(OtherRole::account))
+        return sources.addTables(source, request.tables(), request.as().map(OtherRole::account))
                 .thenApply(applied -> Reply.ok(new AddedTables(applied)));
     }
 

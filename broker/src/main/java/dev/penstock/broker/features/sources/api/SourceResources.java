@@ -1,5 +1,10 @@
 package dev.penstock.broker.features.sources.api;
 
+import dev.penstock.storage.model.TableFilter;
+import java.util.HashSet;
+import dev.penstock.storage.model.TablePattern;
+import java.util.stream.Stream;
+import dev.penstock.broker.base.ports.SourceView.Published;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.base.config.ConnectionString;
@@ -70,7 +75,7 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
             Member.of(
                             "tables",
                             Member.set(0, SourceRequests.MAX_TABLES, table -> table),
-                            "The tables that the publication must have. Missing ones are added to it.")
+                            "The tables and patterns that the publication must have. Missing ones are added to it.")
                     .byDefault(Member.array(List.of())));
 
     public static final ResourceDefinition DEFINITION = new ResourceDefinition() {
@@ -132,17 +137,29 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
         return members;
     }
 
-    /** Leaves out the tables that the publication lacks, so that a plan shows them. Waits for Postgres. */
-    private List<String> capturedTables(AddedSource source) {
-        if (!source.setup().tables().isEmpty()) {
-            publications.refresh(source.name()).join();
-        }
-        return source.setup().tables().stream()
-                .filter(table -> !publications.isLeftOut(source.name(), TableName.parseOrPublic(table)))
-                .distinct()
-                .sorted()
-                .toList();
-    }
+    /** Leaves out the tables that the publication lacks, so that a plan shows them, and has those that it has gained. Waits for Postgres. */
+private List<String> capturedTables(AddedSource source) {
+Published published = publications.fresh(source.name()).join();
+List<String> own = source.setup().tables();
+List<String> listed = published.known() ? published.facts().listed() : sources.knownTables(source.name());
+// A source without tables demands a publication that exists, which is better than one that differs from its owner's.
+if (own.isEmpty() && (!published.known() || published.facts().isRestricted() || listed.size() > SourceRequests.MAX_TABLES)) {
+return own; }
+TableFilter selected = new TableFilter(own);
+Stream<String> gained = listed.stream().filter(table -> own.isEmpty() || TablePattern.parse(table).name().filter(selected::wants).isEmpty());
+Stream<String> kept = own.stream().filter(table -> TablePattern.parse(table).name().filter(name -> publications.isLeftOut(source.name(), name)).isEmpty());
+return Stream.concat(kept, gained).distinct().sorted().toList();
+}
+
+/** A file need not name the tables that the publication has gained in another way. */
+@Override
+public Resource comparedWith(Resource wanted, Resource present) {
+Set<String> named = new HashSet<>(wanted.texts("tables"));
+sources.setupOf(present.name()).ifPresent(setup -> named.addAll(setup.tables()));
+ObjectNode members = present.members().deepCopy();
+members.set("tables", Member.array(present.texts("tables").stream().filter(named::contains).toList()));
+return new Resource(present.kind(), present.key(), members, present.secrets(), present.named());
+}
 
     @Override
     public void check(Change change, Checks checks) {
@@ -183,12 +200,10 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
         sources.remove(source.name(), false).join();
     }
 
-    /** Only a source whose slot the file names may adopt a slot that exists. */
+    /** Only a source whose slot the file names may adopt a slot that exists, and only a form of bigint that it names is a choice. */
     private static NewSource described(Resource source) {
         ObjectNode members = source.members().deepCopy();
-        if (!source.named().contains("slot")) {
-            members.remove("slot");
-        }
+        Stream.of("slot", AddedSourceSettings.BIGINT.name()).filter(name -> !source.named().contains(name)).forEach(members::remove);
         return RecordReader.readPart(SourceRequests.Connection.class, members)
                 .toSource(GroupNames.checked(source.name(), "source"));
     }

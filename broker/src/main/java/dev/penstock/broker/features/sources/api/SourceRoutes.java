@@ -29,7 +29,7 @@ public final class SourceRoutes {
         SourceApi sources = new SourceApi(
                 state, cluster, control, new SourceFigures(service, statuses, Clock.systemUTC()), backfills, readers);
         SourceChanges changes = new SourceChanges(service, sources);
-        DoctorApi doctor = new DoctorApi(service.doctor(), backfills.filterCheck());
+        DoctorApi doctor = new DoctorApi(service, backfills.filterCheck());
         BackfillApi backfillApi = new BackfillApi(backfills, readers);
         return Stream.of(sources.routes(), changes.routes(), changes.commands(), doctor.routes(), backfillApi.routes())
                 .flatMap(List::stream)
