@@ -1,7 +1,7 @@
 package dev.penstock.client;
 
-import java.util.Locale;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
@@ -33,21 +33,28 @@ public record FollowOptions(
     }
 
     /** Begins with the event at this offset, or at {@code earliest} or {@code latest}. */
-public static FollowOptions at(String position) {
-// The position before offset 0 is -000000000000001. Unlike -1, it is refused if that event is gone.
-return from(position.equals("earliest") || position.equals("latest") ? position : String.format(Locale.ROOT, "%016d", number(position) - 1));
-}
+    public static FollowOptions at(String position) {
+        // The position before offset 0 is -000000000000001. Unlike -1, it is refused if that event is gone.
+        return from(
+                position.equals("earliest") || position.equals("latest")
+                        ? position
+                        : String.format(Locale.ROOT, "%016d", number(position) - 1));
+    }
 
-/** Begins with the event after this offset, which is that of the last event that you have. */
-public static FollowOptions after(String offset) { return from(Long.toString(number(offset))); }
+    /** Begins with the event after this offset, which is that of the last event that you have. */
+    public static FollowOptions after(String offset) {
+        return from(Long.toString(number(offset)));
+    }
 
-private static long number(String offset) {
-if (!offset.strip().matches("[0-9]{1,18}")) { throw new IllegalArgumentException("expected the offset of an event, but got '" + offset + "'"); }
-return Long.parseLong(offset.strip());
-}
+    private static long number(String offset) {
+        if (!offset.strip().matches("[0-9]{1,18}")) {
+            throw new IllegalArgumentException("expected the offset of an event, but got '" + offset + "'");
+        }
+        return Long.parseLong(offset.strip());
+    }
 
-/** Like {@link #after} for an offset, and like {@link #at} for a word. */
-public static FollowOptions from(String position) {
+    /** Like {@link #after} for an offset, and like {@link #at} for a word. */
+    public static FollowOptions from(String position) {
         return new FollowOptions(position, List.of(), List.of(), "", failure -> {});
     }
 

@@ -55,9 +55,11 @@ public record KeyInfo(@JsonValue ObjectNode json) {
     }
 
     /** The cluster's one address for clients, which only {@link PenstockClient#me} returns; empty if it has none. */
-public String clientUrl() { return json.path("client_url").asText(""); }
+    public String clientUrl() {
+        return json.path("client_url").asText("");
+    }
 
-@Override
+    @Override
     public String toString() {
         return Json.text(json);
     }

@@ -329,7 +329,9 @@ public final class PenstockClient {
      * @param limit 1 to 1,000
      * @param wait time to wait for the first event
      */
-public EventPage events(String stream, @Nullable String at, int limit, Duration wait) { return await(eventsAsync(stream, at, limit, wait)); }
+    public EventPage events(String stream, @Nullable String at, int limit, Duration wait) {
+        return await(eventsAsync(stream, at, limit, wait));
+    }
 
     public CompletableFuture<EventPage> eventsAsync(String stream, @Nullable String offset, int limit, Duration wait) {
         StringBuilder path = new StringBuilder("/v1/streams/")

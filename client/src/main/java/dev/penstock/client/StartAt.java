@@ -18,12 +18,16 @@ public sealed interface StartAt {
     }
 
     /** Begins with the event at this offset. */
-static StartAt at(String offset) { return offset(offset); }
+    static StartAt at(String offset) {
+        return offset(offset);
+    }
 
-/** Begins with the event after this offset, which is that of the last event that you have. Needs nodes of 0.4.0 or later. */
-static StartAt after(String offset) { return new Named("after", offset); }
+    /** Begins with the event after this offset, which is that of the last event that you have. Needs nodes of 0.4.0 or later. */
+    static StartAt after(String offset) {
+        return new Named("after", offset);
+    }
 
-/** Another name for {@link #at}. */
+    /** Another name for {@link #at}. */
     static StartAt offset(String offset) {
         return new Named("offset", offset);
     }

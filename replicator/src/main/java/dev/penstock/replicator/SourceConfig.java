@@ -1,7 +1,7 @@
 package dev.penstock.replicator;
 
-import dev.penstock.storage.model.TablePattern;
 import dev.penstock.replicator.render.NumberForms;
+import dev.penstock.storage.model.TablePattern;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.penstock.broker.node;
 
-import dev.penstock.broker.protocols.sqs.QueueAddress;
 import dev.penstock.broker.base.config.NodeConfig;
 import dev.penstock.broker.base.ports.DaemonThreads;
 import dev.penstock.broker.base.ports.DefaultStream;
@@ -56,6 +55,7 @@ import dev.penstock.broker.node.api.ResourceSections;
 import dev.penstock.broker.protocols.pulse.Cursors;
 import dev.penstock.broker.protocols.pulse.PulseRoutes;
 import dev.penstock.broker.protocols.sequin.SequinRoutes;
+import dev.penstock.broker.protocols.sqs.QueueAddress;
 import dev.penstock.broker.protocols.sqs.SqsDefaults;
 import dev.penstock.broker.protocols.sqs.SqsForm;
 import dev.penstock.broker.protocols.sqs.operations.SqsRoutes;
@@ -206,7 +206,13 @@ final class NodeHttp implements AutoCloseable {
                 new StatsApi(services.sampler.history(), groups, services.ports, readers, Clock.systemUTC()).route());
         ClusterKeyUses uses = new ClusterKeyUses(
                 services.keyRing.uses(), services.ports, network.peers()::others, network.client(), network.handlers());
-        routes.addAll(new KeyApi(services.keys, NodeSettings.keys(config), uses, readers, config.http().clientUrl()).routes());
+        routes.addAll(new KeyApi(
+                        services.keys,
+                        NodeSettings.keys(config),
+                        uses,
+                        readers,
+                        config.http().clientUrl())
+                .routes());
         SinkApi sinks = new SinkApi(
                 groups, services.backfills, services.sinks.service(), services.sinks.stored(), readers, stream);
         routes.addAll(new WebhookRoutes(sinks).routes());
@@ -214,7 +220,12 @@ final class NodeHttp implements AutoCloseable {
         routes.addAll(new VerificationApi(services.verifier, readers).routes());
         routes.addAll(resourceSections(config, services, stream).routes(services.audit));
         SqsDefaults sqs = new SqsDefaults(
-                config.sqs().account(), config.sqs().region(), config.limits().purgeIntervalMillis(), stream, new QueueAddress(config.http().clientUrl(), () -> network.urls().all().values()));
+                config.sqs().account(),
+                config.sqs().region(),
+                config.limits().purgeIntervalMillis(),
+                stream,
+                new QueueAddress(
+                        config.http().clientUrl(), () -> network.urls().all().values()));
         routes.addAll(SqsRoutes.of(groups, groupCache, readers, responses, services.sending::send, sqs));
         routes.addAll(SequinRoutes.of(groups, responses, services.readers::host));
         Cursors cursors = new Cursors(

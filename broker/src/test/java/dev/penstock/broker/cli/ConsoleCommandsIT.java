@@ -1,81 +1,114 @@
 package dev.penstock.broker.cli;
 
-import dev.penstock.testkit.InProcessCluster;
-import dev.penstock.broker.base.tls.CertificateAuthority;
-import java.sql.SQLException;
-import java.util.Optional;
-import org.junit.jupiter.api.io.TempDir;
-import dev.penstock.testkit.TestPostgres;
-import java.nio.charset.StandardCharsets;
-import dev.penstock.testkit.TestEndpoint;
-import java.time.Instant;
 import static org.awaitility.Awaitility.await;
-import org.assertj.core.api.SoftAssertions;
-import dev.penstock.testkit.TestCluster;
-import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.broker.base.tls.CertificateAuthority;
 import dev.penstock.broker.cli.common.CliEnvironment;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestEndpoint;
+import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.sql.SQLException;
+import java.time.Instant;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.Optional;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine.ParameterException;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands that the console shows, as a person who confirms each question. A test of the console keeps their list true. */
 @Tag("slow")
-
 class ConsoleCommandsIT {
 
-private static final Path COMMANDS = Path.of("src/test/console/logic/commands.txt");
+    private static final Path COMMANDS = Path.of("src/test/console/logic/commands.txt");
 
-private static final String TABLES = "create table a(id int primary key, n int, secret int);"
-+ " create table b(id int primary key, a int references a, x text, y text); create table c(id int primary key)";
+    private static final String TABLES = "create table a(id int primary key, n int, secret int);"
+            + " create table b(id int primary key, a int references a, x text, y text); create table c(id int primary key)";
 
-/** The remedies for trouble that this cluster does not have, with what the node answers. */
-private static final Map<String, String> REFUSALS = Map.of();
+    /** The remedies for trouble that this cluster does not have, with what the node answers. */
+    private static final Map<String, String> REFUSALS = Map.of();
 
-@Test
-void shouldShowCommandsThatWork(@TempDir Path home) throws Exception {
-try (InProcessCluster cluster = InProcessCluster.own(); TestEndpoint endpoint = new TestEndpoint()) {
-prepare(cluster.postgres());
-Path password = Files.writeString(home.resolve("password"), "secret");
-Path authority = Files.writeString(home.resolve("ca.pem"), CertificateAuthority.create("copy", Instant.now()).certificatePem());
-CliEnvironment cli = new CliEnvironment(Map.of("PENSTOCK_URL", cluster.uri(0, "").toString(), "PENSTOCK_TOKEN", cluster.token(), "PASSWORD", "secret"), home, () -> Optional.of(question -> "y"), () -> {});
-SoftAssertions all = new SoftAssertions();
+    @Test
+    void shouldShowCommandsThatWork(@TempDir Path home) throws Exception {
+        try (InProcessCluster cluster = InProcessCluster.own();
+                TestEndpoint endpoint = new TestEndpoint()) {
+            prepare(cluster.postgres());
+            Path password = Files.writeString(home.resolve("password"), "secret");
+            Path authority = Files.writeString(
+                    home.resolve("ca.pem"),
+                    CertificateAuthority.create("copy", Instant.now()).certificatePem());
+            CliEnvironment cli = new CliEnvironment(
+                    Map.of(
+                            "PENSTOCK_URL",
+                            cluster.uri(0, "").toString(),
+                            "PENSTOCK_TOKEN",
+                            cluster.token(),
+                            "PASSWORD",
+                            "secret"),
+                    home,
+                    () -> Optional.of(question -> "y"),
+                    () -> {});
+            SoftAssertions all = new SoftAssertions();
 
-for (String line : Files.readAllLines(COMMANDS)) {
-CliRun run = CliRun.of(cli, words(line.replace("@db/", "@127.0.0.1:" + cluster.postgres().port() + "/").replace("/copy ", "/copy?sslmode=disable ")
-.replace("https://app.example/hook", endpoint.url("/hook")).replace("FILE", password.toString()).replace("tls-ca.pem", authority.toString())));
+            for (String line : Files.readAllLines(COMMANDS)) {
+                CliRun run = CliRun.of(
+                        cli,
+                        words(line.replace(
+                                        "@db/",
+                                        "@127.0.0.1:" + cluster.postgres().port() + "/")
+                                .replace("/copy ", "/copy?sslmode=disable ")
+                                .replace("https://app.example/hook", endpoint.url("/hook"))
+                                .replace("FILE", password.toString())
+                                .replace("tls-ca.pem", authority.toString())));
 
-String said = (run.out() + run.err()).replaceAll("\\s+", " ");
-REFUSALS.keySet().stream().filter(line::contains).findAny().ifPresentOrElse(
- command -> all.assertThat(said).as(line).contains(REFUSALS.get(command)),
- () -> all.assertThat(run.exitCode()).as(line + ": " + said).isZero());
-if (run.exitCode() == 0 && line.matches("penstock sources (add|resume) .*")) {
-await().atMost(TestCluster.TIMEOUT).until(() -> cluster.client().sources().show("crm").state().equals("streaming"));
-}
-}
-all.assertAll();
-}
-}
+                String said = (run.out() + run.err()).replaceAll("\\s+", " ");
+                REFUSALS.keySet().stream()
+                        .filter(line::contains)
+                        .findAny()
+                        .ifPresentOrElse(
+                                command -> all.assertThat(said).as(line).contains(REFUSALS.get(command)),
+                                () -> all.assertThat(run.exitCode())
+                                        .as(line + ": " + said)
+                                        .isZero());
+                if (run.exitCode() == 0 && line.matches("penstock sources (add|resume) .*")) {
+                    await().atMost(TestCluster.TIMEOUT)
+                            .until(() -> cluster.client()
+                                    .sources()
+                                    .show("crm")
+                                    .state()
+                                    .equals("streaming"));
+                }
+            }
+            all.assertAll();
+        }
+    }
 
-/** The slot is older than its publication, so the source can be added only if the first command moves the slot. */
-private static void prepare(TestPostgres postgres) throws SQLException {
-postgres.execute("create role me login replication in role pg_read_all_data", "create role owner login superuser", "create database shop", "create database copy owner me");
-postgres.executeIn("copy", "set role me", TABLES);
-postgres.executeIn("shop", TABLES, "select pg_create_logical_replication_slot('old', 'pgoutput')", "insert into a values (1, 2, 3)", "create publication own for table a, b");
-}
+    /** The slot is older than its publication, so the source can be added only if the first command moves the slot. */
+    private static void prepare(TestPostgres postgres) throws SQLException {
+        postgres.execute(
+                "create role me login replication in role pg_read_all_data",
+                "create role owner login superuser",
+                "create database shop",
+                "create database copy owner me");
+        postgres.executeIn("copy", "set role me", TABLES);
+        postgres.executeIn(
+                "shop",
+                TABLES,
+                "select pg_create_logical_replication_slot('old', 'pgoutput')",
+                "insert into a values (1, 2, 3)",
+                "create publication own for table a, b");
+    }
 
-/** Lets a shell split the line. */
-private static String[] words(String line) throws IOException {
-Process shell = new ProcessBuilder("sh", "-c", "penstock() { printf '%s\\n' \"$@\"; }; " + line).start();
-return new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines().toArray(String[]::new);
-}
+    /** Lets a shell split the line. */
+    private static String[] words(String line) throws IOException {
+        Process shell = new ProcessBuilder("sh", "-c", "penstock() { printf '%s\\n' \"$@\"; }; " + line).start();
+        return new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                .lines()
+                .toArray(String[]::new);
+    }
 }

@@ -193,7 +193,8 @@ class DeployFilesTest {
         assertThat(parsed.subcommand().matchedOption("--nodes").typedValues().toString())
                 .contains("n1", "n2", "n3");
         ClusterPlan plan = ClusterPlan.create(
-                NodeAddresses.of(List.of("n1", "n2", "n3")), Optional.empty(),
+                NodeAddresses.of(List.of("n1", "n2", "n3")),
+                Optional.empty(),
                 "",
                 PlannedSource.of(
                         "postgresql://penstock@postgres:5432/shop", List.of(), Optional.empty(), Optional.empty()),

@@ -337,7 +337,8 @@ public final class TestNode implements AutoCloseable {
                         keys,
                         KEYS,
                         new ClusterKeyUses(ring.uses(), keyLog, () -> peers, peerClient, peerHandlers),
-                        readers, Optional.empty())
+                        readers,
+                        Optional.empty())
                 .routes());
         SinkApi running = new SinkApi(webhooks.groups, backfills, webhooks.service, webhooks.sinks, readers, main);
         routes.addAll(new WebhookRoutes(running).routes());

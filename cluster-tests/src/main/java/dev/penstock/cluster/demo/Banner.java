@@ -1,8 +1,8 @@
 package dev.penstock.cluster.demo;
 
-import java.net.URI;
 import dev.penstock.cluster.process.ClusterPlan;
 import dev.penstock.cluster.process.NodeSpec;
+import java.net.URI;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -25,7 +25,7 @@ final class Banner {
                 Locale.ROOT, "%npenstock demo%64s%n", String.format(Locale.ROOT, "ready in %.1f s", seconds)));
         line(text, "Console", demo.consoleUrl(demo.parts().cluster(), key));
         line(text, "Nodes", nodes);
-line(text, "Clients", url + " (a load balancer in front of the nodes)");
+        line(text, "Clients", url + " (a load balancer in front of the nodes)");
         line(
                 text,
                 "SQS API",

@@ -1,21 +1,21 @@
 package dev.penstock.cluster.demo;
 
-import java.nio.file.Files;
-import dev.penstock.cluster.process.Balancer;
-import java.net.URI;
-import dev.penstock.cluster.process.Ports;
 import dev.penstock.cluster.api.BrokerApi;
 import dev.penstock.cluster.api.ClientBrokerApi;
 import dev.penstock.cluster.load.Tables;
 import dev.penstock.cluster.postgres.DemoDatabase;
 import dev.penstock.cluster.postgres.GivenServer;
 import dev.penstock.cluster.postgres.PostgresServer;
+import dev.penstock.cluster.process.Balancer;
 import dev.penstock.cluster.process.BrokerProgram;
 import dev.penstock.cluster.process.ClusterPlan;
 import dev.penstock.cluster.process.LocalCluster;
 import dev.penstock.cluster.process.NodeSpec;
+import dev.penstock.cluster.process.Ports;
 import dev.penstock.cluster.rig.Readiness;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -107,8 +107,8 @@ final class Demo implements AutoCloseable {
         String password = DemoState.random(24);
         prepareDatabase(postgres, state, password);
         List<NodeSpec> specs = ClusterPlan.threeNodes(directory(), options.httpPort(), program);
-URI clientUrl = startBalancer(specs);
-LocalCluster cluster = startNodes(specs, clientUrl, postgres, state, password);
+        URI clientUrl = startBalancer(specs);
+        LocalCluster cluster = startNodes(specs, clientUrl, postgres, state, password);
         String urls = String.join(",", nodes.stream().map(BrokerApi::url).toList());
         ContextFile context = workspace.writeContext(urls, state.key().token());
         parts = Optional.of(new Parts(postgres, state, cluster, context, clientUrl));
@@ -156,17 +156,20 @@ LocalCluster cluster = startNodes(specs, clientUrl, postgres, state, password);
     }
 
     /** It takes any free port, and at a later start the same one if possible, because key files have it. */
-private URI startBalancer(List<NodeSpec> specs) throws IOException {
-Path file = directory().resolve("balancer.port");
-String stored = Files.exists(file) ? Files.readString(file) : "";
-int port = stored.matches("[0-9]{1,5}") ? Integer.parseInt(stored) : 0;
-Balancer balancer = Balancer.before(specs.stream().map(spec -> URI.create(spec.http())).toList(), Ports.taken(List.of(port)).isEmpty() ? port : 0);
-workspace.atEnd(balancer::close);
-Files.writeString(file, Integer.toString(balancer.uri().getPort()));
-return balancer.uri();
-}
+    private URI startBalancer(List<NodeSpec> specs) throws IOException {
+        Path file = directory().resolve("balancer.port");
+        String stored = Files.exists(file) ? Files.readString(file) : "";
+        int port = stored.matches("[0-9]{1,5}") ? Integer.parseInt(stored) : 0;
+        Balancer balancer = Balancer.before(
+                specs.stream().map(spec -> URI.create(spec.http())).toList(),
+                Ports.taken(List.of(port)).isEmpty() ? port : 0);
+        workspace.atEnd(balancer::close);
+        Files.writeString(file, Integer.toString(balancer.uri().getPort()));
+        return balancer.uri();
+    }
 
-private LocalCluster startNodes(List<NodeSpec> specs, URI clientUrl, PostgresServer postgres, DemoState state, String password)
+    private LocalCluster startNodes(
+            List<NodeSpec> specs, URI clientUrl, PostgresServer postgres, DemoState state, String password)
             throws IOException, InterruptedException {
         screen.step("starting three nodes");
         DemoDatabase.Names names = state.names();

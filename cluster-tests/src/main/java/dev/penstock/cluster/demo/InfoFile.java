@@ -1,11 +1,11 @@
 package dev.penstock.cluster.demo;
 
-import java.net.URI;
 import dev.penstock.cluster.api.Json;
 import dev.penstock.cluster.process.ClusterPlan;
 import dev.penstock.cluster.process.LocalCluster;
 import dev.penstock.cluster.process.NodeSpec;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -35,7 +35,7 @@ record InfoFile(Path file, String postgresUrl, String stream, String publication
         info.put("secret_access_key", key.secret());
         info.put("token", key.token());
         info.put("console_url", consoleUrl);
-info.put("client_url", clientUrl.toString());
+        info.put("client_url", clientUrl.toString());
         SecretFile.replace(file, Json.pretty(info));
     }
 }

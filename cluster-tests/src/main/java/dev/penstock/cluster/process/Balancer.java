@@ -34,11 +34,11 @@ public final class Balancer implements AutoCloseable {
     }
 
     public static Balancer before(List<URI> nodes) throws IOException {
-return before(nodes, 0);
-}
+        return before(nodes, 0);
+    }
 
-/** @param port on the loopback address; 0 for any free one */
-public static Balancer before(List<URI> nodes, int port) throws IOException {
+    /** @param port on the loopback address; 0 for any free one */
+    public static Balancer before(List<URI> nodes, int port) throws IOException {
         Balancer balancer = new Balancer(nodes, new ServerSocket(port, 200, InetAddress.getLoopbackAddress()));
         balancer.threads.execute(balancer::accept);
         return balancer;
@@ -62,10 +62,10 @@ public static Balancer before(List<URI> nodes, int port) throws IOException {
     private void join(Socket client) {
         open.add(client);
         int first = next.getAndIncrement();
-for (int i = 0; i < nodes.size(); i++) {
+        for (int i = 0; i < nodes.size(); i++) {
             URI node = nodes.get(Math.floorMod(first + i, nodes.size()));
             Socket server = new Socket();
-try {
+            try {
                 server.connect(new InetSocketAddress(node.getHost(), node.getPort()), 1_000);
                 client.setTcpNoDelay(true);
                 server.setTcpNoDelay(true);

@@ -1,10 +1,10 @@
 package dev.penstock.cluster.it;
 
-import dev.penstock.cluster.process.Balancer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
+import dev.penstock.cluster.process.Balancer;
 import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;

@@ -12,10 +12,8 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,7 +39,7 @@ class FirstConsumerClusterIT {
 
     private final TestCluster cluster;
     private final PenstockClient client;
-    
+
     /** What the page's commands wrote for the programs; empty before they ran. */
     private final Map<String, String> environment = new LinkedHashMap<>();
 
@@ -51,7 +49,7 @@ class FirstConsumerClusterIT {
     FirstConsumerClusterIT(TestCluster cluster) {
         this.cluster = cluster;
         client = cluster.client(0);
-        }
+    }
 
     private static Stream<MatchResult> blocks(Path page) throws IOException {
         return BLOCK.matcher(Files.readString(page)).results();
@@ -67,9 +65,13 @@ class FirstConsumerClusterIT {
     }
 
     /** Returns all code of the quickstart in one language. */
-static String code(String language) throws IOException {
-return blocks(PAGE).filter(block -> block.group(1).equals(language)).map(block -> block.group(2)).reduce(String::concat).orElseThrow();
-}
+    static String code(String language) throws IOException {
+        return blocks(PAGE)
+                .filter(block -> block.group(1).equals(language))
+                .map(block -> block.group(2))
+                .reduce(String::concat)
+                .orElseThrow();
+    }
 
     /** Once: a second key cannot have the same name. */
     @BeforeEach
@@ -84,7 +86,9 @@ return blocks(PAGE).filter(block -> block.group(1).equals(language)).map(block -
 
         Application shell = start(directory, "sh", "-euc", code("sh"));
         shell.awaitExit(0);
-        assertThat(shell.printed()).contains("an AWS SDK takes one address", "\"event\":{").endsWith("{\"results\":[{\"ok\":true}]}");
+        assertThat(shell.printed())
+                .contains("an AWS SDK takes one address", "\"event\":{")
+                .endsWith("{\"results\":[{\"ok\":true}]}");
         for (String line : Files.readAllLines(directory.resolve("my-service.env"))) {
             environment.put(line.substring(0, line.indexOf('=')), line.substring(line.indexOf('=') + 1));
         }

@@ -1,85 +1,118 @@
 package dev.penstock.cluster.it;
 
-import dev.penstock.cluster.process.Balancer;
-import java.util.regex.Pattern;
-import java.util.Map;
-import java.util.ArrayList;
-import java.sql.SQLException;
-import org.junit.jupiter.api.AfterEach;
-import java.util.List;
-import org.junit.jupiter.api.Assumptions;
-import java.nio.file.Files;
-import dev.penstock.cluster.process.NodeSpec;
-import java.util.regex.MatchResult;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
 import dev.penstock.client.GroupSpec;
+import dev.penstock.cluster.process.Balancer;
+import dev.penstock.cluster.process.NodeSpec;
 import java.io.IOException;
-import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** The quickstart's programs, as they stand there, behind the demo's load balancer. */
 @OnSharedProcesses
 @Tag("slow")
 class OneAddressClusterIT {
 
-private static final List<String> LANGUAGES = List.of("python", "js", "java");
+    private static final List<String> LANGUAGES = List.of("python", "js", "java");
 
-@TempDir
-Path directory;
+    @TempDir
+    Path directory;
 
-private final List<Application> programs = new ArrayList<>();
-private int rows;
+    private final List<Application> programs = new ArrayList<>();
+    private int rows;
 
-@AfterEach
-void stopPrograms() { programs.forEach(Application::close); }
+    @AfterEach
+    void stopPrograms() {
+        programs.forEach(Application::close);
+    }
 
-/** Promise 9: Any one node may fail. */
-@Test
-void shouldKeepTheSdksRunningWhileEachNodeIsKilledInTurn(ProcessCluster cluster) throws Exception {
-NpmProject.missing().ifPresent(reason -> Assumptions.abort(reason));
-NpmProject.SQS_CLIENTS.install();
-try (Balancer balancer = Balancer.before(cluster.urls())) {
-for (String language : LANGUAGES) { programs.add(start(cluster, balancer, language)); }
-writeUntilAllGoOn(cluster);
+    /** Promise 9: Any one node may fail. */
+    @Test
+    void shouldKeepTheSdksRunningWhileEachNodeIsKilledInTurn(ProcessCluster cluster) throws Exception {
+        NpmProject.missing().ifPresent(reason -> Assumptions.abort(reason));
+        NpmProject.SQS_CLIENTS.install();
+        try (Balancer balancer = Balancer.before(cluster.urls())) {
+            for (String language : LANGUAGES) {
+                programs.add(start(cluster, balancer, language));
+            }
+            writeUntilAllGoOn(cluster);
 
-for (NodeSpec node : cluster.rig().cluster().specs()) {
- write(cluster, 100);
- cluster.rig().process(node.id()).kill();
- writeUntilAllGoOn(cluster);
- cluster.rig().start();
-}
+            for (NodeSpec node : cluster.rig().cluster().specs()) {
+                write(cluster, 100);
+                cluster.rig().process(node.id()).kill();
+                writeUntilAllGoOn(cluster);
+                cluster.rig().start();
+            }
 
-for (Application program : programs) {
- program.runUntil(() -> Pattern.compile("turn \\d+\\.").matcher(program.printed()).results().map(MatchResult::group).distinct().count() == rows);
-}
-} finally {
-LANGUAGES.forEach(language -> cluster.client().deleteGroup("sdk-" + language));
-}
-}
+            for (Application program : programs) {
+                program.runUntil(() -> Pattern.compile("turn \\d+\\.")
+                                .matcher(program.printed())
+                                .results()
+                                .map(MatchResult::group)
+                                .distinct()
+                                .count()
+                        == rows);
+            }
+        } finally {
+            LANGUAGES.forEach(language -> cluster.client().deleteGroup("sdk-" + language));
+        }
+    }
 
-private Application start(ProcessCluster cluster, Balancer balancer, String language) throws IOException {
-String group = "sdk-" + language;
-cluster.client().createGroup(GroupSpec.named(group).on(cluster.stream()));
-Map<String, String> variables = Application.variables(cluster, "consume:" + group);
-variables.putAll(Map.of("AWS_ENDPOINT_URL_SQS", balancer.uri().toString(), "AWS_REGION", "us-east-1", "AWS_DEFAULT_REGION", "us-east-1"));
-String code = FirstConsumerClusterIT.code(language).replace("my-service", group);
-return switch (language) {
-case "python" -> Application.start(directory, variables, "python3", "-c", code);
-case "js" -> Application.start(NpmProject.SQS_CLIENTS.directory(), variables, "node", "--input-type=module", "-e", code);
-default -> Application.start(directory, variables, Application.JAVA, "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
-  Files.writeString(directory.resolve("Consumer.java"), code).toString());
-};
-}
+    private Application start(ProcessCluster cluster, Balancer balancer, String language) throws IOException {
+        String group = "sdk-" + language;
+        cluster.client().createGroup(GroupSpec.named(group).on(cluster.stream()));
+        Map<String, String> variables = Application.variables(cluster, "consume:" + group);
+        variables.putAll(Map.of(
+                "AWS_ENDPOINT_URL_SQS",
+                balancer.uri().toString(),
+                "AWS_REGION",
+                "us-east-1",
+                "AWS_DEFAULT_REGION",
+                "us-east-1"));
+        String code = FirstConsumerClusterIT.code(language).replace("my-service", group);
+        return switch (language) {
+            case "python" -> Application.start(directory, variables, "python3", "-c", code);
+            case "js" ->
+                Application.start(
+                        NpmProject.SQS_CLIENTS.directory(), variables, "node", "--input-type=module", "-e", code);
+            default ->
+                Application.start(
+                        directory,
+                        variables,
+                        Application.JAVA,
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Files.writeString(directory.resolve("Consumer.java"), code)
+                                .toString());
+        };
+    }
 
-private void writeUntilAllGoOn(ProcessCluster cluster) throws Exception {
-String next = "turn " + (rows + 1) + ".";
-for (Application program : programs) {
-program.runUntil(() -> { write(cluster, 1); return program.printed().contains(next); });
-}
-}
+    private void writeUntilAllGoOn(ProcessCluster cluster) throws Exception {
+        String next = "turn " + (rows + 1) + ".";
+        for (Application program : programs) {
+            program.runUntil(() -> {
+                write(cluster, 1);
+                return program.printed().contains(next);
+            });
+        }
+    }
 
-private void write(ProcessCluster cluster, int count) throws SQLException {
-cluster.postgres().execute("insert into orders (status, note) select 'new', 'turn ' || n || '.' from generate_series(%d, %d) n".formatted(rows + 1, rows + count));
-rows += count;
-}
+    private void write(ProcessCluster cluster, int count) throws SQLException {
+        cluster.postgres()
+                .execute(
+                        "insert into orders (status, note) select 'new', 'turn ' || n || '.' from generate_series(%d, %d) n"
+                                .formatted(rows + 1, rows + count));
+        rows += count;
+    }
 }

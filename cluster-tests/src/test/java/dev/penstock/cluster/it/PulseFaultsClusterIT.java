@@ -1,9 +1,9 @@
 package dev.penstock.cluster.it;
 
-import dev.penstock.cluster.process.Balancer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.client.PenstockClient;
+import dev.penstock.cluster.process.Balancer;
 import dev.penstock.cluster.process.NodeSpec;
 import dev.penstock.cluster.rig.ClusterRig;
 import dev.penstock.testkit.TestCluster;

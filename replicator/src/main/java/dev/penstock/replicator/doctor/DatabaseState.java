@@ -1,12 +1,12 @@
 package dev.penstock.replicator.doctor;
 
-import java.util.stream.Stream;
-import dev.penstock.storage.model.TablePattern;
 import dev.penstock.storage.model.TableName;
-import java.util.Set;
+import dev.penstock.storage.model.TablePattern;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Facts about a source's database, not evaluated.
@@ -139,16 +139,28 @@ public record DatabaseState(
             boolean isRestricted) {
 
         /** Returns the operations that it does not publish. */
-public List<String> leftOut() {
-return Stream.of(insert ? "" : "insert", update ? "" : "update", delete ? "" : "delete", truncate ? "" : "truncate").filter(name -> !name.isEmpty()).toList();
-}
+        public List<String> leftOut() {
+            return Stream.of(
+                            insert ? "" : "insert",
+                            update ? "" : "update",
+                            delete ? "" : "delete",
+                            truncate ? "" : "truncate")
+                    .filter(name -> !name.isEmpty())
+                    .toList();
+        }
 
-/** Returns its tables and schemas, as the names and patterns of a source. */
-public List<String> listed() {
-return allTables ? List.of("*.*") : Stream.concat(schemas.stream().map(TablePattern::ofSchema), tables.stream().map(TableName::exactText)).sorted().toList();
-}
+        /** Returns its tables and schemas, as the names and patterns of a source. */
+        public List<String> listed() {
+            return allTables
+                    ? List.of("*.*")
+                    : Stream.concat(
+                                    schemas.stream().map(TablePattern::ofSchema),
+                                    tables.stream().map(TableName::exactText))
+                            .sorted()
+                            .toList();
+        }
 
-/** Also true for a partitioned table without partitions, which Postgres does not show among the published ones. */
+        /** Also true for a partitioned table without partitions, which Postgres does not show among the published ones. */
         public boolean lists(String table) {
             TableName name = TableName.parse(table);
             return allTables || schemas.contains(name.schema()) || tables.contains(name);

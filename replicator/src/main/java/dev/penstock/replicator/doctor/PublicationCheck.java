@@ -1,6 +1,5 @@
 package dev.penstock.replicator.doctor;
 
-import java.util.stream.Stream;
 import dev.penstock.replicator.doctor.DatabaseState.Publication;
 import dev.penstock.replicator.doctor.DatabaseState.Table;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Checks that the publication exists and has the requested tables. Pure. */
 final class PublicationCheck {
@@ -54,8 +54,9 @@ final class PublicationCheck {
         Set<String> known = new HashSet<>();
         database.tables().forEach(table -> known.add(table.name()));
         return Stream.concat(
-                database.wanted().tables().stream().filter(table -> !known.contains(table)),
-                database.wanted().unmatched().stream()).toList();
+                        database.wanted().tables().stream().filter(table -> !known.contains(table)),
+                        database.wanted().unmatched().stream())
+                .toList();
     }
 
     private static Stream<Table> wanted(DatabaseState database) {
@@ -69,7 +70,8 @@ final class PublicationCheck {
         List<Table> broken = database.tables().stream()
                 .filter(table -> !table.mayBePublished())
                 .toList();
-        List<String> notOwned = wanted(database).filter(table -> !table.owned())
+        List<String> notOwned = wanted(database)
+                .filter(table -> !table.owned())
                 .map(Table::name)
                 .toList();
         boolean may = database.role().createOnDatabase() && notOwned.isEmpty();
@@ -142,7 +144,8 @@ final class PublicationCheck {
         // On an old minor release the statement itself loses changes.
         boolean safe =
                 broken.isEmpty() && ServerVersion.isSafe(database.server().version());
-        String missing = lacking.isEmpty() ? "later tables of schema " + ListText.some(schemas) : ListText.some(lacking);
+        String missing =
+                lacking.isEmpty() ? "later tables of schema " + ListText.some(schemas) : ListText.some(lacking);
         String by = schemas.isEmpty() ? "as the owner of the tables and of the publication" : "as a superuser";
         return Optional.of(new Finding(
                 Check.PUBLICATION,

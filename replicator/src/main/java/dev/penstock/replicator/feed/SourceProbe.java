@@ -1,8 +1,8 @@
 package dev.penstock.replicator.feed;
 
-import dev.penstock.storage.model.TablePattern;
 import dev.penstock.replicator.feed.SourceSession.Coverage;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.TablePattern;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

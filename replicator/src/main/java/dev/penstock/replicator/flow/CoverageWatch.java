@@ -1,6 +1,5 @@
 package dev.penstock.replicator.flow;
 
-import dev.penstock.storage.model.TableFilter;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.SqlText;
 import dev.penstock.replicator.feed.SourceProbe;
@@ -8,6 +7,7 @@ import dev.penstock.replicator.feed.SourceSession.Coverage;
 import dev.penstock.replicator.log.Outcomes;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.model.SourceState;
+import dev.penstock.storage.model.TableFilter;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

@@ -1,12 +1,12 @@
 package dev.penstock.replicator.postgres;
 
-import dev.penstock.replicator.doctor.WantedTables;
 import dev.penstock.replicator.doctor.DatabaseState;
 import dev.penstock.replicator.doctor.DatabaseState.Link;
 import dev.penstock.replicator.doctor.DatabaseState.Replication;
 import dev.penstock.replicator.doctor.Refusal;
 import dev.penstock.replicator.doctor.Target;
 import dev.penstock.replicator.doctor.Vendor;
+import dev.penstock.replicator.doctor.WantedTables;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession.ServerFacts;
 import java.net.InetAddress;
@@ -114,7 +114,8 @@ public final class FactFinder implements AutoCloseable {
                     role(connection),
                     vendor(connection),
                     replication,
-                    publication, wanted,
+                    publication,
+                    wanted,
                     TableFinder.tables(connection, target.publication(), wanted.tables()),
                     SlotFinder.slot(connection, target.slot()),
                     SlotFinder.openTransactions(connection),
@@ -137,7 +138,8 @@ public final class FactFinder implements AutoCloseable {
                     role(connection),
                     vendor(connection),
                     new Replication(Optional.empty(), "", 0, OptionalLong.empty()),
-                    publication, wanted,
+                    publication,
+                    wanted,
                     TableFinder.tables(connection, target.publication(), wanted.tables()),
                     SlotFinder.slot(connection, target.slot()),
                     List.of(),

@@ -30,7 +30,8 @@ final class PatternFinder {
     private PatternFinder() {}
 
     /** @param tables names and patterns */
-    static WantedTables wanted(Connection admin, List<String> tables, Optional<Publication> publication) throws SQLException {
+    static WantedTables wanted(Connection admin, List<String> tables, Optional<Publication> publication)
+            throws SQLException {
         TableFilter filter = new TableFilter(tables);
         List<TablePattern> patterns = filter.patterns();
         Map<String, Unpublished> matching = UnpublishedTables.matching(admin, List.of(), patterns);
@@ -44,10 +45,13 @@ final class PatternFinder {
                 ResultSet row = statement.executeQuery(SCHEMAS)) {
             row.next();
             boolean isSuperuser = row.getBoolean(1);
-            boolean allTables = publication.map(Publication::allTables).orElseGet(() -> isSuperuser
-                    && patterns.stream().anyMatch(pattern -> pattern.hasAnySchema() && pattern.hasAnyTable()));
+            boolean allTables = publication
+                    .map(Publication::allTables)
+                    .orElseGet(() -> isSuperuser
+                            && patterns.stream().anyMatch(pattern -> pattern.hasAnySchema() && pattern.hasAnyTable()));
             List<String> existing = FactFinder.texts(row, 2);
-            List<String> listed = allTables ? existing : publication.map(Publication::schemas).orElse(List.of());
+            List<String> listed =
+                    allTables ? existing : publication.map(Publication::schemas).orElse(List.of());
             // Beside a schema Postgres refuses column lists, and it ignores the row filters of the schema's tables.
             boolean mayList = isSuperuser
                     && admin.getMetaData().getDatabaseMajorVersion() >= TableFinder.PUBLISHES_SCHEMAS
@@ -73,15 +77,17 @@ final class PatternFinder {
      *
      * @param published oids of the published tables
      */
-    static List<String> lacking(Connection admin, String publication, Collection<Long> published, List<TablePattern> patterns)
+    static List<String> lacking(
+            Connection admin, String publication, Collection<Long> published, List<TablePattern> patterns)
             throws SQLException {
         Map<String, Unpublished> matching = new HashMap<>(UnpublishedTables.matching(admin, published, patterns));
         matching.values().removeIf(table -> table.kind() == Kind.BY_ROOT || table.kind() == Kind.BY_PARTITIONS);
         if (!matching.isEmpty()) {
-            TableFinder.publication(admin, publication).ifPresent(found -> matching.entrySet().removeIf(table -> {
-                String root = table.getValue().root();
-                return found.lists(table.getKey()) || (!root.isEmpty() && found.lists(root));
-            }));
+            TableFinder.publication(admin, publication)
+                    .ifPresent(found -> matching.entrySet().removeIf(table -> {
+                        String root = table.getValue().root();
+                        return found.lists(table.getKey()) || (!root.isEmpty() && found.lists(root));
+                    }));
         }
         return withoutPartitions(matching).toList();
     }

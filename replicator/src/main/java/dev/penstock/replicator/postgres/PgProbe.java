@@ -1,12 +1,12 @@
 package dev.penstock.replicator.postgres;
 
-import dev.penstock.storage.model.TablePattern;
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.RowReader;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceProbe;
 import dev.penstock.replicator.feed.SourceSession.Coverage;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.TablePattern;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

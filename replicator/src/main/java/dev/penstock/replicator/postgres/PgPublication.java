@@ -1,13 +1,12 @@
 package dev.penstock.replicator.postgres;
 
 import dev.penstock.replicator.doctor.DatabaseState.Publication;
-import dev.penstock.storage.model.TablePattern;
-import java.util.Optional;
 import dev.penstock.replicator.doctor.WantedTables;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession.Coverage;
 import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TablePattern;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -17,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -45,8 +45,6 @@ final class PgPublication {
                 where s.inhparent = p.oid)
             limit 1000
             """;
-
-    
 
     /**
      * Those of the tables that exist, and whose changes are not sent under other names: a partition's under that of a
@@ -170,7 +168,13 @@ final class PgPublication {
             Map<String, PublicationFacts.Table> tables, Map<String, PublicationFacts.Unpublished> unpublished)
             throws SQLException {
         Optional<Publication> found = TableFinder.publication(admin, settings.publication());
-return new PublicationFacts(settings.publication(), found.filter(Publication::allTables).isPresent(), found.map(Publication::leftOut).orElse(List.of()), tables, unpublished, found.map(Publication::listed).orElse(List.of()));
+        return new PublicationFacts(
+                settings.publication(),
+                found.filter(Publication::allTables).isPresent(),
+                found.map(Publication::leftOut).orElse(List.of()),
+                tables,
+                unpublished,
+                found.map(Publication::listed).orElse(List.of()));
     }
 
     private Map<String, String> children() throws SQLException {
@@ -214,7 +218,8 @@ return new PublicationFacts(settings.publication(), found.filter(Publication::al
         if (!wanted.unmatched().isEmpty()) {
             throw new SourceFault.Retry(
                     "table_missing",
-                    "no table matches " + String.join(", ", wanted.unmatched()) + ": correct the list of tables, or create one");
+                    "no table matches " + String.join(", ", wanted.unmatched())
+                            + ": correct the list of tables, or create one");
         }
         return wanted;
     }

@@ -1,7 +1,5 @@
 package dev.penstock.replicator.postgres;
 
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import dev.penstock.replicator.doctor.DatabaseState.Publication;
 import dev.penstock.replicator.doctor.DatabaseState.Table;
 import dev.penstock.storage.model.TableName;
@@ -12,6 +10,8 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Reads the publication and its tables for the doctor. One thread. */
 final class TableFinder {
@@ -121,7 +121,8 @@ final class TableFinder {
 
     static Optional<Publication> publication(Connection connection, String name) throws SQLException {
         boolean hasSchemas = connection.getMetaData().getDatabaseMajorVersion() >= PUBLISHES_SCHEMAS;
-        try (PreparedStatement statement = connection.prepareStatement(String.format(PUBLICATION, hasSchemas ? LISTED_SCHEMAS : "null"))) {
+        try (PreparedStatement statement =
+                connection.prepareStatement(String.format(PUBLICATION, hasSchemas ? LISTED_SCHEMAS : "null"))) {
             statement.setString(1, name);
             try (ResultSet row = statement.executeQuery()) {
                 if (!row.next()) {

@@ -1,16 +1,16 @@
 package dev.penstock.replicator.postgres;
 
-import dev.penstock.storage.model.TablePattern;
-import java.util.List;
 import dev.penstock.storage.model.PublicationFacts.Kind;
 import dev.penstock.storage.model.PublicationFacts.Unpublished;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TablePattern;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Reads the relations that a filter may name although they have no events. It locks none of them. Stateless. */
@@ -63,13 +63,22 @@ final class UnpublishedTables {
             return Map.of();
         }
         try (PreparedStatement statement = admin.prepareStatement(MATCHING)) {
-            statement.setArray(2, admin.createArrayOf("text", patterns.stream().map(TablePattern::schemaLike).toArray()));
-            statement.setArray(3, admin.createArrayOf("text", patterns.stream().map(TablePattern::tableLike).toArray()));
+            statement.setArray(
+                    2,
+                    admin.createArrayOf(
+                            "text",
+                            patterns.stream().map(TablePattern::schemaLike).toArray()));
+            statement.setArray(
+                    3,
+                    admin.createArrayOf(
+                            "text",
+                            patterns.stream().map(TablePattern::tableLike).toArray()));
             return read(statement, published);
         }
     }
 
-    private static Map<String, Unpublished> read(PreparedStatement statement, Collection<Long> published) throws SQLException {
+    private static Map<String, Unpublished> read(PreparedStatement statement, Collection<Long> published)
+            throws SQLException {
         Map<String, Unpublished> relations = new HashMap<>();
         statement.setArray(1, statement.getConnection().createArrayOf("bigint", published.toArray()));
         try (ResultSet row = statement.executeQuery()) {

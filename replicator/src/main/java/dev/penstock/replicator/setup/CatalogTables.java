@@ -1,8 +1,7 @@
 package dev.penstock.replicator.setup;
 
-import java.util.Optional;
-import dev.penstock.replicator.doctor.DatabaseState.Publication;
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.doctor.DatabaseState.Publication;
 import dev.penstock.replicator.feed.CatalogTable;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.flow.NotAccepted;
@@ -12,6 +11,7 @@ import dev.penstock.replicator.postgres.FullIdentity;
 import dev.penstock.replicator.postgres.TableList;
 import dev.penstock.replicator.postgres.TableListFinder;
 import java.util.List;
+import java.util.Optional;
 
 /** Tables in the catalog of a source's database. Stateless. */
 public final class CatalogTables {

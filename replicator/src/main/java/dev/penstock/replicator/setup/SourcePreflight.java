@@ -82,6 +82,8 @@ public final class SourcePreflight {
 
     /** Adding a source does not alter a publication that exists, because others may read it. */
     private static List<String> warnings(Target target, DatabaseState database) {
-        return Examination.ofUnpublished(target, database).stream().map(Finding::sentence).toList();
+        return Examination.ofUnpublished(target, database).stream()
+                .map(Finding::sentence)
+                .toList();
     }
 }

@@ -1,6 +1,5 @@
 package dev.penstock.replicator.doctor;
 
-import java.util.Set;
 import dev.penstock.replicator.doctor.DatabaseState.OpenTransaction;
 import dev.penstock.replicator.doctor.DatabaseState.OtherSlot;
 import dev.penstock.replicator.doctor.DatabaseState.Publication;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** Facts of a database without findings, until a test changes a field. */
 final class HealthyDatabase {
@@ -32,7 +32,8 @@ final class HealthyDatabase {
     Vendor vendor = Vendor.SELF_HOSTED;
     DatabaseState.Replication replication =
             new DatabaseState.Replication(Optional.empty(), "7", 1, OptionalLong.of(15_000));
-    Optional<Publication> publication = Optional.of(new Publication(false, true, true, true, true, false, "", List.of(), Set.of(), false));
+    Optional<Publication> publication =
+            Optional.of(new Publication(false, true, true, true, true, false, "", List.of(), Set.of(), false));
     final List<Table> tables = new ArrayList<>(List.of(table("public.orders", 'd', "id")));
     Optional<Slot> slot = Optional.empty();
     final List<OpenTransaction> openTransactions = new ArrayList<>();

@@ -2,7 +2,6 @@ package dev.penstock.replicator.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Set;
 import dev.penstock.replicator.doctor.DatabaseState.Publication;
 import dev.penstock.replicator.doctor.DatabaseState.Role;
 import dev.penstock.replicator.doctor.DatabaseState.Slot;
@@ -10,6 +9,7 @@ import dev.penstock.replicator.doctor.DatabaseState.Table;
 import dev.penstock.replicator.doctor.Finding.Status;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Findings about publication, tables and slot. */
@@ -116,7 +116,8 @@ class TableAndSlotChecksTest {
 
     @Test
     void shouldWarnOfOperationsThatAreNotPublished() {
-        made.publication = Optional.of(new Publication(false, true, false, false, true, false, "", List.of(), Set.of(), false));
+        made.publication =
+                Optional.of(new Publication(false, true, false, false, true, false, "", List.of(), Set.of(), false));
         assertThat(made.of(Check.PUBLICATION).found()).contains("leaves out update, delete");
         only(HealthyDatabase.table("public.orders", 'd'));
         assertThat(made.of(Check.TABLES).status()).as("nothing to identify").isEqualTo(Status.OK);
@@ -226,7 +227,8 @@ class TableAndSlotChecksTest {
         assertThat(made.of(Check.TABLES).found()).contains("public.orders.total");
         assertThat(made.of(Check.TABLES).fix().sql())
                 .containsExactly("ALTER PUBLICATION \"penstock\" SET (publish_generated_columns = stored)");
-        made.publication = Optional.of(new Publication(false, true, true, true, true, false, "s", List.of(), Set.of(), false));
+        made.publication =
+                Optional.of(new Publication(false, true, true, true, true, false, "s", List.of(), Set.of(), false));
         assertThat(made.of(Check.TABLES).status()).isEqualTo(Status.OK);
         assertThat(made.of(Check.TABLES).found()).contains("'unchanged'");
     }

@@ -1,6 +1,5 @@
 package dev.penstock.replicator.flow;
 
-import dev.penstock.storage.model.TablePattern;
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.ChangeFeed;
 import dev.penstock.replicator.feed.RowReader;
@@ -15,6 +14,7 @@ import dev.penstock.replicator.pgoutput.PgOutputBytes;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.pgoutput.TypeDefinition;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.TablePattern;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -50,11 +50,14 @@ class PatternsIT extends PostgresTestBase {
     }
 
     private static List<String> sql(SourceConfig config) {
-        return publication(config).stream().flatMap(finding -> finding.fix().sql().stream()).toList();
+        return publication(config).stream()
+                .flatMap(finding -> finding.fix().sql().stream())
+                .toList();
     }
 
     private static List<String> uncovered(Replicator replicator) {
-        await().atMost(Duration.ofSeconds(20)).until(() -> replicator.status().coverage().known());
+        await().atMost(Duration.ofSeconds(20))
+                .until(() -> replicator.status().coverage().known());
         replicator.refreshCoverage().join();
         return replicator.status().coverage().uncovered();
     }
@@ -81,7 +84,8 @@ class PatternsIT extends PostgresTestBase {
         source.needs(15, "FOR TABLES IN SCHEMA");
         SourceConfig config = asSuperuser("empty.*", "\"My.%\".*", "x.a_*");
         assertThat(sql(config))
-                .containsExactly("CREATE PUBLICATION \"penstock\" FOR TABLE \"x\".\"a_1\", TABLES IN SCHEMA \"My.%\", \"empty\"");
+                .containsExactly(
+                        "CREATE PUBLICATION \"penstock\" FOR TABLE \"x\".\"a_1\", TABLES IN SCHEMA \"My.%\", \"empty\"");
         Replicator replicator = source.start(config, source.log, 1);
 
         source.sql("create table empty.later(id int primary key)", "insert into empty.later values (1)");
@@ -117,7 +121,8 @@ class PatternsIT extends PostgresTestBase {
         source.sql("create table keyless(n int)");
 
         for (SourceConfig config : List.of(source.config("empty.*"), asSuperuser("y.*"), asSuperuser("x.z*"))) {
-            assertThat(SourcePreflight.check(config).toString()).contains("no such table: " + config.tables().get(0));
+            assertThat(SourcePreflight.check(config).toString())
+                    .contains("no such table: " + config.tables().get(0));
         }
         assertThat(SourcePreflight.check(asSuperuser("x.*")).toString()).contains("DELETEs of x.keyless");
         SourceHarness.awaitCode(source.launch(asSuperuser("x.*"), source.log, 1), "publication_missing");

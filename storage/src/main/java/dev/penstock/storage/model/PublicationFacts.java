@@ -19,19 +19,31 @@ public record PublicationFacts(
         boolean allTables,
         List<String> leftOut,
         Map<String, Table> tables,
-        Map<String, Unpublished> unpublished, List<String> listed) {
+        Map<String, Unpublished> unpublished,
+        List<String> listed) {
     public static final PublicationFacts UNKNOWN = new PublicationFacts("", false, List.of(), Map.of(), Map.of());
 
     public PublicationFacts {
         leftOut = List.copyOf(leftOut);
         tables = Map.copyOf(tables);
-        unpublished = Map.copyOf(unpublished); listed = List.copyOf(listed); }
+        unpublished = Map.copyOf(unpublished);
+        listed = List.copyOf(listed);
+    }
 
-public PublicationFacts(String name, boolean allTables, List<String> leftOut, Map<String, Table> tables, Map<String, Unpublished> unpublished) {
-this(name, allTables, leftOut, tables, unpublished, List.of()); }
+    public PublicationFacts(
+            String name,
+            boolean allTables,
+            List<String> leftOut,
+            Map<String, Table> tables,
+            Map<String, Unpublished> unpublished) {
+        this(name, allTables, leftOut, tables, unpublished, List.of());
+    }
 
-/** True if a column list or a row filter keeps values out. */
-public boolean isRestricted() { return tables.values().stream().anyMatch(table -> table.hasColumnList() || !table.rowFilter().isEmpty()); }
+    /** True if a column list or a row filter keeps values out. */
+    public boolean isRestricted() {
+        return tables.values().stream()
+                .anyMatch(table -> table.hasColumnList() || !table.rowFilter().isEmpty());
+    }
 
     /**
      * A published table.

@@ -1,8 +1,8 @@
 package dev.penstock.storage.model;
 
-import java.util.stream.Collectors;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * A table's name as {@link TableName} defines it, in which each {@code *} outside of double quotes stands for any

@@ -45,22 +45,24 @@ public record HttpSettings(
                                 + " `10.1.2.0/24`.")
         List<String> trustedProxies,
 
-@ConfigKey(key = "client_url",
- doc = "The cluster's [one address for clients](../production/proxy.md#one-address-for-clients): a load balancer, or a DNS"
- + " name with the addresses of all nodes. The same on all nodes.",
- pattern = HttpSettings.CLIENT_URL, patternInWords = HttpSettings.CLIENT_URL_IN_WORDS)
-Optional<String> clientUrl) {
+        @ConfigKey(
+                key = "client_url",
+                doc =
+                        "The cluster's [one address for clients](../production/proxy.md#one-address-for-clients): a load balancer, or a DNS"
+                                + " name with the addresses of all nodes. The same on all nodes.",
+                pattern = HttpSettings.CLIENT_URL,
+                patternInWords = HttpSettings.CLIENT_URL_IN_WORDS)
+        Optional<String> clientUrl) {
 
-/** It has no character that a shell would interpret, because key files are read by shells. */
-public static final String CLIENT_URL =
-  "https?://([A-Za-z0-9][A-Za-z0-9.-]{0,252}|\\[[0-9A-Fa-f:]{2,39}])(:[1-9][0-9]{0,4})?(/[A-Za-z0-9._/-]{0,200})?";
+    /** It has no character that a shell would interpret, because key files are read by shells. */
+    public static final String CLIENT_URL =
+            "https?://([A-Za-z0-9][A-Za-z0-9.-]{0,252}|\\[[0-9A-Fa-f:]{2,39}])(:[1-9][0-9]{0,4})?(/[A-Za-z0-9._/-]{0,200})?";
 
-public static final String CLIENT_URL_IN_WORDS = "a URL such as http://penstock.example:7800";
-
+    public static final String CLIENT_URL_IN_WORDS = "a URL such as http://penstock.example:7800";
 
     public HttpSettings {
         corsOrigins = List.copyOf(corsOrigins);
         trustedProxies = List.copyOf(trustedProxies);
-clientUrl = clientUrl.map(url -> url.replaceFirst("/+$", ""));
+        clientUrl = clientUrl.map(url -> url.replaceFirst("/+$", ""));
     }
 }

@@ -111,8 +111,7 @@ public record SourceSettings(
     /** Syntax of {@link TableName}, with wildcards. */
     public static final String TABLE = "(?:" + PLAIN + "|" + QUOTED + ")\\.(?:" + PLAIN + "|" + QUOTED + ")";
 
-    public static final String TABLE_IN_WORDS = TableName.RULE
-            + "; or a pattern, such as public.*";
+    public static final String TABLE_IN_WORDS = TableName.RULE + "; or a pattern, such as public.*";
     public static final String NUMERIC = "string|number";
     public static final String NUMERIC_IN_WORDS = "string or number";
     public static final String BIGINT = "number|text|safe";

@@ -1,7 +1,5 @@
 package dev.penstock.broker.base.tls;
 
-import java.util.List;
-import org.bouncycastle.util.IPAddress;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
+import java.util.List;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
@@ -32,6 +31,7 @@ import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.IPAddress;
 
 /** Certificate authority of a cluster. Issues the certificates with which nodes authenticate each other. Immutable. */
 public final class CertificateAuthority {
@@ -101,18 +101,33 @@ public final class CertificateAuthority {
 
     /** @param until end of the certificate, which never outlasts the authority */
     public Issued issue(String nodeId, Instant from, Instant until) {
-// A node connects, and is connected to.
-return issue(nodeId, new GeneralNames(new GeneralName(GeneralName.dNSName, nodeId)), from, until, KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth);
-}
+        // A node connects, and is connected to.
+        return issue(
+                nodeId,
+                new GeneralNames(new GeneralName(GeneralName.dNSName, nodeId)),
+                from,
+                until,
+                KeyPurposeId.id_kp_serverAuth,
+                KeyPurposeId.id_kp_clientAuth);
+    }
 
-/** Issues a certificate for an HTTP port with these host names or addresses. Its holder cannot connect to a Raft port with it. */
-public Issued issueForHttp(List<String> hosts, Instant now) {
-GeneralName[] names = hosts.stream().map(host -> host.replaceAll("[\\[\\]]", "")).distinct()
- .map(host -> new GeneralName(IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host)).toArray(GeneralName[]::new);
-return issue("Penstock HTTP", new GeneralNames(names), now.minus(CLOCKS_DIFFER), now.plus(NODE_LASTS), KeyPurposeId.id_kp_serverAuth);
-}
+    /** Issues a certificate for an HTTP port with these host names or addresses. Its holder cannot connect to a Raft port with it. */
+    public Issued issueForHttp(List<String> hosts, Instant now) {
+        GeneralName[] names = hosts.stream()
+                .map(host -> host.replaceAll("[\\[\\]]", ""))
+                .distinct()
+                .map(host ->
+                        new GeneralName(IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
+                .toArray(GeneralName[]::new);
+        return issue(
+                "Penstock HTTP",
+                new GeneralNames(names),
+                now.minus(CLOCKS_DIFFER),
+                now.plus(NODE_LASTS),
+                KeyPurposeId.id_kp_serverAuth);
+    }
 
-private Issued issue(String subject, GeneralNames names, Instant from, Instant until, KeyPurposeId... purposes) {
+    private Issued issue(String subject, GeneralNames names, Instant from, Instant until, KeyPurposeId... purposes) {
         KeyPair keys = newKeys();
         Instant end = certificate.getNotAfter().toInstant();
         X509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
@@ -126,7 +141,8 @@ private Issued issue(String subject, GeneralNames names, Instant from, Instant u
             JcaX509ExtensionUtils identifiers = new JcaX509ExtensionUtils();
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
                     .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
-                    .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes)).addExtension(Extension.subjectAlternativeName, false, names)
+                    .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes))
+                    .addExtension(Extension.subjectAlternativeName, false, names)
                     .addExtension(
                             Extension.authorityKeyIdentifier,
                             false,

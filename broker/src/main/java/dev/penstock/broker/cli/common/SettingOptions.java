@@ -31,8 +31,8 @@ import picocli.CommandLine.TypeConversionException;
 @Command
 public final class SettingOptions {
 
-/** The command gives a new source this form, because JavaScript would round large ids in the default of the API. */
-public static final String NEW_BIGINT = "safe";
+    /** The command gives a new source this form, because JavaScript would round large ids in the default of the API. */
+    public static final String NEW_BIGINT = "safe";
 
     private final Map<Setting<?>, OptionSpec> options = new LinkedHashMap<>();
 
@@ -85,7 +85,10 @@ public static final String NEW_BIGINT = "safe";
     }
 
     public static SettingOptions ofSource() {
-        return new SettingOptions(AddedSourceSettings.ALL, setting -> setting.description() + " Default: " + (setting.equals(AddedSourceSettings.BIGINT) ? NEW_BIGINT : setting.defaultInWords()) + ".");
+        return new SettingOptions(
+                AddedSourceSettings.ALL,
+                setting -> setting.description() + " Default: "
+                        + (setting.equals(AddedSourceSettings.BIGINT) ? NEW_BIGINT : setting.defaultInWords()) + ".");
     }
 
     public static SettingOptions ofChangedSource() {

@@ -1,15 +1,15 @@
 package dev.penstock.broker.cli.common;
 
-import java.util.Objects;
-import picocli.CommandLine.Option;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
-import java.util.Optional;
 import dev.penstock.client.StartAt;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
 /** The options {@code --at} and {@code --after}, which mean the same in every command. */
@@ -21,27 +21,42 @@ public final class StartPositionOption {
     private static final Pattern OFFSET = Pattern.compile("[0-9]{1,18}");
     private static final String LSN = "@lsn:";
 
-    @Option(names = "--at", paramLabel = "POSITION", description = "Begin with the event at this position: " + FORMS + ".")
-private @Nullable String at;
+    @Option(
+            names = "--at",
+            paramLabel = "POSITION",
+            description = "Begin with the event at this position: " + FORMS + ".")
+    private @Nullable String at;
 
-@Option(names = "--after", paramLabel = "OFFSET", description = "Begin with the event after this offset, which is that of the last event that you have.")
-private @Nullable String after;
+    @Option(
+            names = "--after",
+            paramLabel = "OFFSET",
+            description = "Begin with the event after this offset, which is that of the last event that you have.")
+    private @Nullable String after;
 
-/**
+    /**
      * Returns the position that was given, in a form that {@link #parse} takes.
      *
      * @param alias the value of the command's other name for {@code --at}
      */
-public Optional<String> or(@Nullable String alias) {
-if (Stream.of(at, after, alias).filter(Objects::nonNull).count() > 1) {
-throw new CommandFailed(ExitCode.USAGE, "expected only one position, with --at or with --after", ""); }
-if (after == null) { return Optional.ofNullable(at == null ? alias : at); }
-if (!OFFSET.matcher(after).matches()) {
-throw new CommandFailed(ExitCode.USAGE, "expected an offset for --after, but got '" + after + "'", "--at takes other positions"); }
-return Optional.of(Long.toString(Long.parseLong(after) + 1));
-}
+    public Optional<String> or(@Nullable String alias) {
+        if (Stream.of(at, after, alias).filter(Objects::nonNull).count() > 1) {
+            throw new CommandFailed(ExitCode.USAGE, "expected only one position, with --at or with --after", "");
+        }
+        if (after == null) {
+            return Optional.ofNullable(at == null ? alias : at);
+        }
+        if (!OFFSET.matcher(after).matches()) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "expected an offset for --after, but got '" + after + "'",
+                    "--at takes other positions");
+        }
+        return Optional.of(Long.toString(Long.parseLong(after) + 1));
+    }
 
-public boolean isAfter() { return after != null; }
+    public boolean isAfter() {
+        return after != null;
+    }
 
     public static StartAt parse(String text) {
         if (text.equals("earliest")) {

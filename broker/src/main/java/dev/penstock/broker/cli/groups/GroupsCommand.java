@@ -4,23 +4,17 @@ import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.ConfirmOption;
 import dev.penstock.broker.cli.common.ParentCommand;
 import dev.penstock.broker.cli.common.Quantities;
-import dev.penstock.broker.cli.common.Session;
 import dev.penstock.broker.cli.common.SettingOptions;
-import dev.penstock.broker.cli.common.StartPositionOption;
 import dev.penstock.broker.cli.common.TextTable;
 import dev.penstock.broker.cli.streams.TransformOptions;
 import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.client.GroupInfo;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
-import dev.penstock.client.Sought;
-import dev.penstock.client.StartAt;
 import dev.penstock.client.Transform;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -58,8 +52,6 @@ public final class GroupsCommand extends ParentCommand {
                 group.state()));
         table.print(out);
     }
-
-    
 
     @Command(
             name = "create",
@@ -143,8 +135,6 @@ public final class GroupsCommand extends ParentCommand {
             return backfill.applyTo(spec, session, consent);
         }
     }
-
-    
 
     @Command(
             name = "delete",

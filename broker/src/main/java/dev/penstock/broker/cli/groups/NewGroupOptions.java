@@ -17,10 +17,10 @@ public final class NewGroupOptions {
     private String stream = "";
 
     @Mixin
-private final StartPositionOption position = new StartPositionOption();
+    private final StartPositionOption position = new StartPositionOption();
 
-@Option(names = "--start", paramLabel = "POSITION", description = "Another name for --at. Default: latest.")
-private @Nullable String start;
+    @Option(names = "--start", paramLabel = "POSITION", description = "Another name for --at. Default: latest.")
+    private @Nullable String start;
 
     @Mixin
     private final EventOptions events = new EventOptions();
@@ -32,7 +32,8 @@ private @Nullable String start;
     private @Nullable String where;
 
     public GroupSpec of(String name) {
-        GroupSpec group = GroupSpec.named(name).from(StartPositionOption.parse(position.or(start).orElse("latest")));
+        GroupSpec group = GroupSpec.named(name)
+                .from(StartPositionOption.parse(position.or(start).orElse("latest")));
         group = events.narrow(stream.isEmpty() ? group : group.on(stream));
         return where == null ? group : group.matching(where);
     }

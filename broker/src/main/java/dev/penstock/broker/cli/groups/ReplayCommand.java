@@ -1,11 +1,6 @@
 package dev.penstock.broker.cli.groups;
 
-import dev.penstock.broker.cli.common.ClientCommand;
-import dev.penstock.broker.cli.common.ConfirmOption;
-import dev.penstock.broker.cli.common.StartPositionOption;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Same as {@code groups seek}, under a name that users look for. */
 @Command(
@@ -20,5 +15,4 @@ import picocli.CommandLine.Option;
             "",
             "Example: penstock replay orders-worker --at -15m --dry-run"
         })
-public final class ReplayCommand extends SeekCommand {
-}
+public final class ReplayCommand extends SeekCommand {}

@@ -1,42 +1,51 @@
 package dev.penstock.broker.cli.groups;
 
-import java.util.Objects;
-import dev.penstock.broker.cli.common.ConfirmOption;
-import org.jspecify.annotations.Nullable;
-import dev.penstock.client.StartAt;
-import dev.penstock.broker.cli.common.Quantities;
-import picocli.CommandLine.Mixin;
-import dev.penstock.client.GroupInfo;
-import dev.penstock.broker.cli.common.TextTable;
-import java.util.Optional;
-import dev.penstock.client.Sought;
-import dev.penstock.client.PenstockClient;
-import picocli.CommandLine.Option;
-import dev.penstock.broker.cli.common.CommandFailed;
-import dev.penstock.broker.cli.common.StartPositionOption;
 import dev.penstock.broker.cli.common.ClientCommand;
+import dev.penstock.broker.cli.common.CommandFailed;
+import dev.penstock.broker.cli.common.ConfirmOption;
 import dev.penstock.broker.cli.common.ExitCode;
+import dev.penstock.broker.cli.common.Quantities;
+import dev.penstock.broker.cli.common.StartPositionOption;
+import dev.penstock.broker.cli.common.TextTable;
+import dev.penstock.client.GroupInfo;
+import dev.penstock.client.PenstockClient;
+import dev.penstock.client.Sought;
+import dev.penstock.client.StartAt;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
 /** Moves a group in its stream. */
-@Command(name = "seek", description = "Moves a group to a position. It delivers all events from there on, and none before. Receipts become invalid.",
-footer = {"", "Example: penstock groups seek workers --after 4711 --dry-run"})
+@Command(
+        name = "seek",
+        description =
+                "Moves a group to a position. It delivers all events from there on, and none before. Receipts become invalid.",
+        footer = {"", "Example: penstock groups seek workers --after 4711 --dry-run"})
 class SeekCommand extends ClientCommand.OfGroup implements Runnable {
 
-@Mixin
-private final StartPositionOption start = new StartPositionOption();
+    @Mixin
+    private final StartPositionOption start = new StartPositionOption();
 
-@Option(names = {"--to", "--from"}, paramLabel = "POSITION", description = "Other names for --at.")
-private @Nullable String to;
+    @Option(
+            names = {"--to", "--from"},
+            paramLabel = "POSITION",
+            description = "Other names for --at.")
+    private @Nullable String to;
 
-@Option(names = "--dry-run", description = "Show the number of events, and change nothing.")
-private boolean dryRun;
+    @Option(names = "--dry-run", description = "Show the number of events, and change nothing.")
+    private boolean dryRun;
 
-@Mixin
-private final ConfirmOption consent = new ConfirmOption();
+    @Mixin
+    private final ConfirmOption consent = new ConfirmOption();
 
-@Override
-public void run() {
-StartAt position = start.or(to).map(StartPositionOption::parse).orElseThrow(() -> new CommandFailed(ExitCode.USAGE, "expected --at POSITION or --after OFFSET", ""));
+    @Override
+    public void run() {
+        StartAt position = start.or(to)
+                .map(StartPositionOption::parse)
+                .orElseThrow(() -> new CommandFailed(ExitCode.USAGE, "expected --at POSITION or --after OFFSET", ""));
         PenstockClient client = session.client();
         if (!dryRun && consent.willAsk()) {
             GroupInfo before = client.group(group);
@@ -74,4 +83,5 @@ StartAt position = start.or(to).map(StartPositionOption::parse).orElseThrow(() -
         String moved = Quantities.count(Math.abs(forward), "event") + " of the stream";
         return (forward > 0 ? "it skips " + moved + ", " : forward < 0 ? "it reads " + moved + " again, " : "it ")
                 + "drops its unacknowledged messages before the new position, and its receipts become invalid";
-    }}
+    }
+}

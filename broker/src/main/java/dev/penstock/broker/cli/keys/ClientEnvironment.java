@@ -1,16 +1,16 @@
 package dev.penstock.broker.cli.keys;
 
-import java.util.List;
-import dev.penstock.client.PenstockClient;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.Session;
 import dev.penstock.client.IssuedKey;
+import dev.penstock.client.PenstockClient;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -23,10 +23,11 @@ import picocli.CommandLine.Option;
 public final class ClientEnvironment {
 
     /** What it costs that a cluster has no address for clients. */
-public static final String ONE_NODE = "an AWS SDK takes one address, so its consumer fails with the node in AWS_ENDPOINT_URL_SQS, unless"
- + " that is a load balancer. Name a load balancer, or a DNS name of all nodes, in http.client_url: docs/production/proxy.md";
+    public static final String ONE_NODE =
+            "an AWS SDK takes one address, so its consumer fails with the node in AWS_ENDPOINT_URL_SQS, unless"
+                    + " that is a load balancer. Name a load balancer, or a DNS name of all nodes, in http.client_url: docs/production/proxy.md";
 
-@Option(
+    @Option(
             names = "--env-file",
             paramLabel = "FILE",
             description =
@@ -38,9 +39,9 @@ public static final String ONE_NODE = "an AWS SDK takes one address, so its cons
      * @param urls of the nodes, separated by commas
      * @param clientUrl the cluster's one address for clients; empty if it has none
      */
-public static String text(String urls, String clientUrl, String keyId, String keySecret) {
-String oneUrl = clientUrl.isEmpty() ? urls.split(",", -1)[0] : clientUrl;
-// Our own clients are faster if they can choose the leader among the nodes.
+    public static String text(String urls, String clientUrl, String keyId, String keySecret) {
+        String oneUrl = clientUrl.isEmpty() ? urls.split(",", -1)[0] : clientUrl;
+        // Our own clients are faster if they can choose the leader among the nodes.
         return "PENSTOCK_URL=" + (urls.contains(",") ? urls : oneUrl) + "\n"
                 + "PENSTOCK_TOKEN=" + keyId + "." + keySecret + "\n"
                 + "AWS_ENDPOINT_URL_SQS=" + oneUrl + "\n"
@@ -71,12 +72,12 @@ String oneUrl = clientUrl.isEmpty() ? urls.split(",", -1)[0] : clientUrl;
             throw failed("no key was issued: cannot write " + created, e);
         }
         String clientUrl;
-boolean hasOtherNodes;
-IssuedKey key;
+        boolean hasOtherNodes;
+        IssuedKey key;
         try {
-PenstockClient client = session.client();
-clientUrl = client.me().clientUrl();
-hasOtherNodes = clientUrl.isEmpty() && client.cluster().nodes().size() > 1;
+            PenstockClient client = session.client();
+            clientUrl = client.me().clientUrl();
+            hasOtherNodes = clientUrl.isEmpty() && client.cluster().nodes().size() > 1;
             key = request.get();
         } catch (RuntimeException e) {
             created.toFile().delete();
@@ -88,7 +89,9 @@ hasOtherNodes = clientUrl.isEmpty() && client.cluster().nodes().size() > 1;
             throw failed("key " + key.id() + " was issued, but cannot be written to " + created + ": revoke it", e);
         }
         session.err().println("key " + key.id() + " is in " + created);
-if (hasOtherNodes) { session.warn(List.of(ONE_NODE)); }
+        if (hasOtherNodes) {
+            session.warn(List.of(ONE_NODE));
+        }
     }
 
     private static CommandFailed failed(String message, IOException e) {

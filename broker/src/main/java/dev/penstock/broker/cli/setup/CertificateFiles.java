@@ -1,12 +1,12 @@
 package dev.penstock.broker.cli.setup;
 
-import java.util.List;
-import java.util.TreeMap;
 import dev.penstock.broker.base.tls.CertificateAuthority;
 import dev.penstock.broker.base.tls.CertificateAuthority.Issued;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Names and content of the certificate files of a cluster. */
 public record CertificateFiles(CertificateAuthority authority, Instant now) {
@@ -14,8 +14,8 @@ public record CertificateFiles(CertificateAuthority authority, Instant now) {
     static final String CERTIFICATE = "raft.crt";
     static final String KEY = "raft.key";
     static final String HTTP_CERTIFICATE = "http.crt";
-static final String HTTP_KEY = "http.key";
-public static final String AUTHORITY = "raft-ca.crt";
+    static final String HTTP_KEY = "http.key";
+    public static final String AUTHORITY = "raft-ca.crt";
     public static final String AUTHORITY_KEY = "raft-ca.key";
 
     /** Files of one node, with a new private key. */
@@ -29,12 +29,13 @@ public static final String AUTHORITY = "raft-ca.crt";
     }
 
     /** Files for the HTTP port of one node, which clients reach under these host names or addresses. */
-Map<String, String> forClients(String directory, List<String> hosts) {
-Issued issued = authority.issueForHttp(hosts, now);
-return new TreeMap<>(Map.of(directory + "/" + HTTP_CERTIFICATE, issued.certificate(), directory + "/" + HTTP_KEY, issued.key()));
-}
+    Map<String, String> forClients(String directory, List<String> hosts) {
+        Issued issued = authority.issueForHttp(hosts, now);
+        return new TreeMap<>(Map.of(
+                directory + "/" + HTTP_CERTIFICATE, issued.certificate(), directory + "/" + HTTP_KEY, issued.key()));
+    }
 
-/** Files of the authority, which issues certificates. Nodes do not need its private key. */
+    /** Files of the authority, which issues certificates. Nodes do not need its private key. */
     Map<String, String> ofAuthority() {
         Map<String, String> files = new LinkedHashMap<>();
         files.put(AUTHORITY, authority.certificatePem());

@@ -53,22 +53,29 @@ public final class CertificatesCommand implements Callable<Integer> {
             description = "Directory of the authority and of the new files. Default: this directory.")
     private Path directory = Path.of(".");
 
-    @Option(names = "--http-hosts", paramLabel = "HOST", split = ",",
-description = "Also write http.crt and http.key, for these names: that of http.client_url, and those of the nodes.")
-private List<String> httpHosts = List.of();
+    @Option(
+            names = "--http-hosts",
+            paramLabel = "HOST",
+            split = ",",
+            description =
+                    "Also write http.crt and http.key, for these names: that of http.client_url, and those of the nodes.")
+    private List<String> httpHosts = List.of();
 
-@Spec
+    @Spec
     private @Nullable CommandSpec spec;
 
     @Override
     public Integer call() {
         nodes.forEach(CertificatesCommand::checkId);
-List<String> hosts = httpHosts.stream().map(CertificatesCommand::checkedHost).toList();
+        List<String> hosts =
+                httpHosts.stream().map(CertificatesCommand::checkedHost).toList();
         Instant now = Instant.now();
         Map<String, String> files = new LinkedHashMap<>();
         CertificateFiles certificates = new CertificateFiles(authority(now, files), now);
         nodes.forEach(node -> files.putAll(certificates.ofNode(node, node)));
-if (!hosts.isEmpty()) { nodes.forEach(node -> files.putAll(certificates.forClients(node, hosts))); }
+        if (!hosts.isEmpty()) {
+            nodes.forEach(node -> files.putAll(certificates.forClients(node, hosts)));
+        }
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         files.forEach((name, text) -> {
             Path file = directory.resolve(name);
@@ -80,13 +87,14 @@ if (!hosts.isEmpty()) { nodes.forEach(node -> files.putAll(certificates.forClien
     }
 
     private static String checkedHost(String host) {
-if (!host.matches("[A-Za-z0-9.-]{1,253}|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:]*")) {
-throw new CommandFailed(ExitCode.USAGE, "expected hosts without a port in --http-hosts, but got '" + host + "'", "");
-}
-return host;
-}
+        if (!host.matches("[A-Za-z0-9.-]{1,253}|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:]*")) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, "expected hosts without a port in --http-hosts, but got '" + host + "'", "");
+        }
+        return host;
+    }
 
-public static void checkId(String node) {
+    public static void checkId(String node) {
         if (!node.matches(IdentitySettings.ID)) {
             throw new CommandFailed(
                     ExitCode.USAGE,

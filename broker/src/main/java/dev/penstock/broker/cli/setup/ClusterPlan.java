@@ -1,11 +1,11 @@
 package dev.penstock.broker.cli.setup;
 
-import java.net.URI;
 import dev.penstock.broker.base.config.Address;
 import dev.penstock.broker.base.tls.CertificateAuthority;
 import dev.penstock.broker.cli.keys.ClientEnvironment;
 import dev.penstock.broker.cli.sources.PlannedSource;
 import dev.penstock.storage.model.DiskShare;
+import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -26,7 +26,8 @@ import java.util.Optional;
  * @param dataDirectory empty = {@code data} beside the configuration
  */
 public record ClusterPlan(
-        List<Address> http, Optional<URI> clientUrl,
+        List<Address> http,
+        Optional<URI> clientUrl,
         String dataDirectory,
         Optional<PlannedSource> source,
         String clusterId,
@@ -60,17 +61,23 @@ public record ClusterPlan(
                 ca_file: %s
             """.formatted(CertificateFiles.CERTIFICATE, CertificateFiles.KEY, CertificateFiles.AUTHORITY);
 
-    private static final String HTTP_TLS = "  tls: { certificate_file: %s, key_file: %s }\n".formatted(CertificateFiles.HTTP_CERTIFICATE, CertificateFiles.HTTP_KEY);
+    private static final String HTTP_TLS = "  tls: { certificate_file: %s, key_file: %s }\n"
+            .formatted(CertificateFiles.HTTP_CERTIFICATE, CertificateFiles.HTTP_KEY);
 
-/** 256 bits. */
+    /** 256 bits. */
     private static final int SECRET_BYTES = 32;
 
     public static ClusterPlan create(
-            List<Address> http, Optional<URI> clientUrl, String dataDirectory, Optional<PlannedSource> source, SecureRandom random) {
+            List<Address> http,
+            Optional<URI> clientUrl,
+            String dataDirectory,
+            Optional<PlannedSource> source,
+            SecureRandom random) {
         Instant now = Instant.now();
         String clusterId = "c-" + hex(random, 6);
         return new ClusterPlan(
-                List.copyOf(http), clientUrl,
+                List.copyOf(http),
+                clientUrl,
                 dataDirectory,
                 source,
                 clusterId,
@@ -98,9 +105,11 @@ public record ClusterPlan(
         return http.stream().allMatch(Address::isLoopback);
     }
 
-    private boolean hasHttps() { return clientUrl.filter(url -> url.getScheme().equals("https")).isPresent(); }
+    private boolean hasHttps() {
+        return clientUrl.filter(url -> url.getScheme().equals("https")).isPresent();
+    }
 
-private static String id(int node) {
+    private static String id(int node) {
         return "n" + (node + 1);
     }
 
@@ -119,7 +128,13 @@ private static String id(int node) {
             source.flatMap(PlannedSource::password)
                     .ifPresent(password -> files.put(directory + "/" + PASSWORD_FILE, password + "\n"));
             files.putAll(certificates.ofNode(directory, id(node)));
-if (hasHttps()) { files.putAll(certificates.forClients(directory, List.of(clientUrl.orElseThrow().getHost(), http.get(node).host()))); }
+            if (hasHttps()) {
+                files.putAll(certificates.forClients(
+                        directory,
+                        List.of(
+                                clientUrl.orElseThrow().getHost(),
+                                http.get(node).host())));
+            }
         }
         files.put(CLIENT_FILE, clientEnvironment(root));
         files.putAll(certificates.ofAuthority());
@@ -127,11 +142,17 @@ if (hasHttps()) { files.putAll(certificates.forClients(directory, List.of(client
     }
 
     private String clientEnvironment(Path root) {
-String authority = root.resolve(CertificateFiles.AUTHORITY).toAbsolutePath().normalize().toString();
-        List<String> urls = http.stream().map(address -> (hasHttps() ? "https://" : "http://") + address).toList();
+        String authority = root.resolve(CertificateFiles.AUTHORITY)
+                .toAbsolutePath()
+                .normalize()
+                .toString();
+        List<String> urls = http.stream()
+                .map(address -> (hasHttps() ? "https://" : "http://") + address)
+                .toList();
         return "# URL and key for the client commands: set -a; . ./" + CLIENT_FILE + "; set +a\n"
-                + ClientEnvironment.text(String.join(",", urls), clientUrl.map(URI::toString).orElse(""), keyId, keySecret)
-+ (hasHttps() ? "PENSTOCK_CA_FILE='" + authority.replace("'", "'\\''") + "'\n" : "");
+                + ClientEnvironment.text(
+                        String.join(",", urls), clientUrl.map(URI::toString).orElse(""), keyId, keySecret)
+                + (hasHttps() ? "PENSTOCK_CA_FILE='" + authority.replace("'", "'\\''") + "'\n" : "");
     }
 
     private String yaml(int node) {
@@ -162,8 +183,10 @@ String authority = root.resolve(CertificateFiles.AUTHORITY).toAbsolutePath().nor
     private String listeners(Address own) {
         String host = isLocal() ? own.host() : "0.0.0.0";
         return "\nhttp:\n  bind: " + quoted(new Address(host, own.port()).toString()) + "\n"
-                + clientUrl.map(url -> "  client_url: " + quoted(url.toString()) + "\n").orElse("")
-+ (hasHttps() ? HTTP_TLS : isLocal() ? "" : OPEN_HTTP)
+                + clientUrl
+                        .map(url -> "  client_url: " + quoted(url.toString()) + "\n")
+                        .orElse("")
+                + (hasHttps() ? HTTP_TLS : isLocal() ? "" : OPEN_HTTP)
                 + "\nraft:\n  bind: "
                 + quoted(new Address(host, NodeAddresses.raftOf(own).port()).toString()) + "\n"
                 + RAFT_TLS;
@@ -248,11 +271,12 @@ String authority = root.resolve(CertificateFiles.AUTHORITY).toAbsolutePath().nor
         steps.add("Keep " + shown(directory.resolve(CertificateFiles.AUTHORITY_KEY))
                 + " offline, not on a node: it issues certificates for nodes ('penstock certificates').");
         if (hasHttps()) {
-steps.add("Clients must trust " + shown(directory.resolve(CertificateFiles.AUTHORITY)) + ": docs/production/security.md");
-} else if (clientUrl.isEmpty() && http.size() > 1) {
-steps.add("warning: there is no --client-url, and " + ClientEnvironment.ONE_NODE);
-}
-return steps;
+            steps.add("Clients must trust " + shown(directory.resolve(CertificateFiles.AUTHORITY))
+                    + ": docs/production/security.md");
+        } else if (clientUrl.isEmpty() && http.size() > 1) {
+            steps.add("warning: there is no --client-url, and " + ClientEnvironment.ONE_NODE);
+        }
+        return steps;
     }
 
     /** Path for a shell, where {@code .} searches a name without a slash in PATH. */

@@ -43,12 +43,15 @@ public final class InitCommand implements Callable<Integer> {
                             + " by default 7800; Raft uses PORT + 100. Default: one node on this machine.")
     private List<String> nodes = List.of();
 
-    @Option(names = "--client-url", paramLabel = "URL",
-description = "One address for clients, with which AWS SDKs survive the loss of a node: a load balancer, or a DNS name with the"
- + " addresses of all nodes. With https the nodes get certificates for it, and use TLS.")
-private @Nullable String clientUrl;
+    @Option(
+            names = "--client-url",
+            paramLabel = "URL",
+            description =
+                    "One address for clients, with which AWS SDKs survive the loss of a node: a load balancer, or a DNS name with the"
+                            + " addresses of all nodes. With https the nodes get certificates for it, and use TLS.")
+    private @Nullable String clientUrl;
 
-@Option(
+    @Option(
             names = "--dir",
             paramLabel = "DIR",
             defaultValue = ".",
@@ -72,7 +75,8 @@ private @Nullable String clientUrl;
             names = "--table",
             paramLabel = "SCHEMA.TABLE",
             split = ",",
-            description = "Table or pattern for the publication, which Penstock creates if it is missing. May be repeated.")
+            description =
+                    "Table or pattern for the publication, which Penstock creates if it is missing. May be repeated.")
     private List<String> tables = List.of();
 
     @Option(
@@ -93,7 +97,12 @@ private @Nullable String clientUrl;
         List<Address> addresses = NodeAddresses.of(nodes);
         Optional<PlannedSource> source =
                 PlannedSource.of(databaseUrl, tables, Optional.ofNullable(slot), Optional.ofNullable(publication));
-        ClusterPlan plan = ClusterPlan.create(addresses, Optional.ofNullable(clientUrl).map(NodeAddresses::clientUrl), dataDirectory, source, new SecureRandom());
+        ClusterPlan plan = ClusterPlan.create(
+                addresses,
+                Optional.ofNullable(clientUrl).map(NodeAddresses::clientUrl),
+                dataDirectory,
+                source,
+                new SecureRandom());
         List<Path> files = NewFiles.write(directory, plan.files(directory));
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();

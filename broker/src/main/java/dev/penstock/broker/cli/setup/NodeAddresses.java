@@ -1,11 +1,11 @@
 package dev.penstock.broker.cli.setup;
 
-import dev.penstock.broker.base.config.HttpSettings;
-import java.net.URISyntaxException;
-import java.net.URI;
 import dev.penstock.broker.base.config.Address;
+import dev.penstock.broker.base.config.HttpSettings;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -60,17 +60,22 @@ public final class NodeAddresses {
     }
 
     /** Parses {@code --client-url}. */
-static URI clientUrl(String text) {
-try {
- URI url = new URI(text.replaceFirst("/+$", ""));
- if (text.matches(HttpSettings.CLIENT_URL) && url.getHost() != null && url.getPort() <= 65_535) { return url; }
-} catch (URISyntaxException e) {
- // The message below says more than the parser's.
-}
-throw new CommandFailed(ExitCode.USAGE, "expected " + HttpSettings.CLIENT_URL_IN_WORDS + " for --client-url, but got '" + text + "'", "");
-}
+    static URI clientUrl(String text) {
+        try {
+            URI url = new URI(text.replaceFirst("/+$", ""));
+            if (text.matches(HttpSettings.CLIENT_URL) && url.getHost() != null && url.getPort() <= 65_535) {
+                return url;
+            }
+        } catch (URISyntaxException e) {
+            // The message below says more than the parser's.
+        }
+        throw new CommandFailed(
+                ExitCode.USAGE,
+                "expected " + HttpSettings.CLIENT_URL_IN_WORDS + " for --client-url, but got '" + text + "'",
+                "");
+    }
 
-public static Address raftOf(Address http) {
+    public static Address raftOf(Address http) {
         return new Address(http.host(), http.port() + RAFT_DISTANCE);
     }
 

@@ -1,10 +1,10 @@
 package dev.penstock.broker.cli.sources;
 
-import dev.penstock.broker.cli.common.ExitCode;
-import dev.penstock.broker.cli.common.CommandFailed;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.cli.common.CliEnvironment;
+import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.CommandName;
+import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.Session;
 import dev.penstock.broker.features.sources.api.DoctorReport;
 import dev.penstock.broker.http.bind.RecordWriter;
@@ -66,10 +66,18 @@ public final class DoctorCommand implements Callable<Integer> {
                             + " Nothing is restarted or dropped.")
     private boolean fix;
 
-    @Option(names = "--run", paramLabel = "SQL", description = "Run this statement of a fix, which may be one that --fix leaves to you, then check again. May be repeated.")
-private List<String> run = List.of();
+    @Option(
+            names = "--run",
+            paramLabel = "SQL",
+            description =
+                    "Run this statement of a fix, which may be one that --fix leaves to you, then check again. May be repeated.")
+    private List<String> run = List.of();
 
-@Option(names = "--fix-as", paramLabel = "ROLE|URL", description = "A role that may run the fixes, such as the owner of the tables, or a URL of the same database with it.")
+    @Option(
+            names = "--fix-as",
+            paramLabel = "ROLE|URL",
+            description =
+                    "A role that may run the fixes, such as the owner of the tables, or a URL of the same database with it.")
     private @Nullable String fixAs;
 
     @Option(
@@ -118,9 +126,15 @@ private List<String> run = List.of();
 
     /** Runs the named statements, or else the safe fixes. */
     private FixResult fixed(SourceConfig source, Report report, PrintWriter err) {
-        List<String> statements = run.isEmpty() ? report.statements(Fix::safe) : run.stream().map(sql -> sql.replaceFirst(";$", "")).toList();
-if (!report.statements(Fix::runnable).containsAll(statements)) {
-throw new CommandFailed(ExitCode.CONFLICT, "expected statements of fixes that Penstock can run; nothing was run", "check again without --run"); }
+        List<String> statements = run.isEmpty()
+                ? report.statements(Fix::safe)
+                : run.stream().map(sql -> sql.replaceFirst(";$", "")).toList();
+        if (!report.statements(Fix::runnable).containsAll(statements)) {
+            throw new CommandFailed(
+                    ExitCode.CONFLICT,
+                    "expected statements of fixes that Penstock can run; nothing was run",
+                    "check again without --run");
+        }
         if (statements.isEmpty()) {
             err.println("penstock: there is no fix that --fix may run");
             return FixResult.NONE;
@@ -147,8 +161,10 @@ throw new CommandFailed(ExitCode.CONFLICT, "expected statements of fixes that Pe
     }
 
     private SourceConfig as(SourceConfig source, String text) {
-        if (!text.contains("://") && !text.contains("=")) { return source.withAccount(source.jdbcUrl(), text, () -> cli.variable("PGPASSWORD")); }
-DatabaseArgument target = DatabaseArgument.parse(text, "", cli);
+        if (!text.contains("://") && !text.contains("=")) {
+            return source.withAccount(source.jdbcUrl(), text, () -> cli.variable("PGPASSWORD"));
+        }
+        DatabaseArgument target = DatabaseArgument.parse(text, "", cli);
         return source.withAccount(target.url().jdbcUrl(), target.url().user(), target::password);
     }
 }

@@ -1,6 +1,5 @@
 package dev.penstock.broker.cli.sources;
 
-import dev.penstock.broker.engine.settings.AddedSourceSettings;
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ConfirmOption;
@@ -8,6 +7,7 @@ import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.PasswordFile;
 import dev.penstock.broker.cli.common.Session;
 import dev.penstock.broker.cli.common.SettingOptions;
+import dev.penstock.broker.engine.settings.AddedSourceSettings;
 import dev.penstock.client.SourceInfo;
 import dev.penstock.client.Sources;
 import java.util.ArrayList;
@@ -84,7 +84,8 @@ final class SourceChangeCommands {
                 names = "--table",
                 paramLabel = "SCHEMA.TABLE",
                 split = ",",
-                description = "Table or pattern for the publication, which is created if it is missing. May be repeated.")
+                description =
+                        "Table or pattern for the publication, which is created if it is missing. May be repeated.")
         private List<String> tables = new ArrayList<>();
 
         @Mixin
@@ -98,19 +99,20 @@ final class SourceChangeCommands {
             DatabaseArgument target = DatabaseArgument.parse(url, "", session.cli());
             String password = passwordFile.password().orElse(target.password());
             Sources sources = session.client().sources();
-Map<String, Object> given = settings.given();
-if (sources.list().stream().noneMatch(source -> source.name().equals(name))) {
-given.putIfAbsent(AddedSourceSettings.BIGINT.name(), SettingOptions.NEW_BIGINT); }
-SourceInfo added = sources
-                    .add(
-                            new Sources.NewSource(
-                                    name,
-                                    target.url().text(),
-                                    nodePasswordFile == null && !password.isEmpty() ? password : null,
-                                    nodePasswordFile,
-                                    slot,
-                                    publication,
-                                    tables), given);
+            Map<String, Object> given = settings.given();
+            if (sources.list().stream().noneMatch(source -> source.name().equals(name))) {
+                given.putIfAbsent(AddedSourceSettings.BIGINT.name(), SettingOptions.NEW_BIGINT);
+            }
+            SourceInfo added = sources.add(
+                    new Sources.NewSource(
+                            name,
+                            target.url().text(),
+                            nodePasswordFile == null && !password.isEmpty() ? password : null,
+                            nodePasswordFile,
+                            slot,
+                            publication,
+                            tables),
+                    given);
             show(session, added);
         }
     }

@@ -63,10 +63,12 @@ final class SourceTableCommands {
         @Option(names = "--fix", description = "Run the fixes that only add something, then check again.")
         private boolean fix;
 
-@Option(names = "--run", paramLabel = "SQL", description = "Run this statement of a fix, which may be one that --fix leaves to you, then check again. May be repeated.")
-private List<String> run = List.of();
-
-
+        @Option(
+                names = "--run",
+                paramLabel = "SQL",
+                description =
+                        "Run this statement of a fix, which may be one that --fix leaves to you, then check again. May be repeated.")
+        private List<String> run = List.of();
 
         @Mixin
         private final OtherRole as = new OtherRole();
@@ -75,9 +77,11 @@ private List<String> run = List.of();
         public Integer call() {
             Databases databases = session.client().sources().databases();
             Databases.Account account = as.account(session);
-            List<String> statements = run.isEmpty() ? null : run.stream().map(sql -> sql.replaceFirst(";$", "")).toList();
-fix |= statements != null;
-if (account != null && !fix) {
+            List<String> statements = run.isEmpty()
+                    ? null
+                    : run.stream().map(sql -> sql.replaceFirst(";$", "")).toList();
+            fix |= statements != null;
+            if (account != null && !fix) {
                 throw new CommandFailed(ExitCode.USAGE, "expected --fix with --as", "");
             }
             DatabaseReport report =
@@ -156,7 +160,11 @@ if (account != null && !fix) {
             footer = {"", "Example: penstock sources add-table main public.invoices --as shop_owner"})
     static final class AddTable extends ClientCommand.OfSource implements Runnable {
 
-        @Parameters(index = "1..*", arity = "1..*", paramLabel = "SCHEMA.TABLE", description = "Tables to publish, or patterns such as 'public.*'.")
+        @Parameters(
+                index = "1..*",
+                arity = "1..*",
+                paramLabel = "SCHEMA.TABLE",
+                description = "Tables to publish, or patterns such as 'public.*'.")
         private List<String> tables = List.of();
 
         @Mixin

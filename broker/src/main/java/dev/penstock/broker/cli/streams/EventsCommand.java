@@ -42,9 +42,9 @@ public final class EventsCommand extends ClientCommand implements Runnable {
     private boolean oldestFirst;
 
     @Mixin
-private final StartPositionOption position = new StartPositionOption();
+    private final StartPositionOption position = new StartPositionOption();
 
-@Option(names = "--offset", paramLabel = "OFFSET", description = "Another name for --at.")
+    @Option(names = "--offset", paramLabel = "OFFSET", description = "Another name for --at.")
     private @Nullable String offset;
 
     @Option(
@@ -68,8 +68,8 @@ private final StartPositionOption position = new StartPositionOption();
     @Override
     public void run() {
         offset = position.or(offset).orElse(null);
-oldestFirst |= position.isAfter() || "earliest".equals(offset);
-checkOptions();
+        oldestFirst |= position.isAfter() || "earliest".equals(offset);
+        checkOptions();
         EventSearch search = options.search(session);
         if (id != null) {
             session.out().println(search.event(id));
@@ -121,7 +121,7 @@ checkOptions();
                 .withPreview(session.isJson() ? 0 : PREVIEW_BYTES);
         if (from != null) {
             StartAt start = StartPositionOption.parse(from);
-query = query.startingAt(start instanceof StartAt.Word ? new StartAt.Named("at", from) : start);
+            query = query.startingAt(start instanceof StartAt.Word ? new StartAt.Named("at", from) : start);
         } else if (time != null) {
             query = query.startingAt(
                     StartAt.time(StartPositionOption.time(time, "--time 2026-11-21T10:00:00Z or -15m")));

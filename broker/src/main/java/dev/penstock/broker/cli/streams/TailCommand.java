@@ -1,19 +1,18 @@
 package dev.penstock.broker.cli.streams;
 
-import dev.penstock.client.EventQuery;
-import org.jspecify.annotations.Nullable;
-import dev.penstock.client.StartAt;
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.StartPositionOption;
 import dev.penstock.client.Event;
 import dev.penstock.client.EventPage;
+import dev.penstock.client.EventQuery;
 import dev.penstock.client.EventStream;
 import dev.penstock.client.FollowOptions;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.PenstockException;
+import dev.penstock.client.StartAt;
 import dev.penstock.client.StreamInfo;
 import dev.penstock.client.Transform;
 import java.time.Duration;
@@ -22,6 +21,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,16 +39,17 @@ public final class TailCommand extends ClientCommand implements Runnable {
     /** Long, so that there are few requests, but shorter than the time-outs of proxies. */
     private static final Duration WAIT = Duration.ofSeconds(20);
 
-    
-
     @Parameters(paramLabel = "STREAM", arity = "0..1", description = "Name of the stream. Default: the only stream.")
     private String stream = "";
 
     @Mixin
-private final StartPositionOption position = new StartPositionOption();
+    private final StartPositionOption position = new StartPositionOption();
 
-@Option(names = "--from", paramLabel = "POSITION", description = "Another name for --at. Default: latest, which prints new events only.")
-private @Nullable String alias;
+    @Option(
+            names = "--from",
+            paramLabel = "POSITION",
+            description = "Another name for --at. Default: latest, which prints new events only.")
+    private @Nullable String alias;
 
     @Option(names = "--limit", paramLabel = "N", defaultValue = "0", description = "End after this number of events.")
     private long limit;
@@ -164,7 +165,7 @@ private @Nullable String alias;
     }
 
     private String firstOffset(PenstockClient client) {
-String from = position.or(alias).orElse("latest");
+        String from = position.or(alias).orElse("latest");
         if (from.equals("latest")) {
             return client.stream(stream).latest();
         }
@@ -172,11 +173,14 @@ String from = position.or(alias).orElse("latest");
             return client.stream(stream).earliest();
         }
         StartAt.Named start = (StartAt.Named) StartPositionOption.parse(from);
-if (start.what().equals("lsn")) {
-return client.search(stream).list(EventQuery.OLDEST.startingAt(start), 1).scan().from();
-}
-if (start.what().equals("time")) {
-since = Instant.parse(start.value());
+        if (start.what().equals("lsn")) {
+            return client.search(stream)
+                    .list(EventQuery.OLDEST.startingAt(start), 1)
+                    .scan()
+                    .from();
+        }
+        if (start.what().equals("time")) {
+            since = Instant.parse(start.value());
             return Long.toString(TimeSearch.shortlyBefore(client, client.stream(stream), since));
         }
         String end = client.stream(stream).latest();

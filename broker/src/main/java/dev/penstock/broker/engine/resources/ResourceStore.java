@@ -21,9 +21,11 @@ public interface ResourceStore {
     List<ObjectNode> read();
 
     /** Returns a resource of the cluster without what a file may leave out and still be equal to it. */
-default Resource comparedWith(Resource wanted, Resource present) { return present; }
+    default Resource comparedWith(Resource wanted, Resource present) {
+        return present;
+    }
 
-/** Reports to {@code checks}, or throws, what the cluster would refuse in a creation, an update or a replacement. */
+    /** Reports to {@code checks}, or throws, what the cluster would refuse in a creation, an update or a replacement. */
     void check(Change change, Checks checks);
 
     /** Says what a creation, an update or a deletion does beyond storing its values. */

@@ -1,6 +1,5 @@
 package dev.penstock.broker.features.resources;
 
-import java.util.LinkedHashMap;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.base.ports.DefaultStream;
 import dev.penstock.broker.engine.resources.Change;
@@ -9,6 +8,7 @@ import dev.penstock.broker.engine.resources.Resource;
 import dev.penstock.broker.engine.resources.ResourceStore;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -56,12 +56,14 @@ public record ClusterResources(
                 .collect(Collectors.toSet());
         ResourceReader reader = new ResourceReader(definitions, defaultStream.with(sources));
         List<Resource> wanted = reader.read(document);
-Map<String, Resource> present = new LinkedHashMap<>();
-all().forEach(resource -> present.put(resource.identity(), resource));
-for (Resource one : wanted) {
-present.computeIfPresent(one.identity(), (identity, stored) -> store(stored.kind()).comparedWith(one, stored)); }
-List<Resource> compared = List.copyOf(present.values());
-Plan plan = Planner.plan(wanted, compared, prune);
+        Map<String, Resource> present = new LinkedHashMap<>();
+        all().forEach(resource -> present.put(resource.identity(), resource));
+        for (Resource one : wanted) {
+            present.computeIfPresent(
+                    one.identity(), (identity, stored) -> store(stored.kind()).comparedWith(one, stored));
+        }
+        List<Resource> compared = List.copyOf(present.values());
+        Plan plan = Planner.plan(wanted, compared, prune);
         return new PlanChecks(this::store, isConfiguredSource, hasMasterKey, reader.problems())
                 .check(plan, compared, ownKey);
     }

@@ -1,16 +1,16 @@
 package dev.penstock.broker.features.sources;
 
-import dev.penstock.broker.engine.settings.AddedSourceSettings;
-import java.util.ArrayList;
-import dev.penstock.replicator.doctor.Finding;
-import dev.penstock.replicator.doctor.Check;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.engine.settings.AddedSourceSettings;
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.doctor.Check;
+import dev.penstock.replicator.doctor.Finding;
 import dev.penstock.replicator.setup.SetupProblem;
 import dev.penstock.replicator.setup.SourcePreflight;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.SourceSetup;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -27,12 +27,18 @@ record SourceAdmission(ClusterSources sources, Databases databases) {
      * @param unpublished the warnings that its publication exists without some of its tables
      * @param advice further warnings about a new source
      */
-record Admitted(Optional<String> adoption, List<String> unpublished, List<String> advice) {
+    record Admitted(Optional<String> adoption, List<String> unpublished, List<String> advice) {
 
-List<String> warnings() { return Stream.of(unpublished, adoption.stream().toList(), advice).flatMap(List::stream).toList(); }
+        List<String> warnings() {
+            return Stream.of(unpublished, adoption.stream().toList(), advice)
+                    .flatMap(List::stream)
+                    .toList();
+        }
 
-/** Returns what remains to be said when the missing tables are published. */
-Admitted published() { return new Admitted(adoption, List.of(), advice); }
+        /** Returns what remains to be said when the missing tables are published. */
+        Admitted published() {
+            return new Admitted(adoption, List.of(), advice);
+        }
     }
 
     /** Returns whether the source would adopt its slot, if that exists. */
@@ -58,7 +64,7 @@ Admitted published() { return new Admitted(adoption, List.of(), advice); }
             });
         }
         List<String> advice = sources.find(source.name()).isEmpty() ? advice(source, config, result) : List.of();
-// Asked again, because a source whose addition is repeated may have created its slot during the check.
+        // Asked again, because a source whose addition is repeated may have created its slot during the check.
         if (!result.slotExists() || sources.ownsSlot(source.name())) {
             return new Admitted(Optional.empty(), result.warnings(), advice);
         }
@@ -73,23 +79,27 @@ Admitted published() { return new Admitted(adoption, List.of(), advice); }
     }
 
     /** Names the failures that the doctor will report although the source can be read, and a default that can falsify ids. */
-private List<String> advice(NewSource source, SourceConfig config, SourcePreflight.Result checked) {
-List<String> advice = new ArrayList<>();
-for (Finding finding : databases.examine(config, false).findings()) {
-// The source creates a missing publication by itself.
-boolean endsByItself = finding.check() == Check.PUBLICATION && finding.fix().safe();
-if (finding.status() == Finding.Status.FAIL && !endsByItself && !checked.warnings().contains(finding.sentence())) {
-advice.add("a check has failed: " + finding.sentence());
-}
-}
-if (source.settings().get(AddedSourceSettings.BIGINT).isEmpty()) {
-advice.add("bigint values are written as JSON numbers, which JavaScript rounds beyond 2^53; set 'bigint' to safe to write"
-+ " these as strings, or to number to accept that");
-}
-return advice;
-}
+    private List<String> advice(NewSource source, SourceConfig config, SourcePreflight.Result checked) {
+        List<String> advice = new ArrayList<>();
+        for (Finding finding : databases.examine(config, false).findings()) {
+            // The source creates a missing publication by itself.
+            boolean endsByItself =
+                    finding.check() == Check.PUBLICATION && finding.fix().safe();
+            if (finding.status() == Finding.Status.FAIL
+                    && !endsByItself
+                    && !checked.warnings().contains(finding.sentence())) {
+                advice.add("a check has failed: " + finding.sentence());
+            }
+        }
+        if (source.settings().get(AddedSourceSettings.BIGINT).isEmpty()) {
+            advice.add(
+                    "bigint values are written as JSON numbers, which JavaScript rounds beyond 2^53; set 'bigint' to safe to write"
+                            + " these as strings, or to number to accept that");
+        }
+        return advice;
+    }
 
-/** The state machine refuses the same, but a check proposes no command. */
+    /** The state machine refuses the same, but a check proposes no command. */
     private void requireStorable(AddedSource wanted) {
         SourceSetup setup = wanted.setup();
         sources.reached(wanted.name())

@@ -214,7 +214,8 @@ public final class SourceRules {
                         Subject.source(name),
                         "Changes are missing, because these tables are not in the publication of source " + name + ": "
                                 + Words.names(progress.uncovered()) + ".",
-                        "Add each one with `penstock sources add-table " + name + " " + table + "` or `ALTER PUBLICATION name ADD TABLE name`, then run `penstock backfill start "
+                        "Add each one with `penstock sources add-table " + name + " " + table
+                                + "` or `ALTER PUBLICATION name ADD TABLE name`, then run `penstock backfill start "
                                 + table + " --source " + name
                                 + "`. If it has left on purpose, run `penstock sources forget "
                                 + name + " " + table + "`, and see that no pattern of the source selects it."));

@@ -152,18 +152,21 @@ public final class SourceService implements AutoCloseable {
     }
 
     /** Publishes tables, and completes with the statements that this took. An added source remembers patterns, to report later tables. */
-public CompletableFuture<List<String>> addTables(String name, List<String> tables, Optional<SourceDoctor.Account> as) {
-return doctor.publish(new SourceDoctor.Existing(name, tables), as)
-.thenCompose(applied -> threads.run(() -> setups.withPatterns(name, tables))
-.thenCompose(change -> change.map(this::execute).orElseGet(() -> CompletableFuture.completedFuture(0L))).thenApply(index -> applied));
-}
+    public CompletableFuture<List<String>> addTables(
+            String name, List<String> tables, Optional<SourceDoctor.Account> as) {
+        return doctor.publish(new SourceDoctor.Existing(name, tables), as)
+                .thenCompose(applied -> threads.run(() -> setups.withPatterns(name, tables))
+                        .thenCompose(change ->
+                                change.map(this::execute).orElseGet(() -> CompletableFuture.completedFuture(0L)))
+                        .thenApply(index -> applied));
+    }
 
-/** Returns the tables that the source's publication has had, as the log knows them. */
-public List<String> knownTables(String name) {
-return sources.tables(name).map(Command.SourceTables::tables).orElse(List.of());
-}
+    /** Returns the tables that the source's publication has had, as the log knows them. */
+    public List<String> knownTables(String name) {
+        return sources.tables(name).map(Command.SourceTables::tables).orElse(List.of());
+    }
 
-/** Makes the checks of {@link #replace} and completes with its warnings, but changes nothing. */
+    /** Makes the checks of {@link #replace} and completes with its warnings, but changes nothing. */
     public CompletableFuture<List<String>> preview(NewSource source, List<String> toPublish) {
         return threads.run(() -> {
             AddedSource wanted = setups.of(source);
@@ -179,9 +182,7 @@ return sources.tables(name).map(Command.SourceTables::tables).orElse(List.of());
 
     private Admitted prepare(NewSource source, AddedSource wanted, List<String> toPublish) {
         Admitted admitted = admission.check(source, wanted);
-        return publish(wanted, admitted, toPublish, false).isEmpty()
-                ? admitted
-                : admitted.published();
+        return publish(wanted, admitted, toPublish, false).isEmpty() ? admitted : admitted.published();
     }
 
     private List<String> publish(AddedSource source, Admitted admitted, List<String> tables, boolean rollsBack) {

@@ -1,8 +1,5 @@
 package dev.penstock.broker.features.sources;
 
-import dev.penstock.storage.model.TableFilter;
-import dev.penstock.storage.model.TablePattern;
-import java.util.stream.Stream;
 import dev.penstock.broker.base.config.ConnectionString;
 import dev.penstock.broker.base.config.DatabaseUrl;
 import dev.penstock.broker.base.config.SourceSettings;
@@ -16,19 +13,22 @@ import dev.penstock.replicator.SourceConfig;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.SourceSetup;
+import dev.penstock.storage.model.TableFilter;
+import dev.penstock.storage.model.TablePattern;
 import dev.penstock.storage.model.TaggedFields;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Checks what an operator says about a new source, and makes its stored form. Thread-safe; throws {@link Refused}. */
 public final class SourceSetups {
 
     private static final int MAX_SLOT_LENGTH = 63;
 
-/** Nodes of earlier levels take a pattern among the tables of a source for a name. */
-private static final int PATTERN_LEVEL = 7;
+    /** Nodes of earlier levels take a pattern among the tables of a source for a name. */
+    private static final int PATTERN_LEVEL = 7;
 
     public static final String DEFAULT_NAME = "penstock";
 
@@ -104,17 +104,30 @@ private static final int PATTERN_LEVEL = 7;
     }
 
     /** Returns the command that adds the patterns among these tables to a stored source, if it lacks any. */
-Optional<Command> withPatterns(String name, List<String> tables) {
-List<String> patterns = new TableFilter(tables).patterns().stream().map(TablePattern::text).toList();
-return sources.added(name).filter(stored -> !stored.setup().tables().containsAll(patterns)).map(stored -> {
-SourceSetup old = stored.setup();
-List<String> all = Stream.concat(old.tables().stream(), patterns.stream()).distinct().toList();
-SourceSetup setup = new SourceSetup(old.url(), old.database(), old.slot(), old.publication(), all, old.numeric(), old.passwordFile(), old.password());
-return command(new AddedSource(name, 0, setup, stored.settings()));
-});
-}
+    Optional<Command> withPatterns(String name, List<String> tables) {
+        List<String> patterns = new TableFilter(tables)
+                .patterns().stream().map(TablePattern::text).toList();
+        return sources.added(name)
+                .filter(stored -> !stored.setup().tables().containsAll(patterns))
+                .map(stored -> {
+                    SourceSetup old = stored.setup();
+                    List<String> all = Stream.concat(old.tables().stream(), patterns.stream())
+                            .distinct()
+                            .toList();
+                    SourceSetup setup = new SourceSetup(
+                            old.url(),
+                            old.database(),
+                            old.slot(),
+                            old.publication(),
+                            all,
+                            old.numeric(),
+                            old.passwordFile(),
+                            old.password());
+                    return command(new AddedSource(name, 0, setup, stored.settings()));
+                });
+    }
 
-/** Returns the configuration that the source would have. It needs no master key, because nothing is stored. */
+    /** Returns the configuration that the source would have. It needs no master key, because nothing is stored. */
     SourceConfig configOf(NewSource source) {
         ConnectionString connection = connection(source.url());
         SourceConfig config = sources.configOf(setup(source, connection.url(), new byte[0]));
@@ -156,18 +169,21 @@ return command(new AddedSource(name, 0, setup, stored.settings()));
     }
 
     void requireLevel(List<String> tables) {
-if (!sources.hasFeatureLevel(PATTERN_LEVEL) && !new TableFilter(tables).patterns().isEmpty()) {
-throw new Refused(ErrorCode.SOURCE_CONFLICT, "a source can have a pattern when the upgrade of the cluster is finished; until then name each table");
-}
-}
+        if (!sources.hasFeatureLevel(PATTERN_LEVEL)
+                && !new TableFilter(tables).patterns().isEmpty()) {
+            throw new Refused(
+                    ErrorCode.SOURCE_CONFLICT,
+                    "a source can have a pattern when the upgrade of the cluster is finished; until then name each table");
+        }
+    }
 
-private AddedSource setup(NewSource source, DatabaseUrl url, byte[] password) {
+    private AddedSource setup(NewSource source, DatabaseUrl url, byte[] password) {
         String slot = source.slot().orElse(defaultSlot(source.name()));
         String publication = source.publication().orElse(DEFAULT_NAME);
         require(slot, SourceSettings.SLOT, SourceSettings.SLOT_IN_WORDS, "slot");
         require(publication, SourceSettings.PUBLICATION, SourceSettings.PUBLICATION_IN_WORDS, "publication");
         checkTables(source.tables());
-requireLevel(source.tables());
+        requireLevel(source.tables());
         TaggedFields settings = settings(source);
         source.passwordFile()
                 .ifPresent(file -> require(

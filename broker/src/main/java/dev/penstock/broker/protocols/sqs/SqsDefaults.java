@@ -9,7 +9,8 @@ import dev.penstock.broker.base.ports.DefaultStream;
  * @param purgeIntervalMillis least time between two purges of a queue; 0 = none
  * @param defaultStream of new queues
  */
-public record SqsDefaults(String account, String region, long purgeIntervalMillis, DefaultStream defaultStream, QueueAddress address) {
+public record SqsDefaults(
+        String account, String region, long purgeIntervalMillis, DefaultStream defaultStream, QueueAddress address) {
     public static SqsDefaults defaults(DefaultStream stream) {
         return new SqsDefaults("000000000000", "us-east-1", 0, stream, QueueAddress.AS_USED);
     }

@@ -31,7 +31,8 @@ class SettingsDefaultsTest {
                         Optional.empty(),
                         false,
                         List.of(),
-                        List.of(), Optional.empty()));
+                        List.of(),
+                        Optional.empty()));
     }
 
     @Test

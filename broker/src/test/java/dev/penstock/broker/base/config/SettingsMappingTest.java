@@ -186,7 +186,8 @@ class SettingsMappingTest {
                                         directory.resolve("tls.crt"), Path.of("/etc/penstock/tls.key"))),
                                 true,
                                 List.of("https://app.example", "*"),
-                                List.of("10.1.2.0/24", "::1"), Optional.of("https://penstock.example/events")),
+                                List.of("10.1.2.0/24", "::1"),
+                                Optional.of("https://penstock.example/events")),
                         new RaftSettings(
                                 new Address("0.0.0.0", 7101),
                                 Optional.of(new Address("b.example", 7101)),

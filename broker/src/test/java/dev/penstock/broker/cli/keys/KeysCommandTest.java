@@ -46,7 +46,7 @@ class KeysCommandTest extends OnFakeApi {
 
     @Test
     void shouldWriteAFileForTheProgramThatUsesTheKey() throws IOException {
-api.responses("GET /v1/me", "200{\"client_url\":\"http://all.example\"}");
+        api.responses("GET /v1/me", "200{\"client_url\":\"http://all.example\"}");
         api.responses("POST /v1/keys", "201" + ISSUED);
         Path file = home.resolve("app.env");
 
@@ -57,7 +57,8 @@ api.responses("GET /v1/me", "200{\"client_url\":\"http://all.example\"}");
         assertThat(file)
                 .content()
                 .containsPattern("(?m)^PENSTOCK_URL=http://\\S+$")
-                .contains("AWS_ENDPOINT_URL_SQS=http://all.example\n").contains("PENSTOCK_TOKEN=app.s3\n", "AWS_ACCESS_KEY_ID=app\n", "AWS_SECRET_ACCESS_KEY=s3\n");
+                .contains("AWS_ENDPOINT_URL_SQS=http://all.example\n")
+                .contains("PENSTOCK_TOKEN=app.s3\n", "AWS_ACCESS_KEY_ID=app\n", "AWS_SECRET_ACCESS_KEY=s3\n");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
     }
@@ -79,7 +80,7 @@ api.responses("GET /v1/me", "200{\"client_url\":\"http://all.example\"}");
 
     @Test
     void shouldLeaveNoFileWithoutAKey() {
-api.responses("GET /v1/me", "200{\"client_url\":\"http://all.example\"}");
+        api.responses("GET /v1/me", "200{\"client_url\":\"http://all.example\"}");
         api.responses("POST /v1/keys/app/rotate", "404{\"code\":\"UNKNOWN_KEY\",\"detail\":\"no key app\"}");
 
         CliRun run = run("keys", "rotate", "app", "--env-file", home + "/app.env");

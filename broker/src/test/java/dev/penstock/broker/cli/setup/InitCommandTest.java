@@ -1,15 +1,15 @@
 package dev.penstock.broker.cli.setup;
 
-import dev.penstock.broker.base.config.TlsSettings;
-import dev.penstock.broker.base.tls.PemFiles;
-import dev.penstock.broker.base.config.HttpSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.base.config.Address;
 import dev.penstock.broker.base.config.ConfigLoader;
+import dev.penstock.broker.base.config.HttpSettings;
 import dev.penstock.broker.base.config.NodeConfig;
 import dev.penstock.broker.base.config.PeerSettings;
 import dev.penstock.broker.base.config.SourceSettings;
+import dev.penstock.broker.base.config.TlsSettings;
+import dev.penstock.broker.base.tls.PemFiles;
 import dev.penstock.broker.base.tls.TlsMode;
 import dev.penstock.broker.cli.CliRun;
 import java.io.IOException;
@@ -278,25 +278,42 @@ class InitCommandTest {
         assertThat(load("a.example").get(0).source().orElseThrow().adoptsSlot()).isTrue();
     }
 
-@Test
-void shouldGiveClientsOneAddressOrSayWhatItsLackCosts() throws Exception {
-CliRun named = init("--nodes", "a.example,b.example,10.0.0.3", "--client-url", "https://penstock.example:7800/");
-CliRun unnamed = CliRun.of(directory, "init", "--nodes", "a,b,c", "--dir", directory + "/other");
+    @Test
+    void shouldGiveClientsOneAddressOrSayWhatItsLackCosts() throws Exception {
+        CliRun named =
+                init("--nodes", "a.example,b.example,10.0.0.3", "--client-url", "https://penstock.example:7800/");
+        CliRun unnamed = CliRun.of(directory, "init", "--nodes", "a,b,c", "--dir", directory + "/other");
 
-HttpSettings http = load("10.0.0.3").get(0).http();
-assertThat(http.clientUrl()).contains("https://penstock.example:7800");
-TlsSettings tls = http.tls().orElseThrow();
-assertThat(PemFiles.read(tls.certificateFile(), tls.keyFile()).chain().get(0).getSubjectAlternativeNames())
- .containsExactly(List.of(2, "penstock.example"), List.of(7, "10.0.0.3"));
-assertThat(directory.resolve("c/client.env")).content().contains("AWS_ENDPOINT_URL_SQS=https://penstock.example:7800\n", "PENSTOCK_URL=https://a.example:7800,", "PENSTOCK_CA_FILE=");
-assertThat(named.err()).doesNotContain("warning");
-assertThat(unnamed.err()).contains("an AWS SDK takes one address");
-}
+        HttpSettings http = load("10.0.0.3").get(0).http();
+        assertThat(http.clientUrl()).contains("https://penstock.example:7800");
+        TlsSettings tls = http.tls().orElseThrow();
+        assertThat(PemFiles.read(tls.certificateFile(), tls.keyFile())
+                        .chain()
+                        .get(0)
+                        .getSubjectAlternativeNames())
+                .containsExactly(List.of(2, "penstock.example"), List.of(7, "10.0.0.3"));
+        assertThat(directory.resolve("c/client.env"))
+                .content()
+                .contains(
+                        "AWS_ENDPOINT_URL_SQS=https://penstock.example:7800\n",
+                        "PENSTOCK_URL=https://a.example:7800,",
+                        "PENSTOCK_CA_FILE=");
+        assertThat(named.err()).doesNotContain("warning");
+        assertThat(unnamed.err()).contains("an AWS SDK takes one address");
+    }
 
-@ParameterizedTest
-@ValueSource(strings = {"penstock.example", "http://a,http://b", "http://a/$(id)", "http://me:secret@a", "http://a..b", "http://a:70000"})
-void shouldRefuseWhatIsNoAddressForClients(String url) {
-assertThat(init("--client-url", url).err()).contains("expected a URL such as");
-assertThat(directory.resolve("c")).doesNotExist();
-}
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "penstock.example",
+                "http://a,http://b",
+                "http://a/$(id)",
+                "http://me:secret@a",
+                "http://a..b",
+                "http://a:70000"
+            })
+    void shouldRefuseWhatIsNoAddressForClients(String url) {
+        assertThat(init("--client-url", url).err()).contains("expected a URL such as");
+        assertThat(directory.resolve("c")).doesNotExist();
+    }
 }

@@ -1,96 +1,118 @@
 package dev.penstock.broker.cli.sources;
 
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import java.sql.SQLException;
-import dev.penstock.client.SourceInfo;
-import dev.penstock.broker.cli.CliRun;
-import dev.penstock.client.Sources;
-import dev.penstock.testkit.OnSharedCluster;
-import java.util.Map;
-import java.nio.file.Files;
-import org.junit.jupiter.api.Test;
-import dev.penstock.broker.cli.common.CliEnvironment;
-import java.util.List;
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import dev.penstock.broker.cli.CliRun;
+import dev.penstock.broker.cli.common.CliEnvironment;
+import dev.penstock.client.SourceInfo;
+import dev.penstock.client.Sources;
+import dev.penstock.testkit.OnSharedCluster;
 import dev.penstock.testkit.TestCluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** What the commands make of a database when nothing but its tables is named. */
 @OnSharedCluster
 @Tag("slow")
 class SourceDefaultsIT {
 
-private final TestCluster cluster;
+    private final TestCluster cluster;
 
-@TempDir
-Path home;
+    @TempDir
+    Path home;
 
-SourceDefaultsIT(TestCluster cluster) { this.cluster = cluster; }
+    SourceDefaultsIT(TestCluster cluster) {
+        this.cluster = cluster;
+    }
 
-/** Returns the URL of a new database, whose owner is no superuser. */
-private String database(String name, String statements) throws SQLException {
-cluster.postgres().execute("create database " + name + " owner " + TestCluster.ROLE);
-sql(name, statements);
-return cluster.postgres().url(TestCluster.ROLE, name);
-}
+    /** Returns the URL of a new database, whose owner is no superuser. */
+    private String database(String name, String statements) throws SQLException {
+        cluster.postgres().execute("create database " + name + " owner " + TestCluster.ROLE);
+        sql(name, statements);
+        return cluster.postgres().url(TestCluster.ROLE, name);
+    }
 
-private void sql(String database, String statements) throws SQLException {
-cluster.postgres().executeIn(database, "set role " + TestCluster.ROLE, statements);
-}
+    private void sql(String database, String statements) throws SQLException {
+        cluster.postgres().executeIn(database, "set role " + TestCluster.ROLE, statements);
+    }
 
-private CliRun run(String command) {
-Map<String, String> variables = Map.of("PENSTOCK_URL", cluster.uri(cluster.follower(), "").toString(), "PENSTOCK_TOKEN", cluster.token());
-CliRun run = CliRun.of(new CliEnvironment(variables, home), command.split(" ", -1));
-assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
-return run;
-}
+    private CliRun run(String command) {
+        Map<String, String> variables = Map.of(
+                "PENSTOCK_URL", cluster.uri(cluster.follower(), "").toString(), "PENSTOCK_TOKEN", cluster.token());
+        CliRun run = CliRun.of(new CliEnvironment(variables, home), command.split(" ", -1));
+        assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+        return run;
+    }
 
-private void awaitReady(String source) {
-await().atMost(TestCluster.TIMEOUT).until(() -> cluster.client().sources().show(source).state().equals("streaming"));
-}
+    private void awaitReady(String source) {
+        await().atMost(TestCluster.TIMEOUT)
+                .until(() -> cluster.client().sources().show(source).state().equals("streaming"));
+    }
 
-@Test
-void shouldKeepLargeIdsOrWarn() throws SQLException {
-String url = database("ids", "create table t(id bigint primary key)");
+    @Test
+    void shouldKeepLargeIdsOrWarn() throws SQLException {
+        String url = database("ids", "create table t(id bigint primary key)");
 
-assertThat(run("sources add ids " + url + " --table public.*").err()).doesNotContain("bigint", "publication");
-awaitReady("ids");
-sql("ids", "insert into t values (9007199254740993)");
-SourceInfo byApi = cluster.client().sources().add(new Sources.NewSource("numbers", url, null, null, null, null, List.of()));
+        assertThat(run("sources add ids " + url + " --table public.*").err()).doesNotContain("bigint", "publication");
+        awaitReady("ids");
+        sql("ids", "insert into t values (9007199254740993)");
+        SourceInfo byApi = cluster.client()
+                .sources()
+                .add(new Sources.NewSource("numbers", url, null, null, null, null, List.of()));
 
-assertThat(run("tail ids --at earliest --limit 1").out()).contains("\"9007199254740993\"");
-assertThat(byApi.warnings()).anyMatch(warning -> warning.contains("JavaScript rounds"));
-assertThat(run("sources add numbers " + url + " --json").out()).doesNotContain("\"safe\"");
-}
+        assertThat(run("tail ids --at earliest --limit 1").out()).contains("\"9007199254740993\"");
+        assertThat(byApi.warnings()).anyMatch(warning -> warning.contains("JavaScript rounds"));
+        assertThat(run("sources add numbers " + url + " --json").out()).doesNotContain("\"safe\"");
+    }
 
-@Test
-void shouldNameWhatTheCheckReportsAsAFailure() throws SQLException {
-String url = database("keyless", "create table t(n int); create publication penstock for table t");
+    @Test
+    void shouldNameWhatTheCheckReportsAsAFailure() throws SQLException {
+        String url = database("keyless", "create table t(n int); create publication penstock for table t");
 
-CliRun added = run("sources add keyless " + url);
+        CliRun added = run("sources add keyless " + url);
 
-assertThat(cluster.client().sources().databases().check("keyless", List.of()).findings())
-.filteredOn(finding -> finding.status().equals("fail")).isNotEmpty().allSatisfy(finding -> assertThat(added.err()).contains(finding.found()));
-}
+        assertThat(cluster.client()
+                        .sources()
+                        .databases()
+                        .check("keyless", List.of())
+                        .findings())
+                .filteredOn(finding -> finding.status().equals("fail"))
+                .isNotEmpty()
+                .allSatisfy(finding -> assertThat(added.err()).contains(finding.found()));
+    }
 
-@Test
-void shouldExportAndWatchWhatWasAddedLater() throws Exception {
-String url = database("grown", "create table a(id int primary key); create table b(like a including all);"
-+ " create table c(like a including all) partition by list (id); create table c1 partition of c default;"
-+ " create schema more; create table more.d(like a including all)");
-run("sources add grown " + url + " --table public.a");
-awaitReady("grown");
-run("sources add-table grown more.*");
-Path before = Files.writeString(home.resolve("before.yaml"), run("export").out());
+    @Test
+    void shouldExportAndWatchWhatWasAddedLater() throws Exception {
+        String url = database(
+                "grown",
+                "create table a(id int primary key); create table b(like a including all);"
+                        + " create table c(like a including all) partition by list (id); create table c1 partition of c default;"
+                        + " create schema more; create table more.d(like a including all)");
+        run("sources add grown " + url + " --table public.a");
+        awaitReady("grown");
+        run("sources add-table grown more.*");
+        Path before =
+                Files.writeString(home.resolve("before.yaml"), run("export").out());
 
-run("sources add-table grown public.b");
-sql("grown", "alter publication penstock add table c; create table more.e(like a including all)");
+        run("sources add-table grown public.b");
+        sql("grown", "alter publication penstock add table c; create table more.e(like a including all)");
 
-await().atMost(TestCluster.TIMEOUT).untilAsserted(() -> assertThat(cluster.client().json("/v1/alerts")).contains("sources add-table grown more.e"));
-assertThat(cluster.client().json("/v1/resources")).contains("[\"more.*\",\"public.a\",\"public.b\",\"public.c\"]");
-for (Path file : List.of(before, Files.writeString(home.resolve("after.yaml"), run("export").out()))) {
-assertThat(run("plan -f " + file + " --json").out()).contains("\"changes\":[]");
-}
-}
+        await().atMost(TestCluster.TIMEOUT)
+                .untilAsserted(() ->
+                        assertThat(cluster.client().json("/v1/alerts")).contains("sources add-table grown more.e"));
+        assertThat(cluster.client().json("/v1/resources"))
+                .contains("[\"more.*\",\"public.a\",\"public.b\",\"public.c\"]");
+        for (Path file : List.of(
+                before,
+                Files.writeString(home.resolve("after.yaml"), run("export").out()))) {
+            assertThat(run("plan -f " + file + " --json").out()).contains("\"changes\":[]");
+        }
+    }
 }

@@ -1,26 +1,26 @@
 package dev.penstock.broker.cli.streams;
 
-import dev.penstock.client.EventStream;
-import dev.penstock.client.StartAt;
-import java.util.List;
-import java.util.Optional;
-import dev.penstock.client.FollowOptions;
-import dev.penstock.broker.engine.events.Offsets;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static dev.penstock.broker.engine.events.RowChanges.row;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.penstock.broker.cli.CliRun;
 import dev.penstock.broker.cli.common.ExitCode;
+import dev.penstock.broker.engine.events.Offsets;
 import dev.penstock.broker.engine.events.RowChanges;
 import dev.penstock.broker.engine.tasks.LeaderSteps;
 import dev.penstock.broker.features.groups.ServedGroups;
 import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.TestNode;
+import dev.penstock.client.EventStream;
+import dev.penstock.client.FollowOptions;
 import dev.penstock.client.PenstockClient;
+import dev.penstock.client.StartAt;
 import dev.penstock.replicator.pgoutput.Relation;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,7 +81,10 @@ class EventsCommandsTest extends OnTestNode {
                 "events --time 2026-11-21T10:00:01Z --table public.orders | 20",
                 "events --lsn 0/2100 --oldest-first --action insert | 1",
                 "events --where record.status=='paid' | 2",
-                "events --after 1 | 23", "events --at 1 | 10", "events --at earliest | 0123", "events --transaction 2 | 12"
+                "events --after 1 | 23",
+                "events --at 1 | 10",
+                "events --at earliest | 0123",
+                "events --transaction 2 | 12"
             })
     void shouldListEvents(String command, String offsets) {
         CliRun run = run(command);
@@ -122,43 +125,49 @@ class EventsCommandsTest extends OnTestNode {
                 .containsSubsequence("{\"id\":43}", "{\"id\":42}", "last error: no customer");
     }
 
-@ParameterizedTest
-@CsvSource({"at, 0, 0", "at, 2, 2", "after, 0, 1", "after, 2, 3"})
-void shouldBeginWithTheSameEventInEveryRouteCommandAndClient(String word, String offset, long expected) {
-node.readsStored = true;
-node.log.viewed = Optional.of(node.stored);
-String first = Offsets.format(expected);
-String option = " --" + word + " " + offset;
-boolean isAt = word.equals("at");
-PenstockClient java = new PenstockClient(node.uri(), "ADMIN." + TestNode.SECRET);
+    @ParameterizedTest
+    @CsvSource({"at, 0, 0", "at, 2, 2", "after, 0, 1", "after, 2, 3"})
+    void shouldBeginWithTheSameEventInEveryRouteCommandAndClient(String word, String offset, long expected) {
+        node.readsStored = true;
+        node.log.viewed = Optional.of(node.stored);
+        String first = Offsets.format(expected);
+        String option = " --" + word + " " + offset;
+        boolean isAt = word.equals("at");
+        PenstockClient java = new PenstockClient(node.uri(), "ADMIN." + TestNode.SECRET);
 
-for (String route : List.of("?", "/events?", "/events?order=asc&")) {
-assertThat(java.json("/v1/streams/main" + route + word + "=" + offset).split("\"offset\":\"", -1)[1]).as(route).startsWith(first);
-}
-for (String command : List.of("tail main", "tail main --table public.*", "events --oldest-first")) {
-assertThat(run(command + option + " --limit 1").out()).as(command).startsWith(first);
-}
-run("groups create g" + option);
-assertThat(java.group("g").floor()).isEqualTo(first);
-for (String command : List.of("groups seek", "replay")) {
-assertThat(run(command + " g --json" + option).out()).contains("\"to\":\"" + first);
-}
-assertThat(java.seek("g", isAt ? StartAt.at(offset) : StartAt.after(offset), true).to()).isEqualTo(first);
-assertThat(java.seek("g", new StartAt.Named(word, offset), true).to()).isEqualTo(first);
-try (EventStream events = java.follow("main", isAt ? FollowOptions.at(offset) : FollowOptions.after(offset))) {
-assertThat(events.iterator().next().offset()).isEqualTo(first);
-}
-}
+        for (String route : List.of("?", "/events?", "/events?order=asc&")) {
+            assertThat(java.json("/v1/streams/main" + route + word + "=" + offset)
+                            .split("\"offset\":\"", -1)[1])
+                    .as(route)
+                    .startsWith(first);
+        }
+        for (String command : List.of("tail main", "tail main --table public.*", "events --oldest-first")) {
+            assertThat(run(command + option + " --limit 1").out()).as(command).startsWith(first);
+        }
+        run("groups create g" + option);
+        assertThat(java.group("g").floor()).isEqualTo(first);
+        for (String command : List.of("groups seek", "replay")) {
+            assertThat(run(command + " g --json" + option).out()).contains("\"to\":\"" + first);
+        }
+        assertThat(java.seek("g", isAt ? StartAt.at(offset) : StartAt.after(offset), true)
+                        .to())
+                .isEqualTo(first);
+        assertThat(java.seek("g", new StartAt.Named(word, offset), true).to()).isEqualTo(first);
+        try (EventStream events = java.follow("main", isAt ? FollowOptions.at(offset) : FollowOptions.after(offset))) {
+            assertThat(events.iterator().next().offset()).isEqualTo(first);
+        }
+    }
 
-@Test
-void shouldRefuseAPositionWithTwoMeanings() {
-PenstockClient java = new PenstockClient(node.uri(), "ADMIN." + TestNode.SECRET);
+    @Test
+    void shouldRefuseAPositionWithTwoMeanings() {
+        PenstockClient java = new PenstockClient(node.uri(), "ADMIN." + TestNode.SECRET);
 
-for (String route : List.of("?at=1&offset=1", "/events?at=1&after=1", "/events?order=desc&after=1")) {
-assertThatThrownBy(() -> java.json("/v1/streams/main" + route)).hasMessageContaining("'after'");
-}
-for (String command : List.of("tail main --at 1 --after 1", "replay g --to 1 --after 1", "replay g", "events --after -15m")) {
-assertThat(run(command).err()).as(command).contains("expected", "--after");
-}
-}
+        for (String route : List.of("?at=1&offset=1", "/events?at=1&after=1", "/events?order=desc&after=1")) {
+            assertThatThrownBy(() -> java.json("/v1/streams/main" + route)).hasMessageContaining("'after'");
+        }
+        for (String command :
+                List.of("tail main --at 1 --after 1", "replay g --to 1 --after 1", "replay g", "events --after -15m")) {
+            assertThat(run(command).err()).as(command).contains("expected", "--after");
+        }
+    }
 }

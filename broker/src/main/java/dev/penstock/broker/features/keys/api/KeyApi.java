@@ -69,8 +69,12 @@ public final class KeyApi {
             @Range(max = ApiKeyState.MAX_OVERLAP_MILLIS)
             Duration overlap) {}
 
-    record OwnKey(@Safe String id, @Safe List<String> scopes,
-@Safe @Doc("The address that leads clients to any working node, if the cluster has one.") Optional<String> clientUrl) {}
+    record OwnKey(
+            @Safe String id,
+            @Safe List<String> scopes,
+
+            @Safe @Doc("The address that leads clients to any working node, if the cluster has one.")
+            Optional<String> clientUrl) {}
 
     record Keys(@Safe List<Key> keys) {}
 
@@ -113,16 +117,21 @@ public final class KeyApi {
     private final List<ApiKey> configured;
     private final ClusterKeyUses uses;
     private final ReaderPool readers;
-private final Optional<String> clientUrl;
+    private final Optional<String> clientUrl;
 
     /** @param configured the keys of this node's configuration */
-    public KeyApi(KeyService keys, List<ApiKey> configured, ClusterKeyUses uses, ReaderPool readers, Optional<String> clientUrl) {
+    public KeyApi(
+            KeyService keys,
+            List<ApiKey> configured,
+            ClusterKeyUses uses,
+            ReaderPool readers,
+            Optional<String> clientUrl) {
         this.keys = keys;
         this.configured =
                 configured.stream().sorted(Comparator.comparing(ApiKey::id)).toList();
         this.uses = uses;
         this.readers = readers;
-this.clientUrl = clientUrl;
+        this.clientUrl = clientUrl;
     }
 
     public List<Route> routes() {

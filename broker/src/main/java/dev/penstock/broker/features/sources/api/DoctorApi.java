@@ -1,6 +1,5 @@
 package dev.penstock.broker.features.sources.api;
 
-import dev.penstock.broker.features.sources.SourceService;
 import static dev.penstock.broker.features.sources.api.SourceRequests.API;
 import static dev.penstock.broker.features.sources.api.SourceRequests.MAX_TABLES;
 import static dev.penstock.broker.features.sources.api.SourceRequests.command;
@@ -14,6 +13,7 @@ import dev.penstock.broker.features.sources.SourceDoctor;
 import dev.penstock.broker.features.sources.SourceDoctor.Account;
 import dev.penstock.broker.features.sources.SourceDoctor.Existing;
 import dev.penstock.broker.features.sources.SourceDoctor.Target;
+import dev.penstock.broker.features.sources.SourceService;
 import dev.penstock.broker.features.sources.api.SourceRequests.SourcePath;
 import dev.penstock.broker.http.bind.As;
 import dev.penstock.broker.http.bind.Default;
@@ -107,13 +107,13 @@ final class DoctorApi {
             @Doc("Sentences for people.") String cost) {}
 
     private final SourceService sources;
-private final SourceDoctor doctor;
+    private final SourceDoctor doctor;
     private final FilterCheck filters;
 
     DoctorApi(SourceService sources, FilterCheck filters) {
         this.filters = filters;
         this.sources = sources;
-this.doctor = sources.doctor();
+        this.doctor = sources.doctor();
     }
 
     List<Route> routes() {

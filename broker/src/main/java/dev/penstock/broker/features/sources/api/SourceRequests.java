@@ -51,7 +51,9 @@ public final class SourceRequests {
 
             @Doc("The default is `penstock`.") Optional<String> publication,
 
-            @Doc("The tables that are to be published, each as `schema.table` or as a pattern such as `public.*`.") @Default("") @Range(max = MAX_TABLES)
+            @Doc("The tables that are to be published, each as `schema.table` or as a pattern such as `public.*`.")
+            @Default("")
+            @Range(max = MAX_TABLES)
             List<String> tables) {
 
         NewSource toSource(String name, String url, SettingValues settings) {

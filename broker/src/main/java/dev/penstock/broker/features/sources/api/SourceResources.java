@@ -1,10 +1,5 @@
 package dev.penstock.broker.features.sources.api;
 
-import dev.penstock.storage.model.TableFilter;
-import java.util.HashSet;
-import dev.penstock.storage.model.TablePattern;
-import java.util.stream.Stream;
-import dev.penstock.broker.base.ports.SourceView.Published;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.base.config.ConnectionString;
@@ -12,6 +7,7 @@ import dev.penstock.broker.base.config.SourceSettings;
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.base.ports.SourceView.Published;
 import dev.penstock.broker.engine.resources.Change;
 import dev.penstock.broker.engine.resources.Checks;
 import dev.penstock.broker.engine.resources.Member;
@@ -32,12 +28,15 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.SourceState;
-import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableFilter;
+import dev.penstock.storage.model.TablePattern;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /** The section {@code sources} of a resource file. It leaves out the sources of the nodes' configuration. */
 public record SourceResources(AppliedState state, SourceService sources, FilterCheck publications, StoredValues values)
@@ -138,28 +137,45 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
     }
 
     /** Leaves out the tables that the publication lacks, so that a plan shows them, and has those that it has gained. Waits for Postgres. */
-private List<String> capturedTables(AddedSource source) {
-Published published = publications.fresh(source.name()).join();
-List<String> own = source.setup().tables();
-List<String> listed = published.known() ? published.facts().listed() : sources.knownTables(source.name());
-// A source without tables demands a publication that exists, which is better than one that differs from its owner's.
-if (own.isEmpty() && (!published.known() || published.facts().isRestricted() || listed.size() > SourceRequests.MAX_TABLES)) {
-return own; }
-TableFilter selected = new TableFilter(own);
-Stream<String> gained = listed.stream().filter(table -> own.isEmpty() || TablePattern.parse(table).name().filter(selected::wants).isEmpty());
-Stream<String> kept = own.stream().filter(table -> TablePattern.parse(table).name().filter(name -> publications.isLeftOut(source.name(), name)).isEmpty());
-return Stream.concat(kept, gained).distinct().sorted().toList();
-}
+    private List<String> capturedTables(AddedSource source) {
+        Published published = publications.fresh(source.name()).join();
+        List<String> own = source.setup().tables();
+        List<String> listed = published.known() ? published.facts().listed() : sources.knownTables(source.name());
+        // A source without tables demands a publication that exists, which is better than one that differs from its
+        // owner's.
+        if (own.isEmpty()
+                && (!published.known()
+                        || published.facts().isRestricted()
+                        || listed.size() > SourceRequests.MAX_TABLES)) {
+            return own;
+        }
+        TableFilter selected = new TableFilter(own);
+        Stream<String> gained = listed.stream()
+                .filter(table -> own.isEmpty()
+                        || TablePattern.parse(table)
+                                .name()
+                                .filter(selected::wants)
+                                .isEmpty());
+        Stream<String> kept = own.stream()
+                .filter(table -> TablePattern.parse(table)
+                        .name()
+                        .filter(name -> publications.isLeftOut(source.name(), name))
+                        .isEmpty());
+        return Stream.concat(kept, gained).distinct().sorted().toList();
+    }
 
-/** A file need not name the tables that the publication has gained in another way. */
-@Override
-public Resource comparedWith(Resource wanted, Resource present) {
-Set<String> named = new HashSet<>(wanted.texts("tables"));
-sources.setupOf(present.name()).ifPresent(setup -> named.addAll(setup.tables()));
-ObjectNode members = present.members().deepCopy();
-members.set("tables", Member.array(present.texts("tables").stream().filter(named::contains).toList()));
-return new Resource(present.kind(), present.key(), members, present.secrets(), present.named());
-}
+    /** A file need not name the tables that the publication has gained in another way. */
+    @Override
+    public Resource comparedWith(Resource wanted, Resource present) {
+        Set<String> named = new HashSet<>(wanted.texts("tables"));
+        sources.setupOf(present.name()).ifPresent(setup -> named.addAll(setup.tables()));
+        ObjectNode members = present.members().deepCopy();
+        members.set(
+                "tables",
+                Member.array(
+                        present.texts("tables").stream().filter(named::contains).toList()));
+        return new Resource(present.kind(), present.key(), members, present.secrets(), present.named());
+    }
 
     @Override
     public void check(Change change, Checks checks) {
@@ -203,7 +219,9 @@ return new Resource(present.kind(), present.key(), members, present.secrets(), p
     /** Only a source whose slot the file names may adopt a slot that exists, and only a form of bigint that it names is a choice. */
     private static NewSource described(Resource source) {
         ObjectNode members = source.members().deepCopy();
-        Stream.of("slot", AddedSourceSettings.BIGINT.name()).filter(name -> !source.named().contains(name)).forEach(members::remove);
+        Stream.of("slot", AddedSourceSettings.BIGINT.name())
+                .filter(name -> !source.named().contains(name))
+                .forEach(members::remove);
         return RecordReader.readPart(SourceRequests.Connection.class, members)
                 .toSource(GroupNames.checked(source.name(), "source"));
     }

@@ -68,7 +68,8 @@ record EventApi(
             @As(GroupNames.OfStream.class) String stream,
 
             @JsonUnwrapped StartMembers from,
-@Doc("Another name for `at`. By default the first event is the oldest, or the newest with `order=desc`.")
+
+            @Doc("Another name for `at`. By default the first event is the oldest, or the newest with `order=desc`.")
             @As(Codecs.Offset.class)
             Optional<Long> offset,
 
@@ -93,8 +94,9 @@ record EventApi(
 
         Optional<StartPosition> start() {
             if (order.equals("desc") && from.after().isPresent()) {
-throw HttpFailure.invalid("expected 'at' with order=desc, because 'after' leads to newer events"); }
-return from.or(new StartPositions.Position(Optional.empty(), Optional.empty(), offset, time, lsn).given());
+                throw HttpFailure.invalid("expected 'at' with order=desc, because 'after' leads to newer events");
+            }
+            return from.or(new StartPositions.Position(Optional.empty(), Optional.empty(), offset, time, lsn).given());
         }
 
         long untilNanos() {
@@ -113,7 +115,8 @@ return from.or(new StartPositions.Position(Optional.empty(), Optional.empty(), o
             @Doc(EVENT) String event,
 
             @JsonUnwrapped StartMembers from,
-@Doc("Another name for `at`.") @As(Codecs.Offset.class)
+
+            @Doc("Another name for `at`.") @As(Codecs.Offset.class)
             Optional<Long> offset,
 
             @Default("100") @As(Codecs.Limit.class) int limit,
@@ -183,7 +186,10 @@ return from.or(new StartPositions.Position(Optional.empty(), Optional.empty(), o
         }
         boolean isSearch = exchange.request().hasQueryBeside("at", "after", "offset", "limit", "wait", "transform");
         StartPosition start = query.start().orElseGet(StartPosition.Earliest::new);
-return end.refuseOtherBranches(query.stream(), start instanceof StartPosition.AtOffset at ? at.offset() : 0, exchange.executor())
+        return end.refuseOtherBranches(
+                        query.stream(),
+                        start instanceof StartPosition.AtOffset at ? at.offset() : 0,
+                        exchange.executor())
                 .thenCompose(reached -> isSearch ? oldestFirst(exchange, query, start) : read(exchange, query, start));
     }
 
@@ -201,7 +207,9 @@ return end.refuseOtherBranches(query.stream(), start instanceof StartPosition.At
     }
 
     private long offsetOf(StartPosition start, String stream) {
-if (start instanceof StartPosition.AtOffset at) { return at.offset(); }
+        if (start instanceof StartPosition.AtOffset at) {
+            return at.offset();
+        }
         try (MachineView view = state.openView()) {
             StreamState found = Streams.named(stream, state, view);
             return found.shown(start.resolve(found.earliest(), found.end()));
@@ -275,9 +283,11 @@ if (start instanceof StartPosition.AtOffset at) { return at.offset(); }
     private CompletableFuture<Reply<TransactionPage>> transaction(Exchange exchange, TransactionQuery query) {
         EventSearch.Wanted wanted =
                 wanted(selector(exchange, Optional.empty(), query.transform()), query.limit(), query.preview());
-        Optional<StartPosition> start = query.from().or(query.offset().<StartPosition>map(StartPosition.AtOffset::new).stream().toList());
-return readers.search(timeOver -> {
-long offset = start.map(given -> offsetOf(given, query.stream())).orElse(0L);
+        Optional<StartPosition> start = query.from()
+                .or(query.offset().<StartPosition>map(StartPosition.AtOffset::new).stream()
+                        .toList());
+        return readers.search(timeOver -> {
+            long offset = start.map(given -> offsetOf(given, query.stream())).orElse(0L);
             var found = search.transaction(query.stream(), query.event(), offset, wanted, timeOver);
             Scan scan = Scan.of(found.page().scanned());
             return Reply.ok(new TransactionPage(

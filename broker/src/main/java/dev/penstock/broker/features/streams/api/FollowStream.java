@@ -1,6 +1,5 @@
 package dev.penstock.broker.features.streams.api;
 
-import dev.penstock.storage.model.StartPosition;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.penstock.broker.base.ports.AppliedState;
@@ -24,6 +23,7 @@ import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.storage.codec.Digests;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -56,7 +56,9 @@ public final class FollowStream {
             @As(GroupNames.OfStream.class) String stream,
 
             @JsonUnwrapped StartMembers start,
-@Doc("The name that Durable Streams has for `after`. The default `-1` is the start of the stream, and `now` is its end.")
+
+            @Doc(
+                    "The name that Durable Streams has for `after`. The default `-1` is the start of the stream, and `now` is its end.")
             Optional<String> offset,
 
             @Doc("With `sse` and `ndjson` the response does not end. With `long-poll` it waits for the first event.")
@@ -148,9 +150,16 @@ public final class FollowStream {
         TransformMembers.requireLevel(state, reader.transforms().asked());
         EventSelector selector = selector(reader);
         // A browser that comes again has its old URL, and this field; other clients send it without a value at first.
-        StartPosition start = request.headers().first("Last-Event-ID").filter(id -> !id.isEmpty()).map(StreamPositions::parse)
-.or(() -> query.start().or(query.offset().map(StreamPositions::parse).stream().toList())).orElseGet(StartPosition.Earliest::new);
-CompletableFuture<Void> isThere = start instanceof StartPosition.AtOffset at ? end.reaches(stream, at.offset(), exchange.executor()) : CompletableFuture.completedFuture(null);
+        StartPosition start = request.headers()
+                .first("Last-Event-ID")
+                .filter(id -> !id.isEmpty())
+                .map(StreamPositions::parse)
+                .or(() -> query.start()
+                        .or(query.offset().map(StreamPositions::parse).stream().toList()))
+                .orElseGet(StartPosition.Earliest::new);
+        CompletableFuture<Void> isThere = start instanceof StartPosition.AtOffset at
+                ? end.reaches(stream, at.offset(), exchange.executor())
+                : CompletableFuture.completedFuture(null);
         return isThere.thenCompose(yes -> firstPage(
                         exchange, reader, selector, start, query.maxWait().orElse(HEARTBEAT)))
                 .thenApply(page -> framing.isEndless()
@@ -232,7 +241,10 @@ CompletableFuture<Void> isThere = start instanceof StartPosition.AtOffset at ? e
         }
     }
 
-    private Page readFrom(String stream, StartPosition start, EventSelector selector) { if (start instanceof StartPosition.AtOffset at) { return read(stream, at.offset(), selector); }
+    private Page readFrom(String stream, StartPosition start, EventSelector selector) {
+        if (start instanceof StartPosition.AtOffset at) {
+            return read(stream, at.offset(), selector);
+        }
         StreamState found;
         try (MachineView view = state.openView()) {
             found = Streams.named(stream, state, view);

@@ -31,8 +31,8 @@ public final class StartPositions implements Codec<StartPosition> {
 
     /** A position in a stream, which exactly one of the members gives. */
     record Position(
-@Safe @As(Codecs.Offset.class) Optional<Long> at,
-@Safe @As(Codecs.Offset.class) Optional<Long> after,
+            @Safe @As(Codecs.Offset.class) Optional<Long> at,
+            @Safe @As(Codecs.Offset.class) Optional<Long> after,
             @Safe @As(Codecs.Offset.class) Optional<Long> offset,
 
             @Safe @Doc("Stands for the first event that was committed at this time or later.")
@@ -44,11 +44,11 @@ public final class StartPositions implements Codec<StartPosition> {
         List<StartPosition> given() {
             List<StartPosition> given = new ArrayList<>();
             at.map(StartPosition.AtOffset::new).ifPresent(given::add);
-after.map(StreamPositions::after).ifPresent(given::add);
-offset.map(StartPosition.AtOffset::new).ifPresent(given::add);
-time.ifPresent(from -> given.add(new StartPosition.AtTime(micros(from), StartPosition.UNRESOLVED)));
-lsn.ifPresent(from -> given.add(new StartPosition.AtLsn(from, StartPosition.UNRESOLVED)));
-return given;
+            after.map(StreamPositions::after).ifPresent(given::add);
+            offset.map(StartPosition.AtOffset::new).ifPresent(given::add);
+            time.ifPresent(from -> given.add(new StartPosition.AtTime(micros(from), StartPosition.UNRESOLVED)));
+            lsn.ifPresent(from -> given.add(new StartPosition.AtLsn(from, StartPosition.UNRESOLVED)));
+            return given;
         }
     }
 
@@ -57,23 +57,25 @@ return given;
     public ObjectNode schema(Schemas schemas) {
         ObjectNode members = schemas.object(Position.class).withObjectProperty("properties");
         for (String name : List.of("at", "after", "offset")) {
-members.set(name, schemas.safe(schemas.textOr("integer", "StartOffset", "An offset, padded or not."))); }
+            members.set(name, schemas.safe(schemas.textOr("integer", "StartOffset", "An offset, padded or not.")));
+        }
         List<ObjectNode> forms = new ArrayList<>(List.of(Schemas.words(List.of("earliest", "latest"))));
-        members.forEachEntry((name, member) ->
-                forms.add(schemas.named(schemaName(name), () -> {
-                    ObjectNode form = Schemas.type("object").put("additionalProperties", false);
-                    form.putObject("properties").set(name, member);
-                    form.putArray("required").add(name);
-                    return form;
-                })));
+        members.forEachEntry((name, member) -> forms.add(schemas.named(schemaName(name), () -> {
+            ObjectNode form = Schemas.type("object").put("additionalProperties", false);
+            form.putObject("properties").set(name, member);
+            form.putArray("required").add(name);
+            return form;
+        })));
         return schemas.named("Start", () -> Schemas.anyOf(forms));
     }
 
     private static String schemaName(String member) {
-return (List.of("at", "after").contains(member) ? "Start" : "StartAt") + Character.toUpperCase(member.charAt(0)) + member.substring(1);
-}
+        return (List.of("at", "after").contains(member) ? "Start" : "StartAt")
+                + Character.toUpperCase(member.charAt(0))
+                + member.substring(1);
+    }
 
-@Override
+    @Override
     public void write(StartPosition start, JsonGenerator out) throws IOException {
         Object json = start instanceof StartPosition.Earliest ? "earliest" : "latest";
         if (start instanceof StartPosition.AtOffset at) {

@@ -1,9 +1,9 @@
 package dev.penstock.broker.features.streams.api;
 
-import dev.penstock.storage.model.StartPosition;
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.engine.events.Offsets;
 import dev.penstock.broker.http.OffsetInput;
+import dev.penstock.storage.model.StartPosition;
 
 /** Positions in a followed stream, as Durable Streams has them: the offset of the last event that a client has. Thread-safe. */
 final class StreamPositions {
@@ -37,16 +37,16 @@ final class StreamPositions {
     }
 
     /** Returns where a client with this position continues. */
-static StartPosition parse(String position) {
-return switch (position) {
-case BEGINNING -> new StartPosition.Earliest();
-case END -> new StartPosition.Latest();
-case BEFORE_FIRST -> new StartPosition.AtOffset(0);
-default -> after(OffsetInput.parse(position));
-};
-}
+    static StartPosition parse(String position) {
+        return switch (position) {
+            case BEGINNING -> new StartPosition.Earliest();
+            case END -> new StartPosition.Latest();
+            case BEFORE_FIRST -> new StartPosition.AtOffset(0);
+            default -> after(OffsetInput.parse(position));
+        };
+    }
 
-static StartPosition after(long offset) {
-return new StartPosition.AtOffset(Math.min(offset, Long.MAX_VALUE - 1) + 1);
-}
+    static StartPosition after(long offset) {
+        return new StartPosition.AtOffset(Math.min(offset, Long.MAX_VALUE - 1) + 1);
+    }
 }

@@ -235,9 +235,9 @@ final class Queues {
         groupCache.forget(queue.group().name());
     }
 
-    
     String url(Exchange exchange, String queueName) {
-        return settings.address().forClientOf(new PublicAddress(exchange.request()).endpoint()) + "/" + settings.account() + "/" + queueName;
+        return settings.address().forClientOf(new PublicAddress(exchange.request()).endpoint()) + "/"
+                + settings.account() + "/" + queueName;
     }
 
     String arn(String queueName) {
