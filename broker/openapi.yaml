@@ -1346,9 +1346,21 @@ paths:
           type: string
           pattern: "^[A-Za-z0-9_-]{1,75}$"
         required: true
+      - name: at
+        in: query
+        description: "Begins with the event at this offset. `earliest` is the oldest event, and `latest` the end of the stream."
+        schema:
+          type: string
+        required: false
+      - name: after
+        in: query
+        description: "Begins with the event after this offset, which is that of the last event that you have."
+        schema:
+          type: string
+        required: false
       - name: offset
         in: query
-        description: "Reads the events after this offset. The default `-1` is the start of the stream, and `now` is its end."
+        description: "The name that Durable Streams has for `after`. The default `-1` is the start of the stream, and `now` is its end."
         schema:
           type: string
         required: false
@@ -1599,7 +1611,7 @@ paths:
       - streams
       summary: "Read or search events, in either direction."
       description: |-
-        A request with a parameter other than `offset`,
+        A request with a parameter other than `at`, `after`, `offset`,
         `limit`, `wait` and `transform` is a search: it stops after about half a second, and `scan` says
         what it has covered. Messages to a queue are left out unless the key may receive from it.
       security:
@@ -1612,9 +1624,21 @@ paths:
           type: string
           pattern: "^[A-Za-z0-9_-]{1,75}$"
         required: true
+      - name: at
+        in: query
+        description: "Begins with the event at this offset. `earliest` is the oldest event, and `latest` the end of the stream."
+        schema:
+          type: string
+        required: false
+      - name: after
+        in: query
+        description: "Begins with the event after this offset, which is that of the last event that you have."
+        schema:
+          type: string
+        required: false
       - name: offset
         in: query
-        description: "The first event. By default it is the oldest, or the newest with `order=desc`."
+        description: "Another name for `at`. By default the first event is the oldest, or the newest with `order=desc`."
         schema:
           type: string
         required: false
@@ -1785,9 +1809,21 @@ paths:
         schema:
           type: string
         required: true
+      - name: at
+        in: query
+        description: "Begins with the event at this offset. `earliest` is the oldest event, and `latest` the end of the stream."
+        schema:
+          type: string
+        required: false
+      - name: after
+        in: query
+        description: "Begins with the event after this offset, which is that of the last event that you have."
+        schema:
+          type: string
+        required: false
       - name: offset
         in: query
-        description: The member `next` of the previous response.
+        description: Another name for `at`.
         schema:
           type: string
         required: false
@@ -6785,7 +6821,7 @@ components:
           items:
             type: string
           maxItems: 1000
-          description: "The tables that are to be published, each as `schema.table`."
+          description: "The tables that are to be published, each as `schema.table` or as a pattern such as `public.*`."
         numeric:
           type: string
           enum:
@@ -7611,7 +7647,7 @@ components:
           items:
             type: string
           maxItems: 1000
-          description: "The tables that are to be published, each as `schema.table`."
+          description: "The tables that are to be published, each as `schema.table` or as a pattern such as `public.*`."
         numeric:
           type: string
           enum:
@@ -8512,7 +8548,7 @@ components:
           - string
           - "null"
           pattern: "^[0-9]{16,19}$"
-          description: "The next `offset`. It is null only with `order=desc`, at the oldest event."
+          description: "The `at` of the next request. It is null only with `order=desc`, at the oldest event."
         scan:
           $ref: "#/components/schemas/Scan"
       required:
@@ -8665,7 +8701,7 @@ components:
           items:
             type: string
           maxItems: 1000
-          description: "The tables that are to be published, each as `schema.table`."
+          description: "The tables that are to be published, each as `schema.table` or as a pattern such as `public.*`."
         numeric:
           type: string
           enum:
@@ -11186,6 +11222,9 @@ components:
           type: array
           items:
             type: string
+        client_url:
+          type: string
+          description: "The address that leads clients to any working node, if the cluster has one."
       required:
       - id
       - scopes
@@ -12891,6 +12930,8 @@ components:
     Start:
       anyOf:
       - anyOf:
+        - $ref: "#/components/schemas/StartAt"
+        - $ref: "#/components/schemas/StartAfter"
         - $ref: "#/components/schemas/StartAtOffset"
         - $ref: "#/components/schemas/StartAtTime"
         - $ref: "#/components/schemas/StartAtLsn"
@@ -12908,6 +12949,22 @@ components:
         enum: []
       - type: boolean
         enum: []
+    StartAfter:
+      type: object
+      additionalProperties: false
+      properties:
+        after:
+          $ref: "#/components/schemas/StartOffset"
+      required:
+      - after
+    StartAt:
+      type: object
+      additionalProperties: false
+      properties:
+        at:
+          $ref: "#/components/schemas/StartOffset"
+      required:
+      - at
     StartAtLsn:
       type: object
       additionalProperties: false
@@ -13868,7 +13925,7 @@ components:
           items:
             type: string
           maxItems: 1000
-          description: "The tables that are to be published, each as `schema.table`."
+          description: "The tables that are to be published, each as `schema.table` or as a pattern such as `public.*`."
         numeric:
           type:
           - string
