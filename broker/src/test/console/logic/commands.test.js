@@ -18,7 +18,7 @@ const transform = {exclude: {'public.a': ['secret']}, format: 'row'};
 /** @type {Api.SinkSetting[]} */
 const definitions = Object.entries({database: 'text', password: 'text', tls_ca: 'pem', truncate: 'flag', batch_size: 'integer'})
     .map(([name, kind]) => ({name, kind, description: '', required: false, secret: name === 'password'}));
-const destination = {database: `postgresql://me:${SECRET}@db/copy`, password: SECRET, tls_ca: 'PEM', truncate: true, batch_size: 100};
+const destination = {database: `postgresql://me:${SECRET}@db/copy`, password: SECRET, truncate: true, batch_size: 100};
 const sink = /** @type {Api.Group} */ ({name: 'copy', delivery: 'sink'});
 const tree = {root: 'public.a', columns: ['n'], with: ['b (x, y)']};
 const backfill = /** @type {Api.Backfill} */ ({source: 'crm', id: 1});
@@ -28,14 +28,14 @@ const MOVE_SLOT = 'SELECT pg_replication_slot_advance(\'old\', pg_current_wal_ls
 const EXAMPLES = [
     actions.fixDatabase(database, [MOVE_SLOT], role), actions.checkDatabase(database), actions.listTables(database),
     actions.addSource(database), actions.checkSource('crm'), actions.addTable('crm', 'public.c', role),
-    actions.fixSource('crm', ['ALTER TABLE "public"."b" REPLICA IDENTITY FULL'], role), actions.setFullIdentity('crm', ['public.a'], role),
+    actions.fixSource('crm', ['GRANT SELECT ON "public"."c" TO "me"'], role), actions.setFullIdentity('crm', ['public.a'], role),
     actions.createGroup({...consumer, exclusive_backfill: false, start: 'earliest', visibility_timeout: '1m'}),
     actions.controlSource('crm', 'pause'), actions.startBackfill('crm', 'public.a', 'billing'),
     .../** @type {const} */ (['pause', 'resume', 'cancel']).map((verb) => actions.controlBackfill(backfill, verb)),
     .../** @type {const} */ (['resume', 'accept-gap', 'resync']).map((verb) => actions.controlSource('crm', verb)),
     actions.previewTree('crm', tree), actions.createDocuments('docs', 'crm', tree), actions.updateDocuments('docs', {...tree, with: []}),
     actions.previewDocuments('docs'), actions.rebuildDocuments('docs'), actions.deleteDocuments('docs'),
-    actions.createGroup({name: 'mail', stream: 'crm', delivery: 'pulse'}),
+    actions.createGroup({name: 'mail', stream: 'crm', filter: {tables: filter.tables}, delivery: 'pulse'}),
     actions.updateGroup('billing', {filter, retention: 'hold', max_deliveries: 0}), actions.updateGroup('billing', {filter: {}}),
     actions.seek('billing', {lsn: '0/16B3748'}), actions.seek('billing', {time: '2026-11-21T10:00:00.000Z'}),
     actions.seek('billing', {at: '0'}), actions.discard('billing', '7000'), actions.acceptLoss('billing'),
@@ -57,7 +57,7 @@ const EXAMPLES = [
     actions.testSink('copy'), actions.acceptSinkGap('copy'),
     actions.verifySink('copy', true), actions.verifySink('copy', false), actions.cancelVerification('copy'),
     actions.skipSinkEvent('copy', '0000000000000042', true),
-    actions.updateSink('copy', {password: null, truncate: false}, definitions), actions.controlGroup(sink, 'pause'),
+    actions.updateSink('copy', {password: null, tls_ca: 'PEM', truncate: false}, definitions), actions.controlGroup(sink, 'pause'),
     actions.deleteGroup(sink),
     actions.createKey('app', ['consume:a-*', 'view']), actions.rotateKey('app', '12h'), actions.revokeKey('app'),
     actions.retain('crm', null), actions.retain('crm', {disk_share: 70, time: '7d', bytes: '20GiB', hold_bytes: '50GiB'}),

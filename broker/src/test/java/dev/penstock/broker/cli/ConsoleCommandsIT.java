@@ -31,7 +31,7 @@ class ConsoleCommandsIT {
             + " create table b(id int primary key, a int references a, x text, y text); create table c(id int primary key)";
 
     /** The remedies for trouble that this cluster does not have, with what the node answers. */
-    private static final Map<String, String> REFUSALS = Map.of();
+    private static final Map<String, String> REFUSALS = Map.of("sources accept-gap", "there is no gap to accept", "sources resync", "there is no gap to accept", "groups discard", "has no message at offset");
 
     @Test
     void shouldShowCommandsThatWork(@TempDir Path home) throws Exception {
@@ -61,7 +61,7 @@ class ConsoleCommandsIT {
                         words(line.replace(
                                         "@db/",
                                         "@127.0.0.1:" + cluster.postgres().port() + "/")
-                                .replace("/copy ", "/copy?sslmode=disable ")
+                                
                                 .replace("https://app.example/hook", endpoint.url("/hook"))
                                 .replace("FILE", password.toString())
                                 .replace("tls-ca.pem", authority.toString())));
@@ -91,7 +91,7 @@ class ConsoleCommandsIT {
     /** The slot is older than its publication, so the source can be added only if the first command moves the slot. */
     private static void prepare(TestPostgres postgres) throws SQLException {
         postgres.execute(
-                "create role me login replication in role pg_read_all_data",
+                "create role me login replication ",
                 "create role owner login superuser",
                 "create database shop",
                 "create database copy owner me");
@@ -100,7 +100,7 @@ class ConsoleCommandsIT {
                 "shop",
                 TABLES,
                 "select pg_create_logical_replication_slot('old', 'pgoutput')",
-                "insert into a values (1, 2, 3)",
+                "insert into a values (1, 2, 3)", "grant select on a, b to me",
                 "create publication own for table a, b");
     }
 

@@ -54,8 +54,8 @@ class PenstockCommandTest {
                                 CliRun.of(home, name, "--help").out())
                         .as("alone as among all")
                         .isEqualTo(command.getUsageMessage()));
-        assertThat(CliRun.of(home, "groups", "seek", "--help").out())
-                .startsWith("Usage: penstock groups seek --to POSITION [OPTIONS] GROUP\n");
+        assertThat(CliRun.of(home, "keys", "create", "--help").out())
+                .startsWith("Usage: penstock keys create --scope SCOPE [OPTIONS] [ID]\n");
         assertThat(CliRun.of(home, "tail", "--help").out()).startsWith("Usage: penstock tail [OPTIONS] [STREAM]\n");
     }
 

@@ -99,7 +99,7 @@ class ConfigLoaderTest {
     void shouldListTheKeysWhereNoneIsNear() {
         assertThat(SettingsFile.problems(directory, SettingsFile.MINIMAL + "http: { xyzzy: 1 }\n"))
                 .containsExactly(
-                        "5 http.xyzzy: unknown key; expected one of advertise, bind, cors_origins, insecure, tls, trusted_proxies");
+                        "5 http.xyzzy: unknown key; expected one of advertise, bind, client_url, cors_origins, insecure, tls, trusted_proxies");
     }
 
     @Test
