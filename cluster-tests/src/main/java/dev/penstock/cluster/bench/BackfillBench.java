@@ -86,8 +86,8 @@ public final class BackfillBench implements Benchmark {
             report.put("rows_read_again", again);
             long events = rig.logEnd() - from;
             report.put("log_events", events);
-            // A few rows more are read where they become longer.
-            report.target(met && again < 2 * chunk && events == options.rows() + arrivals.size());
+            // Three chunks are in flight, and a few rows more are read where they become longer.
+            report.target(met && again < 4 * chunk && events == options.rows() + arrivals.size());
             return report;
         }
     }

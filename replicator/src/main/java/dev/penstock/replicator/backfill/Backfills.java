@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Backfills of one connection's stream: existing rows, appended so that the last event of every row is its latest state.
- * Works on one chunk per table at a time, the tables in turn:
+ * Takes the tables in turn, and for each chunk:
  *
  * <ol>
  *   <li>records from now on which rows of the table the stream changes, and in which transaction
@@ -53,8 +53,8 @@ import org.slf4j.LoggerFactory;
  * <p>The snapshot decides whether a change precedes a row, never LSNs: with synchronous replication a commit is sent before
  * other sessions see it. Rows and cursor are appended atomically, so that the next leader continues from there.
  *
- * <p>The first chunks of several tables run at the same time, each with a message of its own: small tables would otherwise
- * spend their time waiting.
+ * <p>Several chunks run at the same time, each with a snapshot and a message of its own. The next chunk of a table is read while this one waits
+ * for its message and for the log, and is dropped unless this one is stored whole.
  *
  * <p>The replicator's thread calls; another one reads the rows.
  */
@@ -78,11 +78,11 @@ public final class Backfills implements AutoCloseable {
     /** Time after which a missing message is sent again, with rows read again. */
     private static final long LOST_NANOS = TimeUnit.SECONDS.toNanos(120);
 
-    /**
-     * Limit of chunks under way. Later chunks run one at a time: the rows and changes of large tables must not fill the
-     * memory.
-     */
+    /** Limit of chunks under way. */
     private static final int MOST_WORKS = 6;
+
+    /** Limit of those that are not the first of their table: the rows and changes of large tables must not fill the memory. */
+    private static final int MOST_LATER_WORKS = 3;
 
     private static final String BEHIND = "waits for the source to read the changes before it: the source is behind";
 
@@ -197,11 +197,14 @@ public final class Backfills implements AutoCloseable {
             again(now, nowNanos, RETRY_NANOS);
             return;
         }
-        if (!isStillWanted(now)) {
-            end(now, nowNanos);
+        List<ChangeEvent> fresh = evaluated.latest();
+        if (!isNext(now, !fresh.isEmpty())) {
+            again(now, nowNanos, 0);
             return;
         }
-        List<ChangeEvent> fresh = evaluated.latest();
+        if (evaluated.count() < rows.events().size()) {
+            dropChunksAfter(now);
+        }
         ReplicatedLog.Chunk chunk = now.chunk(rows.first(evaluated.count()));
         if (fresh.isEmpty()) {
             now.stored = log.advance(chunk);
@@ -226,14 +229,28 @@ public final class Backfills implements AutoCloseable {
             batches.continueAfter(built.header().last());
             pendingAppends.add(built, outcome);
             now.stored = outcome;
+            now.isAppended = true;
         }
         Outcomes.wake(now.stored, wake);
     }
 
-    private boolean isStillWanted(ChunkWork of) {
-        return log.backfill(of.of.id())
-                .filter(one -> one.phase() == Phase.RUNNING && one.chunks() == of.of.chunks())
+    /** Returns whether the chunk continues a running backfill: where the log has it, or as a batch after the batch of the chunk before. */
+    private boolean isNext(ChunkWork now, boolean hasBatch) {
+        boolean followsBatch = hasBatch
+                && works.stream()
+                        .anyMatch(work -> work.isAppended
+                                && work.next.filter(now::beginsAt).isPresent());
+        return log.backfill(now.of.id())
+                .filter(one -> one.phase() == Phase.RUNNING && (followsBatch || now.beginsAt(one)))
                 .isPresent();
+    }
+
+    private void dropChunksAfter(ChunkWork now) {
+        works.removeIf(
+                work -> work.of.id() == now.of.id() && work.of.chunks() > now.of.chunks() && work.stored == null);
+        works.stream()
+                .filter(work -> work.of.id() == now.of.id() && work.of.chunks() >= now.of.chunks())
+                .forEach(work -> work.next = Optional.empty());
     }
 
     // ---- chunks ----
@@ -241,7 +258,9 @@ public final class Backfills implements AutoCloseable {
     /** Continues as far as possible without waiting. */
     public void step(long nowNanos) {
         for (ChunkWork work : List.copyOf(works)) {
-            advance(work, nowNanos);
+            if (works.contains(work)) {
+                advance(work, nowNanos);
+            }
         }
         // Starts several at once: a look at the backfills costs as much as a small chunk.
         if (works.size() <= MOST_WORKS / 2 && nowNanos - notBeforeNanos >= 0) {
@@ -284,7 +303,8 @@ public final class Backfills implements AutoCloseable {
             closeReader();
         }
         while (works.size() < MOST_WORKS) {
-            List<BackfillState> free = running.stream().filter(this::isFree).toList();
+            List<BackfillState> free =
+                    running.stream().flatMap(one -> nextChunk(one).stream()).toList();
             Optional<BackfillState> next = turns.next(free, nowNanos);
             if (next.isEmpty()) {
                 // Limits the wait: another backfill may be started at any time.
@@ -303,8 +323,14 @@ public final class Backfills implements AutoCloseable {
                         .isPresent();
     }
 
-    private boolean isFree(BackfillState one) {
-        return works.stream().noneMatch(work -> work.of.id() == one.id() || (one.chunks() > 0 && work.isLater()));
+    /** Returns where a further chunk of the backfill may begin now. */
+    private Optional<BackfillState> nextChunk(BackfillState stored) {
+        Optional<BackfillState> next = Optional.of(stored);
+        for (ChunkWork work : works) {
+            next = work.of.id() == stored.id() ? work.next : next;
+        }
+        return next.filter(one ->
+                one.chunks() == 0 || works.stream().filter(ChunkWork::isLater).count() < MOST_LATER_WORKS);
     }
 
     private void begin(BackfillState of, long nowNanos) {
@@ -368,12 +394,21 @@ public final class Backfills implements AutoCloseable {
         }
         waits.end(now.of.id());
         adapt(now.of, rows);
+        if (rows.events().isEmpty() && !isNext(now, false)) {
+            // Without a batch it must wait until the chunk before it is stored.
+            if (works.stream().noneMatch(work -> work.next.filter(now::beginsAt).isPresent())) {
+                again(now, nowNanos, 0);
+            }
+            return;
+        }
         if (rows.events().isEmpty()) {
             now.stored = log.advance(now.chunk(rows));
             Outcomes.wake(now.stored, wake);
             return;
         }
         now.marked = onReader(reader -> reader.mark(now.request, rows.of().shape(), now.marker()));
+        now.continueAfter(rows);
+        beginSoon(nowNanos);
     }
 
     /**
@@ -469,12 +504,17 @@ public final class Backfills implements AutoCloseable {
     }
 
     private void again(ChunkWork now, long nowNanos, long afterNanos) {
+        dropChunksAfter(now);
         turns.later(now.of, nowNanos + afterNanos);
         end(now, nowNanos);
     }
 
     private void end(ChunkWork now, long nowNanos) {
         works.remove(now);
+        beginSoon(nowNanos);
+    }
+
+    private void beginSoon(long nowNanos) {
         notBeforeNanos = faultUntilNanos - nowNanos > 0 ? faultUntilNanos : nowNanos;
     }
 

@@ -8,6 +8,7 @@ import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.replicator.render.NumberForms;
 import dev.penstock.storage.model.BackfillState;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +36,12 @@ final class ChunkWork {
     @Nullable
     CompletableFuture<?> stored;
 
+    /** Where the next chunk begins, once that is known and the next one may be read before this one is stored. */
+    Optional<BackfillState> next = Optional.empty();
+
+    /** Whether its rows are proposed as a batch. The log refuses any later batch unless it has stored that one. */
+    boolean isAppended;
+
     ChunkWork(BackfillState of, RowReader.Request request, DeliveredXids before, long begunNanos) {
         this.of = of;
         this.request = request;
@@ -51,6 +58,17 @@ final class ChunkWork {
     /** True for chunks behind the first one: the table may be large, and so may its recorded changes. */
     boolean isLater() {
         return of.chunks() > 0;
+    }
+
+    /** Lets the next chunk begin after these rows, unless the backfill has a rate or may be that of a table without a key. */
+    void continueAfter(ReadRows read) {
+        if (!read.complete() && of.rowsPerSecond() == 0 && keyless.isEmpty()) {
+            next = Optional.of(of.afterChunk(chunk(read).cursor()));
+        }
+    }
+
+    boolean beginsAt(BackfillState state) {
+        return state.id() == of.id() && state.chunks() == of.chunks() && Arrays.equals(state.cursor(), of.cursor());
     }
 
     /** Reads the rows, on the reading thread. */

@@ -199,4 +199,24 @@ public record BackfillState(
     public int hashCode() {
         return 31 * streamId + Long.hashCode(id);
     }
+
+    /** Returns the state with the position that it has after one more chunk. */
+    public BackfillState afterChunk(byte[] nextCursor) {
+        return new BackfillState(
+                streamId,
+                id,
+                schema,
+                table,
+                where,
+                rowsPerSecond,
+                phase,
+                chunks + 1,
+                nextCursor,
+                rows,
+                estimate,
+                startedWallMillis,
+                changedWallMillis,
+                reason,
+                groupId);
+    }
 }
