@@ -188,7 +188,7 @@ final class AcknowledgeHandler {
                 if (message == null || (acknowledged & bit) != 0) {
                     continue;
                 }
-                if (isLeaseOf(group, message, lease)) {
+                if (mayAcknowledge(entry, group, message, lease)) {
                     acknowledged |= bit;
                     results[i] = ItemResult.OK;
                 } else {
@@ -202,9 +202,7 @@ final class AcknowledgeHandler {
     }
 
     private ItemResult ackOne(ApplyContext entry, Group group, Stored row, LeaseRef lease) {
-        boolean good =
-                group.ordered() ? isRunningLease(entry, row.message(), lease) : isLeaseOf(group, row.message(), lease);
-        if (!good) {
+        if (!mayAcknowledge(entry, group, row.message(), lease)) {
             return ItemResult.LEASE_LOST;
         }
         messages.settle(entry, group, row);
@@ -258,6 +256,10 @@ final class AcknowledgeHandler {
         }
         messages.releaseUncounted(entry, group, row);
         return ItemResult.OK;
+    }
+
+    private static boolean mayAcknowledge(ApplyContext entry, Group group, UnsettledMessage message, LeaseRef lease) {
+        return group.ordered() ? isRunningLease(entry, message, lease) : isLeaseOf(group, message, lease);
     }
 
     private static boolean mayRelease(ApplyContext entry, Group group, UnsettledMessage message, LeaseRef lease) {

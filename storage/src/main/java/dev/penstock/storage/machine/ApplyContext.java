@@ -2,6 +2,8 @@ package dev.penstock.storage.machine;
 
 import dev.penstock.storage.command.CommandBatch;
 import dev.penstock.storage.kv.Transaction;
+import dev.penstock.storage.model.KeyOrder;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -54,5 +56,23 @@ final class ApplyContext {
     long after(long delayMillis) {
         long due = clockMillis + delayMillis;
         return due < clockMillis ? Long.MAX_VALUE - 1 : due;
+    }
+
+    /**
+     * Reports the keys of a settled message: events behind them may be deliverable now; and its subject if that has no
+     * other message.
+     */
+    void noteFreed(Group group, KeyOrder order) {
+        freedGroups.add(group.id);
+        Set<Long> freed = freedKeys.computeIfAbsent(group.id, id -> new TreeSet<>());
+        if (order.key() != 0) {
+            freed.add(order.key());
+        }
+        if (order.oldKey() != 0) {
+            freed.add(order.oldKey());
+        }
+        if (group.keyCounts().ofSubject(order.subject()) == 0) {
+            freed.add(order.subject());
+        }
     }
 }

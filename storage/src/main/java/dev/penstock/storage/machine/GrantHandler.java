@@ -252,10 +252,12 @@ final class GrantHandler {
 
     /** True if the fresh messages are stored as ranges. A single one has nothing to share. */
     private boolean usesRanges(Group group, Command.Grant c) {
-        return state.counters().featureLevel() >= LeasedRange.FEATURE_LEVEL
-                && !group.ordered()
-                && c.visibilityMillis() > 0
-                && c.fresh().length > 1;
+        int level = state.counters().featureLevel();
+        boolean allowed = group.ordered()
+                ? level >= LeasedRange.ORDERED_FEATURE_LEVEL
+                        && group.leased + messages(c) <= LeasedRange.MAX_ORDERED_LEASES
+                : level >= LeasedRange.FEATURE_LEVEL;
+        return allowed && c.visibilityMillis() > 0 && c.fresh().length > 1;
     }
 
     private Reply handOut(ApplyContext entry, Group group, Command.Grant c, List<Stored> retries) {
@@ -297,7 +299,7 @@ final class GrantHandler {
                         1,
                         entry.wallMillis,
                         out.get(i).order());
-                if (!inRanges) {
+                if (!inRanges || offset < c.previousReadPosition()) {
                     messages.insert(entry, group, message);
                 }
             }
@@ -306,7 +308,7 @@ final class GrantHandler {
             firstDelivered[i] = UnsettledMessages.firstDeliveredWallMillis(message);
         }
         if (inRanges) {
-            ranges.lease(entry, group, c.fresh(), firstOrdinal + Arrays.binarySearch(offsets, c.fresh()[0]), deadline);
+            ranges.lease(entry, group, c, firstOrdinal + Arrays.binarySearch(offsets, c.fresh()[0]), deadline);
         }
         delay(entry, group, c.delays());
         c.keys().blocks().forEach(block -> messages.block(entry, group, block));

@@ -71,7 +71,7 @@ final class Group {
     }
 
     boolean mayHaveRanges() {
-        return leased > 0 && !ordered();
+        return leased > 0;
     }
 
     KeyCounts keyCounts() {

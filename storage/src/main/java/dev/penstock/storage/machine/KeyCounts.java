@@ -5,14 +5,18 @@ import dev.penstock.storage.kv.Cursor;
 import dev.penstock.storage.kv.KeyReader;
 import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.UnsettledMessage;
+import dev.penstock.storage.table.LeasedRangeTable;
 import dev.penstock.storage.table.UnsettledTable;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Counts of unsettled messages in an ordered group. Exact by subject: a barrier waits until its subject has none. By
  * key in some thousand classes of hashes: a count of 0 saves a read of the key table that would find nothing, so it
- * cannot change a decision. Derived from the rows. Apply thread only.
+ * cannot change a decision. Messages in leased ranges are not in that table, so their keys are here.
+ * Derived from the rows. Apply thread only.
  */
 final class KeyCounts {
 
@@ -24,6 +28,15 @@ final class KeyCounts {
 
     private final Map<Long, Integer> bySubject = new TreeMap<>();
 
+    private final NavigableSet<KeyAt> inRanges = new TreeSet<>();
+
+    private record KeyAt(long key, long offset) implements Comparable<KeyAt> {
+        @Override
+        public int compareTo(KeyAt other) {
+            return key != other.key ? Long.compare(key, other.key) : Long.compare(offset, other.offset);
+        }
+    }
+
     static KeyCounts load(KeyReader reader, int groupId, long generation) {
         KeyCounts loaded = new KeyCounts();
         try (Cursor cursor = reader.cursor(ColumnFamily.STATE, UnsettledTable.range(groupId, generation, 0))) {
@@ -31,6 +44,7 @@ final class KeyCounts {
                 loaded.add(UnsettledTable.at(cursor).message());
             }
         }
+        LeasedRangeTable.messages(reader, groupId, generation, 0).forEach(loaded::addInRange);
         return loaded;
     }
 
@@ -42,6 +56,27 @@ final class KeyCounts {
         change(message.order(), -1);
     }
 
+    void addInRange(UnsettledMessage message) {
+        for (long key : message.order().keys()) {
+            inRanges.add(new KeyAt(key, message.offset()));
+        }
+        changeSubject(message.order(), 1);
+    }
+
+    void removeFromRange(UnsettledMessage message) {
+        for (long key : message.order().keys()) {
+            inRanges.remove(new KeyAt(key, message.offset()));
+        }
+        changeSubject(message.order(), -1);
+    }
+
+    /** Returns whether a leased range has a message of the key below the offset. */
+    boolean isInRangeBelow(long keyHash, long offset) {
+        KeyAt before = inRanges.lower(new KeyAt(keyHash, offset));
+        return before != null && before.key == keyHash;
+    }
+
+    /** Returns false if the key table certainly lacks the key. */
     boolean mayContain(long keyHash) {
         return counts.length > 0 && counts[classOf(keyHash)] != 0;
     }
@@ -57,6 +92,10 @@ final class KeyCounts {
         if (order.hasOldKey()) {
             change(order.oldKey(), by);
         }
+        changeSubject(order, by);
+    }
+
+    private void changeSubject(KeyOrder order, int by) {
         if (order.subject() != 0) {
             bySubject.merge(order.subject(), by, (a, b) -> a + b == 0 ? null : a + b);
         }

@@ -86,7 +86,8 @@ final class KeyOrderCheck {
         TreeMap<Long, Long> lastByKey = new TreeMap<>();
         TreeMap<Long, Long> lastRedrivenByKey = new TreeMap<>();
         Map<Long, Integer> ofSubject = new TreeMap<>();
-        for (Map.Entry<Long, KeyOrder> out : goingOut().entrySet()) {
+        Map<Long, KeyOrder> all = goingOut();
+        for (Map.Entry<Long, KeyOrder> out : all.entrySet()) {
             KeyOrder order = out.getValue();
             if (!isPassed(order, out.getKey())) {
                 return out.getKey();
@@ -100,7 +101,7 @@ final class KeyOrderCheck {
             }
             ofSubject.merge(order.subject(), 1, Integer::sum);
         }
-        for (Map.Entry<Long, KeyOrder> out : goingOut().entrySet()) {
+        for (Map.Entry<Long, KeyOrder> out : all.entrySet()) {
             if (out.getValue().isBarrier() && !mayPassBarrier(out.getValue(), out.getKey(), ofSubject)) {
                 return out.getKey();
             }
@@ -146,8 +147,8 @@ final class KeyOrderCheck {
                 return false;
             }
         }
-        // An event with a row was delivered, and is not settled.
-        return UnsettledTable.get(entry.tx, group.id, group.generation, offset) == null;
+        // An unsettled event was delivered already.
+        return UnsettledReader.of(entry.tx, group).get(offset) == null;
     }
 
     /** True if none of the event's keys is blocked at or below its offset after the grant. */
@@ -199,7 +200,8 @@ final class KeyOrderCheck {
             return -1;
         }
         for (Map.Entry<Long, Long> key : lastByKey.entrySet()) {
-            if (group.keyCounts().mayContain(key.getKey()) && isBehind(key.getKey(), key.getValue())) {
+            if (group.keyCounts().isInRangeBelow(key.getKey(), key.getValue())
+                    || (group.keyCounts().mayContain(key.getKey()) && isBehind(key.getKey(), key.getValue()))) {
                 return key.getValue();
             }
         }

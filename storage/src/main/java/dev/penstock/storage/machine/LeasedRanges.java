@@ -1,7 +1,9 @@
 package dev.penstock.storage.machine;
 
+import dev.penstock.storage.command.Command;
 import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.Cursor;
+import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.LeasedRange;
 import dev.penstock.storage.model.UnsettledMessage;
 import dev.penstock.storage.table.DueTable;
@@ -9,10 +11,12 @@ import dev.penstock.storage.table.DueTable.Due;
 import dev.penstock.storage.table.LeasedRangeTable;
 import dev.penstock.storage.table.LeasedRangeTable.Block;
 import dev.penstock.storage.table.SweepTable;
+import dev.penstock.storage.table.UnsettledKeyTable;
 import dev.penstock.storage.table.UnsettledTable;
 import dev.penstock.storage.table.UnsettledTable.Stored;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,24 +26,31 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeasedRanges {
 
+    private final MachineState state;
     private final DueTimes dueTimes;
 
-    LeasedRanges(DueTimes dueTimes) {
+    LeasedRanges(MachineState state, DueTimes dueTimes) {
+        this.state = state;
         this.dueTimes = dueTimes;
     }
 
-    /** Leases rising offsets at or after the read position, with consecutive ordinals. */
-    void lease(ApplyContext entry, Group group, long[] offsets, int firstOrdinal, long dueMillis) {
+    /** Leases the fresh messages of a grant, with consecutive ordinals. */
+    void lease(ApplyContext entry, Group group, Command.Grant grant, int firstOrdinal, long dueMillis) {
+        long[] offsets = grant.fresh();
         int next = 0;
         while (next < offsets.length) {
             long base = LeasedRange.baseOf(offsets[next]);
-            int ordinal = firstOrdinal + next;
+            int first = next;
             long granted = 0;
             for (; next < offsets.length && LeasedRange.baseOf(offsets[next]) == base; next++) {
                 granted |= LeasedRange.bitOf(offsets[next]);
             }
-            LeasedRange range =
-                    new LeasedRange(base, granted, granted, entry.index, ordinal, dueMillis, entry.wallMillis);
+            List<KeyOrder> orders = group.ordered() ? grant.keys().fresh().subList(first, next) : List.of();
+            LeasedRange range = new LeasedRange(
+                    base, granted, granted, entry.index, firstOrdinal + first, dueMillis, entry.wallMillis, orders);
+            if (group.ordered()) {
+                range.messages().forEach(group.keyCounts()::addInRange);
+            }
             Block block = block(entry, group, base);
             List<LeasedRange> ranges = new ArrayList<>(block.ranges());
             ranges.add(range);
@@ -61,6 +72,12 @@ final class LeasedRanges {
     /** @param messages bits of leased messages of the block, at least one */
     void settle(ApplyContext entry, Group group, Block block, long messages) {
         remove(entry, block, messages);
+        for (long left = group.ordered() ? messages : 0; left != 0; left &= left - 1) {
+            UnsettledMessage message =
+                    Objects.requireNonNull(block.message(block.base() + Long.numberOfTrailingZeros(left)));
+            group.keyCounts().removeFromRange(message);
+            entry.noteFreed(group, message.order());
+        }
         group.leased -= Long.bitCount(messages);
         group.touchLowWatermark(block.base() + Long.numberOfTrailingZeros(messages));
     }
@@ -105,11 +122,17 @@ final class LeasedRanges {
     }
 
     private void split(ApplyContext entry, Block block, List<LeasedRange> ranges) {
+        Group group = state.group(block.groupId());
         // First, because the due row of a range has the same key as that of its first message.
         remove(entry, block, ranges.stream().mapToLong(LeasedRange::leased).reduce(0, (a, b) -> a | b));
         for (LeasedRange range : ranges) {
             for (UnsettledMessage message : range.messages()) {
                 UnsettledTable.insert(entry.tx, block.groupId(), block.generation(), message);
+                UnsettledKeyTable.insert(entry.tx, block.groupId(), block.generation(), message);
+                if (group != null && group.ordered() && group.generation == block.generation()) {
+                    group.keyCounts().removeFromRange(message);
+                    group.keyCounts().add(message);
+                }
                 insertDue(entry, new Due(message.dueMillis(), block.groupId(), block.generation(), message.offset()));
             }
         }

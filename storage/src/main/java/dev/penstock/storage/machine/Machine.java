@@ -88,7 +88,7 @@ public final class Machine {
         streamBytes = state.streamBytes();
         dueTimes = DueTimes.load(store);
         DeadLetters stored = new DeadLetters(state);
-        LeasedRanges ranges = new LeasedRanges(dueTimes);
+        LeasedRanges ranges = new LeasedRanges(state, dueTimes);
         UnsettledMessages messages = new UnsettledMessages(state, dueTimes, ranges, stored);
         histories = new HistoryHandler(state, store);
         sources = new SourceHandler(state, histories);

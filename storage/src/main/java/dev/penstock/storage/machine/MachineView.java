@@ -46,6 +46,7 @@ import dev.penstock.storage.table.GroupTable;
 import dev.penstock.storage.table.HistoryTable;
 import dev.penstock.storage.table.KnownBackupTable;
 import dev.penstock.storage.table.LargeValueTable;
+import dev.penstock.storage.table.LeasedRangeTable;
 import dev.penstock.storage.table.LinkTable;
 import dev.penstock.storage.table.MetaTable;
 import dev.penstock.storage.table.MoveTable;
@@ -307,8 +308,7 @@ public final class MachineView implements AutoCloseable {
     }
 
     private UnsettledReader unsettledOf(GroupState group) {
-        return new UnsettledReader(
-                view, group.id(), group.generation(), group.config().ordering() != GroupConfig.Ordering.KEY);
+        return new UnsettledReader(view, group.id(), group.generation(), /* mayHaveRanges= */ true);
     }
 
     /** Returns the last error that was reported for the unsettled message. */
@@ -346,8 +346,15 @@ public final class MachineView implements AutoCloseable {
         return recent == null ? OptionalLong.empty() : OptionalLong.of(Deduplication.offsetOf(recent));
     }
 
-    /** Offsets of the key's unsettled messages in [from, below), rising; at most {@code limit}. Ordered groups only. */
-    public List<Long> unsettledOfKey(GroupState group, long key, long fromOffset, long below, int limit) {
+    /** Messages of the group that are in leased ranges, by rising offset. */
+    public List<UnsettledMessage> inRanges(GroupState group) {
+        return group.leased() == 0
+                ? List.of()
+                : LeasedRangeTable.messages(view, group.id(), group.generation(), lowWatermark(group));
+    }
+
+    /** Offsets of the key's unsettled messages in [from, below), rising, without those {@link #inRanges}; at most {@code limit}. */
+    public List<Long> rowsOfKey(GroupState group, long key, long fromOffset, long below, int limit) {
         long from = Math.max(fromOffset, lowWatermark(group));
         if (group.unsettledRows() == 0 || from >= below) {
             return List.of();

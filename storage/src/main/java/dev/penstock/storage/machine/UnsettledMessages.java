@@ -24,8 +24,6 @@ import dev.penstock.storage.table.UnsettledTable.Stored;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -218,7 +216,7 @@ final class UnsettledMessages {
         group.keyCounts().remove(prior.message());
         group.touchLowWatermark(prior.message().offset());
         if (group.ordered()) {
-            noteFreed(entry, group, prior.message().order());
+            entry.noteFreed(group, prior.message().order());
         }
     }
 
@@ -252,24 +250,6 @@ final class UnsettledMessages {
             lose(entry, group, row);
         }
         return offsets.size();
-    }
-
-    /**
-     * Reports the keys of a settled message: events behind them may be deliverable now; and its subject if that has no
-     * other message.
-     */
-    private static void noteFreed(ApplyContext entry, Group group, KeyOrder order) {
-        entry.freedGroups.add(group.id);
-        Set<Long> freed = entry.freedKeys.computeIfAbsent(group.id, id -> new TreeSet<>());
-        if (order.key() != 0) {
-            freed.add(order.key());
-        }
-        if (order.oldKey() != 0) {
-            freed.add(order.oldKey());
-        }
-        if (group.keyCounts().ofSubject(order.subject()) == 0) {
-            freed.add(order.subject());
-        }
     }
 
     /** Removes a row of an ended generation, which no group counts any more. */

@@ -22,6 +22,11 @@ public record KeyOrder(long key, long oldKey, long subject) {
         return oldKey != 0 && oldKey != key;
     }
 
+    /** Returns its distinct keys, of which there are none, one or two. */
+    public long[] keys() {
+        return key == 0 && oldKey == 0 ? new long[0] : waitingKeys();
+    }
+
     /** Keys that the event blocks while it waits: its own, or its subject's if it has none. */
     public long[] waitingKeys() {
         if (key == 0 && oldKey == 0) {

@@ -4,13 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Messages of an unordered group that one grant has leased for the first time, within one block of {@link #BLOCK_SIZE}
+ * Messages that one grant has leased for the first time, within one block of {@link #BLOCK_SIZE}
  * offsets. In the sets of messages, bit n stands for the offset {@code base + n}.
  *
  * @param base first offset of the block
  * @param granted messages of the grant, whose leases have consecutive ordinals
  * @param leased those of them that are not acknowledged
  * @param dueMillis log time at which the leases end
+ * @param orders of the leased messages, by rising offset; empty in an unordered group
  */
 public record LeasedRange(
         long base,
@@ -19,9 +20,15 @@ public record LeasedRange(
         long leaseIndex,
         int firstOrdinal,
         long dueMillis,
-        long deliveredWallMillis) {
+        long deliveredWallMillis,
+        List<KeyOrder> orders) {
 
     public static final int FEATURE_LEVEL = 5;
+
+    public static final int ORDERED_FEATURE_LEVEL = 7;
+
+    /** An ordered group gets no ranges above this many leases, because each plan reads them all. Applying depends on it: never change. */
+    public static final int MAX_ORDERED_LEASES = 8_192;
 
     /** Stored format: never change. */
     public static final int BLOCK_SIZE = Long.SIZE;
@@ -51,8 +58,19 @@ public record LeasedRange(
     }
 
     public LeasedRange without(long messages) {
+        if ((leased & messages) == 0) {
+            return this;
+        }
+        List<KeyOrder> kept = new ArrayList<>();
+        for (long left = orders.isEmpty() ? 0 : leased & ~messages; left != 0; left &= left - 1) {
+            kept.add(orderOf(Long.lowestOneBit(left)));
+        }
         return new LeasedRange(
-                base, granted, leased & ~messages, leaseIndex, firstOrdinal, dueMillis, deliveredWallMillis);
+                base, granted, leased & ~messages, leaseIndex, firstOrdinal, dueMillis, deliveredWallMillis, kept);
+    }
+
+    private KeyOrder orderOf(long bit) {
+        return orders.isEmpty() ? KeyOrder.NONE : orders.get(Long.bitCount(leased & (bit - 1)));
     }
 
     /** The message at an offset that the range contains. */
@@ -65,7 +83,7 @@ public record LeasedRange(
                 dueMillis,
                 1,
                 deliveredWallMillis,
-                KeyOrder.NONE);
+                orderOf(bitOf(offset)));
     }
 
     /** The leased messages, by rising offset. */

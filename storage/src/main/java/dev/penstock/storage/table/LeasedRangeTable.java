@@ -7,6 +7,7 @@ import dev.penstock.storage.kv.Cursor;
 import dev.penstock.storage.kv.KeyRange;
 import dev.penstock.storage.kv.KeyReader;
 import dev.penstock.storage.kv.Transaction;
+import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.LeasedRange;
 import dev.penstock.storage.model.UnsettledMessage;
 import java.util.ArrayList;
@@ -44,6 +45,12 @@ public final class LeasedRangeTable {
         }
     }
 
+    /** The version of the rows of ordered groups, in which each range ends with the keys of its messages. */
+    private static final int WITH_ORDERS = 2;
+
+    private static final int HAS_OLD_KEY = 1;
+    private static final int HAS_SUBJECT = 2;
+
     private LeasedRangeTable() {}
 
     private static byte[] key(int groupId, long generation, long base) {
@@ -70,6 +77,17 @@ public final class LeasedRangeTable {
         return decode(RowKey.intAt(key, 1), RowKey.longAt(key, 5), RowKey.longAt(key, 13), cursor.value());
     }
 
+    /** Returns the messages in the generation's ranges from the block of the offset on, by rising offset. */
+    public static List<UnsettledMessage> messages(KeyReader reader, int groupId, long generation, long fromOffset) {
+        List<UnsettledMessage> messages = new ArrayList<>();
+        try (Cursor cursor = reader.cursor(ColumnFamily.STATE, range(groupId, generation, fromOffset))) {
+            for (; cursor.isValid(); cursor.next()) {
+                at(cursor).ranges().forEach(range -> messages.addAll(range.messages()));
+            }
+        }
+        return messages;
+    }
+
     /** Replaces the ranges of a block that was just read. */
     public static void put(Transaction tx, Block prior, List<LeasedRange> ranges) {
         byte[] key = key(prior.groupId, prior.generation, prior.base);
@@ -84,7 +102,10 @@ public final class LeasedRangeTable {
     }
 
     private static byte[] encode(List<LeasedRange> ranges) {
-        ByteWriter out = RowValue.write(48 * ranges.size()).varint(ranges.size());
+        boolean ordered = !ranges.get(0).orders().isEmpty();
+        ByteWriter out = new ByteWriter(48 * ranges.size() + (ordered ? 9 * LeasedRange.BLOCK_SIZE : 0))
+                .u8(ordered ? WITH_ORDERS : RowValue.VERSION)
+                .varint(ranges.size());
         for (LeasedRange range : ranges) {
             out.i64(range.granted())
                     .i64(range.leased())
@@ -92,23 +113,58 @@ public final class LeasedRangeTable {
                     .varint(range.firstOrdinal())
                     .varint(range.dueMillis())
                     .zigzag(range.deliveredWallMillis());
+            write(out, range.orders());
         }
         return out.toBytes();
     }
 
+    /** Most messages have one key, and the subject of the message before them. */
+    private static void write(ByteWriter out, List<KeyOrder> orders) {
+        long subject = 0;
+        for (KeyOrder order : orders) {
+            out.u8((order.oldKey() != 0 ? HAS_OLD_KEY : 0) | (order.subject() != subject ? HAS_SUBJECT : 0))
+                    .i64(order.key());
+            if (order.oldKey() != 0) {
+                out.i64(order.oldKey());
+            }
+            if (order.subject() != subject) {
+                subject = order.subject();
+                out.i64(subject);
+            }
+        }
+    }
+
+    private static List<KeyOrder> readOrders(ByteReader in, int count) {
+        List<KeyOrder> orders = new ArrayList<>(count);
+        long subject = 0;
+        for (int i = 0; i < count; i++) {
+            int flags = in.bounded("the flags of a key", HAS_OLD_KEY | HAS_SUBJECT);
+            long key = in.i64();
+            long oldKey = (flags & HAS_OLD_KEY) != 0 ? in.i64() : 0;
+            subject = (flags & HAS_SUBJECT) != 0 ? in.i64() : subject;
+            orders.add(new KeyOrder(key, oldKey, subject));
+        }
+        return orders;
+    }
+
     private static Block decode(int groupId, long generation, long base, byte[] value) {
-        ByteReader in = RowValue.read("row of leased ranges", value);
+        String what = "row of leased ranges";
+        boolean ordered = value.length > 0 && value[0] == WITH_ORDERS;
+        ByteReader in = ordered ? new ByteReader(what, value, 1, value.length) : RowValue.read(what, value);
         int count = in.bounded("a number of ranges", LeasedRange.BLOCK_SIZE);
         List<LeasedRange> ranges = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
+            long granted = in.i64();
+            long leased = in.i64();
             ranges.add(new LeasedRange(
                     base,
-                    in.i64(),
-                    in.i64(),
+                    granted,
+                    leased,
                     in.varint(),
                     in.bounded("a lease ordinal", Integer.MAX_VALUE),
                     in.varint(),
-                    in.zigzag()));
+                    in.zigzag(),
+                    ordered ? readOrders(in, Long.bitCount(leased)) : List.of()));
         }
         in.finish();
         return new Block(groupId, generation, base, ranges, value);

@@ -213,4 +213,22 @@ class LeasedRangesTest {
         }
         return leases;
     }
+
+    @Test
+    void shouldRefuseAPlanThatOvertakesAMessageInARangeAlsoAfterARestart() {
+        MachineFixture f = atLevel(LeasedRange.ORDERED_FEATURE_LEVEL);
+        f.create("keyed", Ordering.KEY);
+        List<LeaseRef> leases = f.grant("keyed", 3, 1_000, 11, 0, 12, 13, 14, 0);
+        assertThat(Invariants.messagesInRanges(f.store)).isEqualTo(3);
+
+        assertThat(f.apply(f.grantOf("keyed", 1, 1_000, 11, 0))).isInstanceOf(Reply.Rejected.class);
+        f.ack("keyed", leases.subList(0, 1));
+        f.restart();
+        assertThat(f.apply(f.grantOf("keyed", 1, 1_000, 13, 0))).isInstanceOf(Reply.Rejected.class);
+        assertThat(f.grant("keyed", 1, 1_000, 11, 0)).hasSize(1);
+
+        f.nack("keyed", leases.subList(2, 3), 0);
+        assertThat(Invariants.messagesInRanges(f.store)).isZero();
+        assertThat(f.apply(f.grantOf("keyed", 1, 1_000, 12, 0))).isInstanceOf(Reply.Rejected.class);
+    }
 }

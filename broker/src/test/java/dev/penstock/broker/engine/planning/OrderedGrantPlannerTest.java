@@ -22,6 +22,7 @@ import dev.penstock.storage.model.LeaseRef;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.UnsettledMessage;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -204,7 +205,17 @@ class OrderedGrantPlannerTest {
                 int limit = 1 + random.nextInt(100);
 
                 assertThat(unsettled.ofKey(key, from, below, limit))
-                        .isEqualTo(view.unsettledOfKey(group(), key, from, below, limit));
+                        .isEqualTo(view
+                                .unsettled(
+                                        group(),
+                                        from,
+                                        limit,
+                                        message -> message.offset() < below
+                                                && LongStream.of(message.order().keys())
+                                                        .anyMatch(own -> own == key))
+                                .stream()
+                                .map(UnsettledMessage::offset)
+                                .toList());
             }
             assertThat(unsettled.ofKey(2, 400, 401, 2)).containsExactly(400L);
             assertThat(unsettled.ofKey(9, 0, 401, 2)).containsExactly(400L);

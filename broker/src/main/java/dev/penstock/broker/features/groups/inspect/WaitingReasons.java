@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.groups.inspect;
 
+import dev.penstock.broker.engine.planning.UnsettledKeys;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BlockedKey;
 import dev.penstock.storage.model.GroupState;
@@ -36,6 +37,7 @@ final class WaitingReasons {
 
     private final MachineView view;
     private final GroupState group;
+    private final UnsettledKeys unsettled;
     private final InspectedLog log;
     private final Collection<BlockedKey> all;
     private final Map<Long, BlockedKey> byKey = new HashMap<>();
@@ -44,6 +46,7 @@ final class WaitingReasons {
     WaitingReasons(MachineView view, GroupState group, InspectedLog log, Collection<BlockedKey> all) {
         this.view = view;
         this.group = group;
+        this.unsettled = new UnsettledKeys(view, group);
         this.log = log;
         this.all = all;
     }
@@ -119,9 +122,7 @@ final class WaitingReasons {
     }
 
     private Optional<UnsettledMessage> firstOfKey(long key, long below) {
-        return view.unsettledOfKey(group, key, 0, below, 1).stream()
-                .findFirst()
-                .flatMap(offset -> view.unsettled(group, offset));
+        return unsettled.ofKey(key, 0, below, 1).stream().findFirst().flatMap(offset -> view.unsettled(group, offset));
     }
 
     /** A redriven message of the key, which comes before all of the log. */
@@ -129,7 +130,7 @@ final class WaitingReasons {
         if (group.redriven() == 0) {
             return Optional.empty();
         }
-        return view.unsettledOfKey(group, blocked.key(), RedrivenOffset.BASE, Long.MAX_VALUE, 1).stream()
+        return unsettled.ofKey(blocked.key(), RedrivenOffset.BASE, Long.MAX_VALUE, 1).stream()
                 .findFirst()
                 .flatMap(offset -> view.unsettled(group, offset));
     }
