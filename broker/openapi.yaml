@@ -7969,6 +7969,9 @@ components:
           enum:
           - none
           - key
+        lanes:
+          type: boolean
+          description: "True if the responses to its receives have `lanes`, as in each ordered group."
         key_columns:
           type: object
           maxProperties: 1000
@@ -8844,6 +8847,9 @@ components:
           enum:
           - none
           - key
+        lanes:
+          type: boolean
+          description: "True if the responses to its receives have `lanes`, as in each ordered group."
         key_columns:
           type: object
           maxProperties: 1000
@@ -11529,6 +11535,12 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Message"
+        lanes:
+          type: array
+          items:
+            type: integer
+            format: int32
+          description: "In an ordered group, a number for each message. Handle the messages with the same number one after the other."
         withheld:
           type: integer
           format: int32

@@ -1,7 +1,7 @@
 import {redeliveryMillis} from './backoff.js';
 import type {ChangeEvent} from './events.js';
 import type {GroupRequests} from './groups.js';
-import {Leases, type Message} from './leases.js';
+import {Leases, type Lane, type Message} from './leases.js';
 import type {OnRetry} from './transport.js';
 import {isAborted, Watchdog} from './watchdog.js';
 
@@ -47,38 +47,43 @@ export async function consume<E>(
     const work = new Work<E>(end.signal);
     const failures: unknown[] = [];
 
-    const handle = async (message: Message<E>): Promise<void> => {
-        try {
-            await handler(message.event, message);
-            leases.ack(message);
-        } catch (error) {
-            leases.fail(message, redeliveryMillis(message.deliveryCount), described(error));
-            onError(error, message);
+    // A lane ends at a message that fails or whose lease is lost.
+    const handle = async (lane: Lane<E>): Promise<void> => {
+        for (const [i, message] of lane.entries()) {
+            if (work.isLate || failures.length > 0 || !leases.holds(message)) {
+                leases.release(lane.slice(i));
+                return;
+            }
+            try {
+                await handler(message.event, message);
+                leases.ack(message);
+            } catch (error) {
+                leases.fail(message, redeliveryMillis(message.deliveryCount), described(error));
+                leases.release(lane.slice(i + 1));
+                onError(error, message);
+                return;
+            }
         }
     };
 
     const receive = async (): Promise<void> => {
         // What was read ahead is handled too, because an older node counts a release as a failed delivery.
         while (!end.signal.aborted || leases.hasReadAhead) {
-            for (const message of await leases.receive(end.signal)) {
+            for (const lane of await leases.receive(end.signal)) {
                 if (work.isLate || failures.length > 0) {
                     return;
                 }
-                if (!leases.begin(message)) {
-                    continue;
-                }
-                work.begin(message, handle(message).catch((error: unknown) => {
+                work.begin(lane, handle(lane).catch((error: unknown) => {
                     failures.push(error);
                     end.close();
                 }));
-                await work.until((running) => (leases.isOrdered ? !running.has(message) : running.size < most));
+                await work.until((running) => (leases.receivesSingly ? !running.has(lane) : running.size < most));
             }
         }
     };
 
     try {
-        // A receive returns one message of an ordered group, so there are as many receives as handlers.
-        await Promise.all(Array.from({length: leases.isOrdered ? most : 1}, receive));
+        await Promise.all(Array.from({length: leases.receivesSingly ? most : 1}, receive));
     } finally {
         end.close();
         await work.until((running) => running.size === 0);
@@ -99,10 +104,7 @@ export async function* messages<E>(
     let yielded: Message<E> | undefined;
     try {
         while (leases !== undefined && !isAborted(signal)) {
-            for (const message of await leases.receive(signal)) {
-                if (!leases.begin(message)) {
-                    continue;
-                }
+            for (const message of held(leases, await leases.receive(signal))) {
                 yielded = message;
                 yield message;
                 yielded = undefined;
@@ -121,9 +123,22 @@ export async function* messages<E>(
     }
 }
 
-/** The messages whose handlers run, and the time that these have after the end. */
+/** Yields the messages lane by lane, each lane up to a lost lease. */
+function* held<E>(leases: Leases<E>, lanes: Lane<E>[]): Generator<Message<E>, void, undefined> {
+    for (const lane of lanes) {
+        for (const [i, message] of lane.entries()) {
+            if (!leases.holds(message)) {
+                leases.release(lane.slice(i));
+                break;
+            }
+            yield message;
+        }
+    }
+}
+
+/** The lanes whose handlers run, and the time that these have after the end. */
 class Work<E> {
-    readonly #running = new Set<Message<E>>();
+    readonly #running = new Set<Lane<E>>();
 
     /** Woken by each change. With `Promise.race` every message would leave something at a promise that stays open. */
     readonly #waiting: (() => void)[] = [];
@@ -140,16 +155,16 @@ class Work<E> {
         });
     }
 
-    begin(message: Message<E>, handled: Promise<void>): void {
-        this.#running.add(message);
+    begin(lane: Lane<E>, handled: Promise<void>): void {
+        this.#running.add(lane);
         void handled.then(() => {
-            this.#running.delete(message);
+            this.#running.delete(lane);
             this.#wake();
         });
     }
 
     /** Returns when it is so, or the time is over. */
-    async until(isSo: (running: ReadonlySet<Message<E>>) => boolean): Promise<void> {
+    async until(isSo: (running: ReadonlySet<Lane<E>>) => boolean): Promise<void> {
         while (!this.isLate && !isSo(this.#running)) {
             await new Promise<void>((resolve) => { this.#waiting.push(resolve); });
         }

@@ -49,6 +49,8 @@ export interface Group extends Omit<GroupSettings, 'backfill'> {
     stream: string;
     visibility_timeout: string;
     created_at: string;
+    /** True if its receives say which messages depend on each other, as those of an ordered group do from 0.4.0 on. */
+    lanes?: boolean;
     /** Who gets its events: consumers that receive them, the endpoint of a webhook, or a client of Prisma Pulse. */
     delivery?: 'pull' | 'webhook' | 'sink' | 'pulse';
     /** The age in seconds of the oldest event that is not acknowledged. */
@@ -76,6 +78,8 @@ export interface Wanted {
 
 export interface Received<E> {
     messages: Leased<E>[];
+    /** In an ordered group, a number for each message. Those with the same number must be handled one after the other. */
+    lanes?: number[];
     /** How many messages `maxDeliveryCount` has kept out. */
     withheld?: number;
 }
@@ -126,7 +130,8 @@ export class GroupRequests {
     /** Acknowledges and receives. Undefined if the node refuses it or does not respond. */
     async receiveOver<E>(socket: RequestSocket, wanted: Wanted, acks: readonly string[], waitMillis: number): Promise<Received<E> | undefined> {
         const request = {...receiveBody(wanted), acks: ranges(acks), wait: millis(waitMillis)};
-        const response = await socket.request(request) as {messages?: ((Leased<E> & Whole) | Abbreviated)[]; withheld?: number} | undefined;
+        const response = await socket.request(request) as
+            Omit<Received<E>, 'messages'> & {messages?: ((Leased<E> & Whole) | Abbreviated)[]} | undefined;
         return response?.messages && {...response, messages: completed(response.messages)};
     }
 

@@ -62,9 +62,9 @@ export class LastDeliveries {
         }
     }
 
-    /** Notes the end of a receive or of a message. */
-    end(): void {
-        this.#busy--;
+    /** Notes the end of this many receives or messages. */
+    end(count = 1): void {
+        this.#busy -= count;
         this.#wake();
     }
 

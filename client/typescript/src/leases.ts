@@ -30,28 +30,45 @@ export interface Message<E = ChangeEvent> {
     readonly signal: AbortSignal;
 }
 
+/** Messages that one handler takes one after the other: the changes of a row in an ordered group, and else a single message. */
+export type Lane<E> = Message<E>[];
+
+interface Lease {
+    readonly lost: AbortController;
+    /** The lease does not run out before this time. */
+    certainUntil: number;
+    /** Whether later changes may be waiting for its acknowledgement. */
+    readonly isAwaited: boolean;
+}
+
 /** Receives messages, and extends their leases until they are acknowledged or released. */
 export class Leases<E> {
     readonly #requests: GroupRequests;
     readonly #leaseMillis: number;
     readonly #batch: number;
 
-    /** Whether a later change of a row has to wait for the earlier ones. */
-    readonly isOrdered: boolean;
+    readonly #isOrdered: boolean;
 
-    readonly #held = new Map<string, AbortController>();
+    /** Whether each handler of an ordered group makes receives of its own, for one message. */
+    readonly receivesSingly: boolean;
+
+    readonly #held = new Map<string, Lease>();
     readonly #closed = new AbortController();
     readonly #options: RequestOptions;
     readonly #settling = new Set<Promise<unknown>>();
     readonly #acks = new Acks((receipts) => this.#acknowledge(receipts));
-    readonly #ahead: ReadAhead<Message<E>>;
+    /** No receive carries these, so they keep their order. An earlier change that stayed unacknowledged would come again, and be the last. */
+    readonly #acksInOrder = new Acks((receipts) => this.#acknowledge(receipts));
+    readonly #ahead: ReadAhead<Lane<E>>;
     readonly #last: LastDeliveries;
 
     private constructor(requests: GroupRequests, group: Group, batch: number, onRetry: OnRetry | undefined) {
         this.#requests = requests;
         this.#leaseMillis = leaseMillis(group.visibility_timeout);
-        this.isOrdered = group.ordering === 'key';
-        this.#batch = this.isOrdered ? 1 : batch;
+        this.#isOrdered = group.ordering === 'key';
+        // An older node does not say which messages of a response depend on each other.
+        this.receivesSingly = this.#isOrdered && (batch === 1 || group.lanes !== true);
+        this.#batch = this.receivesSingly ? 1 : batch;
         this.#last = new LastDeliveries(group.max_deliveries ?? 0);
         this.#ahead = new ReadAhead(this.#batch, () => requests.connect(), (socket, waitMillis) => this.#receiveOver(socket, waitMillis));
         this.#options = {signal: this.#closed.signal, onRetry, retryMillis: Infinity};
@@ -64,15 +81,12 @@ export class Leases<E> {
         return group && new Leases<E>(requests, group, batch, onRetry);
     }
 
-    /**
-     * Waits for messages; returns none if none came, and after an abort only those that were read ahead. In an ordered group it returns
-     * one at most: a response can have several changes of a row, of which the later ones must wait if the first fails.
-     */
-    async receive(signal?: AbortSignal): Promise<Message<E>[]> {
+    /** Waits for messages; returns none if none came, and after an abort only those that were read ahead. */
+    async receive(signal?: AbortSignal): Promise<Lane<E>[]> {
         this.#acks.expectReceive(!isAborted(signal) && !this.#last.isAlone && this.#ahead.ask(performance.now()));
-        const messages = await (this.#ahead.hasNext ? this.#ahead.next(signal) : this.#poll(signal));
-        this.#ahead.received(messages.length, performance.now());
-        return messages;
+        const lanes = await (this.#ahead.hasNext ? this.#ahead.next(signal) : this.#poll(signal));
+        this.#ahead.received(lanes.reduce((count, lane) => count + lane.length, 0), performance.now());
+        return lanes;
     }
 
     /** Whether the next batch has been asked for already. */
@@ -80,7 +94,7 @@ export class Leases<E> {
         return this.#ahead.hasNext;
     }
 
-    async #poll(signal: AbortSignal | undefined): Promise<Message<E>[]> {
+    async #poll(signal: AbortSignal | undefined): Promise<Lane<E>[]> {
         const alone = await this.#last.beginReceive(signal);
         try {
             if (isAborted(signal)) {
@@ -123,7 +137,7 @@ export class Leases<E> {
         return {max: this.#batch, leaseMillis: this.#leaseMillis, maxDeliveryCount: this.#last.maxDeliveryCount};
     }
 
-    async #receiveOver(socket: RequestSocket, waitMillis: number): Promise<Message<E>[] | undefined> {
+    async #receiveOver(socket: RequestSocket, waitMillis: number): Promise<Lane<E>[] | undefined> {
         const acks = this.#acks.take(MAX_SOCKET_RECEIPTS);
         const received = await this.#requests.receiveOver<E>(socket, this.#wanted(), acks, waitMillis);
         if (received === undefined) {
@@ -134,14 +148,20 @@ export class Leases<E> {
         return this.#holdAll(received, false);
     }
 
-    #holdAll(received: Received<E>, alone: boolean): Message<E>[] {
+    #holdAll(received: Received<E>, alone: boolean): Lane<E>[] {
         this.#last.received(received, alone);
-        return received.messages.map((leased) => this.#hold(leased));
+        const lanes: Leased<E>[][] = [];
+        // An older leader names no lanes, so any message may depend on any other.
+        received.messages.forEach((leased, i) => (lanes[this.#isOrdered ? received.lanes?.[i] ?? 0 : i] ??= []).push(leased));
+        const hasNoBacklog = this.#isOrdered && received.messages.length < this.#batch;
+        // A node sends no message that has less than half of its lease left.
+        const certainUntil = performance.now() + this.#leaseMillis / 2;
+        return Object.values(lanes).map((lane) => lane.map((leased) => this.#hold(leased, certainUntil, hasNoBacklog || lane.length > 1)));
     }
 
-    #hold(leased: Leased<E>): Message<E> {
+    #hold(leased: Leased<E>, certainUntil: number, isAwaited: boolean): Message<E> {
         const lost = new AbortController();
-        this.#held.set(leased.receipt, lost);
+        this.#held.set(leased.receipt, {lost, certainUntil, isAwaited});
         return {
             event: leased.event,
             receipt: leased.receipt,
@@ -152,21 +172,25 @@ export class Leases<E> {
         };
     }
 
-    /** Returns false, and drops the message, if its lease is known to be lost. Otherwise `ack` or `fail` finishes it. */
-    begin({receipt}: Message<E>): boolean {
-        const isHeld = this.#held.has(receipt);
-        if (!isHeld) {
-            this.#last.end();
-        }
-        return isHeld;
+    /** Returns false if the lease is lost. In an ordered group it does so too if no node has confirmed the extension in time. */
+    holds({receipt}: Message<E>): boolean {
+        const lease = this.#held.get(receipt);
+        return lease !== undefined && (!this.#isOrdered || performance.now() < lease.certainUntil);
+    }
+
+    /** Releases messages that no handler has seen, uncounted. */
+    release(messages: readonly Message<E>[]): void {
+        const receipts = messages.map(({receipt}) => receipt).filter((receipt) => this.#held.delete(receipt));
+        this.#finishAfter(receipts.length > 0 ? this.#requests.release(receipts, this.#options) : Promise.resolve(), messages.length);
     }
 
     ack({receipt, deliveryCount}: Message<E>): void {
         if (this.#last.isLast(deliveryCount)) {
             // The next handler may crash the process, so it has to wait for the response.
-            this.#finishAfter(this.#acknowledge([receipt]));
+            this.#acksInOrder.add(receipt);
+            this.#finishAfter(this.#acksInOrder.finish());
         } else {
-            this.#acks.add(receipt);
+            (this.#held.get(receipt)?.isAwaited === true ? this.#acksInOrder : this.#acks).add(receipt);
             this.#last.end();
         }
     }
@@ -182,10 +206,10 @@ export class Leases<E> {
         this.#finishAfter(this.#requests.nack([receipt], delayMillis, this.#options, error));
     }
 
-    #finishAfter(request: Promise<unknown>): void {
+    #finishAfter(request: Promise<unknown>, messages = 1): void {
         const settling = this.#attempt(request).finally(() => {
             this.#settling.delete(settling);
-            this.#last.end();
+            this.#last.end(messages);
         });
         this.#settling.add(settling);
     }
@@ -199,15 +223,21 @@ export class Leases<E> {
             }
             const receipts = [...this.#held.keys()].slice(0, MAX_RECEIPTS);
             if (receipts.length > 0) {
+                const until = performance.now() + this.#leaseMillis;
                 const outcomes = await this.#attempt(this.#requests.extend(receipts, this.#leaseMillis, this.#options));
-                receipts.filter((_, i) => outcomes?.[i]?.ok === false).forEach((receipt) => { this.#lose(receipt); });
+                outcomes?.forEach(({ok}, i) => { this.#extended(receipts[i] ?? '', ok, until); });
             }
         }
     }
 
-    #lose(receipt: string): void {
-        this.#held.get(receipt)?.abort(new Error('the lease of this message has ended'));
-        this.#held.delete(receipt);
+    #extended(receipt: string, ok: boolean, until: number): void {
+        const lease = this.#held.get(receipt);
+        if (lease !== undefined && ok) {
+            lease.certainUntil = until;
+        } else {
+            lease?.lost.abort(new Error('the lease of this message has ended'));
+            this.#held.delete(receipt);
+        }
     }
 
     /** What does not pass, such as a deleted group, also fails the next receive, which reports it. */
@@ -221,8 +251,7 @@ export class Leases<E> {
             this.#closed.abort();
         }, CLOSE_MILLIS);
         await this.#ahead.finish();
-        await this.#acks.finish();
-        await Promise.all(this.#settling);
+        await Promise.all([this.#acks.finish(), this.#acksInOrder.finish(), ...this.#settling]);
         const left = [...this.#held.keys()];
         if (left.length > 0) {
             await this.#attempt(this.#requests.release(left, this.#options));

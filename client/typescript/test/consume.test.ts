@@ -8,14 +8,14 @@ import {PenstockClient, PenstockError, type Message} from '../src/index.js';
 import {json, problem, serve} from './server.js';
 
 /** A group with these messages; the receive after the last one waits. Emits what is asked of it. */
-async function group(context: TestContext, numbers: number[], visibility = '30s', ordering = 'none'): Promise<{client: PenstockClient; asked: EventEmitter; log: string[]}> {
+async function group(context: TestContext, numbers: number[], visibility = '30s', ordering = 'none', lanes?: number[]): Promise<{client: PenstockClient; asked: EventEmitter; log: string[]}> {
     const asked = new EventEmitter();
     const log: string[] = [];
     const waiting = [...numbers];
     const url = await serve(context, ({url: {pathname}, body}, response: ServerResponse) => {
         const request = pathname.split('/')[4];
         if (request === undefined) {
-            json(response, {name: 'work', visibility_timeout: visibility, ordering});
+            json(response, {name: 'work', visibility_timeout: visibility, ordering, lanes: lanes && true});
         } else if (request === 'receive') {
             log.push(...(ordering === 'key' ? [`receive ${String(body.max)}`] : []));
             const messages = waiting.splice(0, Number(body.max)).map((number) => ({
@@ -25,7 +25,7 @@ async function group(context: TestContext, numbers: number[], visibility = '30s'
                 event: {id: `e${number}`, offset: String(number), action: 'insert', record: {}},
             }));
             if (messages.length > 0) {
-                json(response, {messages});
+                json(response, {messages, lanes});
             } else {
                 asked.emit('idle');
             }
@@ -91,7 +91,25 @@ test('handles as many messages at once as it may', async (context) => {
     assert.equal(most, 3);
 });
 
-test('leases the messages of an ordered group one by one for each handler', async (context) => {
+test('handles lanes at the same time, and releases the rest of one after a failure', async (context) => {
+    const {client, asked, log} = await group(context, [1, 2, 3, 4, 5], '30s', 'key', [0, 1, 0, 0, 1]);
+    const stop = new AbortController();
+    asked.once('release', () => { stop.abort(); });
+    const handled: string[] = [];
+
+    await client.consume('work', async ({id}) => {
+        if (id === 'e1') {
+            await once(asked, 'idle');
+        }
+        handled.push(id);
+        assert.notEqual(id, 'e3');
+    }, {signal: stop.signal, concurrency: 2, onError: () => undefined});
+
+    assert.deepEqual(handled, ['e2', 'e5', 'e1', 'e3']);
+    assert.deepEqual(log.filter((line) => /^(nack|release)/.test(line)).sort(), ['nack r3 4000ms', 'release r4']);
+});
+
+test('leases the messages of an ordered group one by one for each handler if the node has no lanes', async (context) => {
     const {client, log} = await group(context, [1, 2, 3, 4], '30s', 'key');
     const stop = new AbortController();
     let running = 0;

@@ -65,7 +65,7 @@ final class Answers {
     static Received received(HttpResponse<byte[]> answer) {
         try {
             JsonBody.Received body = Json.read(answer.body(), JsonBody.Received.class);
-            return new Received(body.messages(), body.results(), logIndex(answer), body.withheld());
+            return new Received(body.messages(), body.results(), logIndex(answer), body.withheld(), body.lanes());
         } catch (IOException e) {
             throw unreadable(answer, e);
         }

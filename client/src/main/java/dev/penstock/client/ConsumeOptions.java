@@ -8,7 +8,7 @@ import java.util.function.Consumer;
  *
  * @param concurrency number of messages that are handled at the same time. The last delivery that the group allows a
  *     message is handled alone
- * @param batch number of messages that one request leases, up to 1,000; in an ordered group always 1. A consumer that
+ * @param batch number of messages that one request leases, up to 1,000. A consumer that
  *     handles a full batch of several messages within 100 ms leases one batch ahead
  * @param onError called when a handler fails; by default the error is logged
  * @param onRetry called for each temporary fault, such as a node that stops

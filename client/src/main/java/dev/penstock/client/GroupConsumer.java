@@ -87,13 +87,15 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
 
     private void handleAll(Leases leases, GroupInfo settings) {
         boolean ordered = settings.ordering().equals("key");
+        // An older node does not say which messages of a response depend on each other.
+        boolean receivesSingly = ordered
+                && (options.batch() == 1 || !settings.json().path("lanes").asBoolean());
         ExecutorService handlers =
                 Executors.newFixedThreadPool(options.concurrency(), task -> thread("penstock-" + group, task));
         LastDeliveries lastDeliveries = new LastDeliveries(settings.maxDeliveries());
-        Inbox shared = new Inbox(options.batch(), leases, lastDeliveries);
+        Inbox shared = new Inbox(options.batch(), ordered, leases, lastDeliveries);
         for (int i = 0; i < options.concurrency(); i++) {
-            // A response can have several changes of a row, of which none may overtake another.
-            Inbox inbox = ordered ? new Inbox(1, leases, lastDeliveries) : shared;
+            Inbox inbox = receivesSingly ? new Inbox(1, ordered, leases, lastDeliveries) : shared;
             handlers.execute(() -> work(inbox, leases));
         }
         handlers.shutdown();
@@ -121,13 +123,11 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
     private void work(Inbox inbox, Leases leases) {
         workers.add(Thread.currentThread());
         try {
-            for (Message message = inbox.next(); message != null; message = inbox.next()) {
+            for (Lane lane = inbox.next(); lane != null; lane = inbox.next()) {
                 try {
-                    if (leases.holds(message.receipt())) {
-                        handle(message, leases, inbox.lastDeliveries.isLast(message));
-                    }
+                    handle(lane, inbox, leases);
                 } finally {
-                    inbox.lastDeliveries.end();
+                    inbox.lastDeliveries.end(lane.messages().size());
                 }
             }
         } catch (InterruptedException e) {
@@ -152,32 +152,35 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
 
     /** Received messages that wait for a worker thread. */
     private final class Inbox {
-        private final Queue<Message> ready = new ArrayDeque<>();
+        private final Queue<Lane> ready = new ArrayDeque<>();
+        private final boolean ordered;
         private final Leases leases;
         private final ReceiveOptions wanted;
         private final ReadAhead ahead;
         private final LastDeliveries lastDeliveries;
 
-        Inbox(int batch, Leases leases, LastDeliveries lastDeliveries) {
+        Inbox(int batch, boolean ordered, Leases leases, LastDeliveries lastDeliveries) {
+            this.ordered = ordered;
             this.lastDeliveries = lastDeliveries;
             this.leases = leases;
             this.ahead = new ReadAhead(connect, leases, batch, lastDeliveries);
             this.wanted = ReceiveOptions.upTo(batch).waiting(WAIT).visibleAfter(leases.length());
         }
 
-        /** Next message; null at the end. When none is left one thread receives, and the others wait. */
-        synchronized @Nullable Message next() throws InterruptedException {
+        /** Next lane; null at the end. When none is left one thread receives, and the others wait. */
+        synchronized @Nullable Lane next() throws InterruptedException {
             while (ready.isEmpty() && (!retries.isOver() || ahead.hasNext())) {
                 if (!retries.isOver()) {
                     ahead.ask(System.nanoTime());
                 }
-                ready.addAll(ahead.hasNext() ? ahead.next() : receive());
-                ahead.received(ready.size(), System.nanoTime());
+                Received received = ahead.hasNext() ? ahead.next() : receive();
+                ready.addAll(Lane.of(received, ordered, wanted.max()));
+                ahead.received(received.messages().size(), System.nanoTime());
             }
             return late ? null : ready.poll();
         }
 
-        private List<Message> receive() throws InterruptedException {
+        private Received receive() throws InterruptedException {
             boolean alone = lastDeliveries.beginReceive();
             try {
                 return leases.poll(acks -> {
@@ -186,7 +189,7 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
                     return received;
                 });
             } finally {
-                lastDeliveries.end();
+                lastDeliveries.end(1);
             }
         }
 
@@ -209,22 +212,40 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
         }
     }
 
-    private void handle(Message message, Leases leases, boolean isLastDelivery) {
-        try {
-            callHandler(message);
-            if (isLastDelivery) {
+    /** Ends at a message that fails or whose lease is lost, and releases those after it. */
+    private void handle(Lane lane, Inbox inbox, Leases leases) {
+        List<Message> messages = lane.messages();
+        int done = 0;
+        for (Message message : messages) {
+            boolean isHeld = inbox.ordered ? leases.certainlyHolds(message.receipt()) : leases.holds(message.receipt());
+            if (late || !isHeld || !succeeds(message, leases)) {
+                break;
+            }
+            if (done++ == 0 && inbox.lastDeliveries.isLast(message)) {
                 // The next handler may crash the process before a later request is sent.
                 leases.ackNow(message.receipt());
+            } else if (lane.isAwaited()) {
+                leases.ackInOrder(message.receipt());
             } else {
                 leases.ack(message.receipt());
             }
+        }
+        if (done < messages.size() && !late) {
+            leases.release(messages.subList(done, messages.size()));
+        }
+    }
+
+    private boolean succeeds(Message message, Leases leases) {
+        try {
+            callHandler(message);
+            return true;
         } catch (Throwable e) {
-            if (late) {
-                // The stop has interrupted the handler, and releases the message uncounted.
-                return;
+            // A stop that has interrupted the handler releases the message uncounted.
+            if (!late) {
+                leases.fail(message.receipt(), redeliveryDelay(message.deliveryCount()), e.toString());
+                options.onError().accept(e, message);
             }
-            leases.fail(message.receipt(), redeliveryDelay(message.deliveryCount()), e.toString());
-            options.onError().accept(e, message);
+            return false;
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.penstock.client;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +13,10 @@ final class JsonBody {
 
     /** @param ackResults null if the receive had no receipts to acknowledge */
     record Received(
-            @Nullable List<Message> messages, @Nullable List<Result> ackResults, int withheld) {
+            @Nullable List<Message> messages,
+            @Nullable List<Result> ackResults,
+            int withheld,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<Integer> lanes) {
         @Override
         public List<Message> messages() {
             return messages == null ? List.of() : messages;
@@ -27,7 +32,8 @@ final class JsonBody {
             @JsonDeserialize(using = CompactForm.class) @Nullable
             List<Message> messages,
 
-            int withheld) {}
+            int withheld,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<Integer> lanes) {}
 
     record Settled(@Nullable List<Result> results) {
         List<ItemResult> items() {

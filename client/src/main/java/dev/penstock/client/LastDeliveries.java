@@ -68,9 +68,9 @@ final class LastDeliveries {
         }
     }
 
-    /** Notes the end of a receive or of a message. */
-    synchronized void end() {
-        busy--;
+    /** Notes the end of this many receives or messages. */
+    synchronized void end(int count) {
+        busy -= count;
         notifyAll();
     }
 }

@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -35,12 +37,20 @@ final class Leases {
     /** A long poll that takes longer may be stuck, so its acknowledgements are repeated in a request of their own. */
     private static final long UNCONFIRMED_MILLIS = 1_000;
 
+    private static final Received NOTHING = new Received(List.of(), List.of(), 0);
+
     private final PenstockClient client;
     private final String group;
     private final Duration length;
     private final Retries retries;
     private final Consumer<Message> onLost;
-    private final Map<String, Message> held = new ConcurrentHashMap<>();
+    private final Map<String, Held> held = new ConcurrentHashMap<>();
+
+    /** Receipts whose acknowledgements neither wait for a receive nor overtake each other. */
+    private final BlockingQueue<String> finishedInOrder = new LinkedBlockingQueue<>();
+
+    /** @param certainUntilNanos the lease does not run out before this time */
+    private record Held(Message message, long certainUntilNanos) {}
 
     /** Acknowledgements that other threads are sending. Their leases are extended too, because the connection may be dead. */
     private final Queue<List<String>> carried = new ConcurrentLinkedQueue<>();
@@ -80,12 +90,43 @@ final class Leases {
     }
 
     private void hold(List<Message> messages) {
-        messages.forEach(message -> held.put(message.receipt(), message));
+        // A node sends no message that has less than half of its lease left.
+        long untilNanos = System.nanoTime() + length.toNanos() / 2;
+        messages.forEach(message -> held.put(message.receipt(), new Held(message, untilNanos)));
     }
 
     /** Returns false if the lease is known to be lost. */
     boolean holds(String receipt) {
         return held.containsKey(receipt);
+    }
+
+    /** Also returns false if the lease may have run out unnoticed, because no node has confirmed its extension. */
+    boolean certainlyHolds(String receipt) {
+        Held lease = held.get(receipt);
+        return lease != null && lease.certainUntilNanos - System.nanoTime() > 0;
+    }
+
+    /** If a later change of a row were acknowledged and an earlier one not, that one would come again and be the last. */
+    void ackInOrder(String receipt) {
+        finishedInOrder.add(receipt);
+        requests.execute(() -> {
+            List<String> receipts = new ArrayList<>();
+            if (finishedInOrder.drainTo(receipts, MAX_RECEIPTS) > 0) {
+                receipts.forEach(held::remove);
+                attempt(() -> client.ackAsync(group, receipts));
+            }
+        });
+    }
+
+    /** Releases messages that no handler has seen, uncounted. */
+    void release(List<Message> messages) {
+        List<String> receipts = messages.stream()
+                .map(Message::receipt)
+                .filter(receipt -> held.remove(receipt) != null)
+                .toList();
+        if (!receipts.isEmpty()) {
+            attempt(() -> client.releaseAsync(group, receipts));
+        }
     }
 
     /** Acknowledges a message, and waits for the response. */
@@ -154,7 +195,7 @@ final class Leases {
             carried.remove(acks);
             if (received == null) {
                 acks.forEach(this::ack);
-                return new Received(List.of(), List.of(), 0);
+                return NOTHING;
             }
             hold(received.messages());
             return received;
@@ -166,7 +207,7 @@ final class Leases {
      *
      * @param receive returns nothing if it was given up
      */
-    List<Message> poll(Function<List<String>, Optional<Received>> receive) {
+    Received poll(Function<List<String>, Optional<Received>> receive) {
         List<String> acks = endLinger();
         Runnable repeat = () -> acks.forEach(this::ack);
         ScheduledFuture<?> overdue =
@@ -179,9 +220,8 @@ final class Leases {
                 repeat.run();
             }
         }
-        List<Message> messages = received.map(Received::messages).orElse(List.of());
-        hold(messages);
-        return messages;
+        received.map(Received::messages).ifPresent(this::hold);
+        return received.orElse(NOTHING);
     }
 
     private synchronized List<String> endLinger() {
@@ -219,14 +259,16 @@ final class Leases {
         if (receipts.isEmpty()) {
             return;
         }
+        long untilNanos = System.nanoTime() + length.toNanos();
         List<ItemResult> results = attempt(() -> client.extendAsync(group, receipts, length))
                 .map(Settled::results)
                 .orElse(List.of());
         List<Message> lost = new ArrayList<>();
         for (int i = 0; i < results.size(); i++) {
-            Message message = results.get(i).ok() ? null : held.remove(receipts.get(i));
-            if (message != null) {
-                lost.add(message);
+            if (results.get(i).ok()) {
+                held.computeIfPresent(receipts.get(i), (receipt, lease) -> new Held(lease.message, untilNanos));
+            } else {
+                Optional.ofNullable(held.remove(receipts.get(i))).ifPresent(lease -> lost.add(lease.message));
             }
         }
         // Only after all are removed, so that no handler starts for one of them while the observer runs.

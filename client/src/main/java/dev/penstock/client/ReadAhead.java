@@ -2,7 +2,6 @@ package dev.penstock.client;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.List;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -105,10 +104,10 @@ final class ReadAhead {
     }
 
     /** Waits for the oldest receive. Returns no messages if it has failed. */
-    List<Message> next() {
+    Received next() {
         Received received = pending.remove().join();
         lastDeliveries.received(received, false);
-        return received.messages();
+        return received;
     }
 
     void close() {

@@ -131,7 +131,7 @@ final class ReceiveSocket implements WebSocket.Listener {
             if (messages == null) {
                 throw new IOException("the node has refused the receive");
             }
-            receive.complete(new Received(messages, List.of(), 0, body.withheld()));
+            receive.complete(new Received(messages, List.of(), 0, body.withheld(), body.lanes()));
         } catch (IOException e) {
             receive.completeExceptionally(e);
         }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Semaphore;
@@ -17,6 +18,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 class GroupConsumerTest {
@@ -27,6 +30,11 @@ class GroupConsumerTest {
     private final CountDownLatch extendedTwice = new CountDownLatch(2);
     private final AtomicInteger refusedExtensions = new AtomicInteger();
     private volatile String extended = "";
+
+    /** Further members of the group, and of its first response. */
+    private String ofGroup = "";
+
+    private String ofResponse = "";
 
     @AfterEach
     void close() {
@@ -39,7 +47,7 @@ class GroupConsumerTest {
         node.otherwise(request -> {
             String body = "{\"results\":[]}";
             if (request.startsWith("GET")) {
-                body = "{\"visibility_timeout\":\"" + visibilityTimeout + "\"}";
+                body = "{\"visibility_timeout\":\"" + visibilityTimeout + "\"" + ofGroup + "}";
             } else if (request.contains("/receive")) {
                 if (receives.getAndIncrement() > 0) {
                     drained.countDown();
@@ -47,7 +55,7 @@ class GroupConsumerTest {
                 }
                 body = IntStream.rangeClosed(1, messages)
                         .mapToObj(GroupConsumerTest::message)
-                        .collect(Collectors.joining(",", "{\"messages\":[", "]}"));
+                        .collect(Collectors.joining(",", "{\"messages\":[", "]" + ofResponse + "}"));
             } else if (request.contains("/extend")) {
                 extendedTwice.countDown();
                 body = "{\"results\":[" + extended + "]}";
@@ -345,5 +353,44 @@ class GroupConsumerTest {
         assertThatThrownBy(consumer::run)
                 .isInstanceOfSatisfying(
                         PenstockException.class, e -> assertThat(e.code()).isEqualTo("UNKNOWN_GROUP"));
+    }
+
+    /** Returns the receipts that the handler has got from a first response with five messages. */
+    private List<String> handleInOrder(String lanes, String visibilityTimeout, MessageHandler handler)
+            throws InterruptedException {
+        ofGroup = ",\"ordering\":\"key\",\"lanes\":true";
+        ofResponse = lanes.isEmpty() ? "" : ",\"lanes\":" + lanes;
+        group(5, visibilityTimeout);
+        List<String> handled = new CopyOnWriteArrayList<>();
+        try (GroupConsumer consumer = client.consumer(
+                "work",
+                message -> {
+                    handled.add(message.receipt());
+                    handler.handle(message);
+                },
+                ConsumeOptions.defaults().onError((error, message) -> {}))) {
+            new Thread(consumer).start();
+            drained.await();
+        }
+        return handled;
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"[0,1,0,0,1] | r1 r3 r2 r5 | [\"r4\"]", "'' | r1 r2 r3 | [\"r4\",\"r5\"]"})
+    void shouldReleaseTheRestOfALaneAfterAFailure(String lanes, String expected, String released) throws Exception {
+        List<String> handled = handleInOrder(
+                lanes, "30s", message -> assertThat(message.receipt()).isNotEqualTo("r3"));
+
+        assertThat(String.join(" ", handled)).isEqualTo(expected);
+        assertThat(asked("nack")).singleElement().asString().contains("[\"r3\"]");
+        assertThat(asked("release")).singleElement().asString().contains(released);
+    }
+
+    @Test
+    void shouldHandleNoChangeOfARowWhoseLeaseNoNodeHasExtended() throws Exception {
+        assertThat(handleInOrder("[0,1,0,0,1]", "3s", message -> extendedTwice.await()))
+                .containsExactly("r1");
     }
 }

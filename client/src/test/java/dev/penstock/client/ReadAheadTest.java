@@ -62,7 +62,7 @@ class ReadAheadTest {
         String response = "{\"messages\":[],\"withheld\":" + withheld + "}";
         var unused = sockets.get(0).onBinary(connection, StandardCharsets.UTF_8.encode(response), true);
         long nowNanos = Duration.ofMillis(millis).toNanos();
-        ahead.received(ahead.next().size(), nowNanos);
+        ahead.received(ahead.next().messages().size(), nowNanos);
         ahead.ask(nowNanos);
 
         // then

@@ -3,6 +3,7 @@ package dev.penstock.broker.engine.delivery;
 import dev.penstock.broker.engine.events.RenderedEvent;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.KeyOrder;
 import java.util.Optional;
 
 /**
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param firstDeliveredWallMillis wall clock, milliseconds since 1970 UTC
  * @param filterError why the group's filter failed on the event, which is delivered therefore; usually empty
  * @param deadLetterOrigin origin of a dead letter that came from another group; usually empty
+ * @param order its keys; {@link KeyOrder#NONE} in an unordered group
  */
 public record DeliveredMessage(
         String receipt,
@@ -21,7 +23,8 @@ public record DeliveredMessage(
         long firstDeliveredWallMillis,
         RenderedEvent event,
         Optional<String> filterError,
-        Optional<DeadLetterOrigin> deadLetterOrigin) {
+        Optional<DeadLetterOrigin> deadLetterOrigin,
+        KeyOrder order) {
 
     /** Returns the message without the JSON of its event, for a holder that only has to settle it. */
     public DeliveredMessage withoutJson() {
@@ -35,7 +38,14 @@ public record DeliveredMessage(
                 event.commitLsn(),
                 event.commitMicros());
         return new DeliveredMessage(
-                receipt, lease, deliveryCount, firstDeliveredWallMillis, metadata, filterError, deadLetterOrigin);
+                receipt,
+                lease,
+                deliveryCount,
+                firstDeliveredWallMillis,
+                metadata,
+                filterError,
+                deadLetterOrigin,
+                order);
     }
 
     /**

@@ -210,7 +210,8 @@ final class GrantResponder {
                     granted.firstDeliveredWallMillis()[i],
                     evaluated.event(),
                     evaluated.filterError(),
-                    evaluated.origin()));
+                    evaluated.origin(),
+                    evaluated.order()));
         }
         // This comes first, so that the next receive of the client finds the surplus.
         releaseUnread(group, granted, events);

@@ -6,19 +6,26 @@ import dev.penstock.broker.engine.events.RenderedEvent;
 import dev.penstock.broker.engine.events.SharedMetadata;
 import dev.penstock.broker.engine.events.StoredTransforms;
 import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.engine.planning.EventOrders;
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.expressions.FilterResult;
 import dev.penstock.broker.expressions.transforms.TransformFailed;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.DeadLetter;
+import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.StreamState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the events of granted messages. Thread-safe; blocks on the store. */
@@ -46,7 +53,10 @@ final class MessageReader {
      * @param origin origin of a dead letter that came from another group
      */
     record Evaluated(
-            RenderedEvent event, Optional<String> filterError, Optional<DeliveredMessage.DeadLetterOrigin> origin)
+            RenderedEvent event,
+            Optional<String> filterError,
+            Optional<DeliveredMessage.DeadLetterOrigin> origin,
+            KeyOrder order)
             implements Read {}
 
     /** The event was trimmed since it was granted, or it was redriven and has left the group. */
@@ -74,6 +84,7 @@ final class MessageReader {
                             () -> new IllegalStateException("expected stream " + group.streamId() + " of a grant"));
             List<Read> events = new ArrayList<>(offsets.length);
             Renderer renderer = renderer(view, group, followerIndex);
+            Function<GroupEvent, KeyOrder> orders = orders(group.config());
             long bytes = 0;
             SharedMetadata shared = null;
             for (long offset : offsets) {
@@ -88,7 +99,13 @@ final class MessageReader {
                 }
                 Read read = event.isEmpty()
                         ? new Missing()
-                        : evaluated(renderer, event.get(), shared, filter, origin(view, group, event.get()));
+                        : evaluated(
+                                renderer,
+                                event.get(),
+                                shared,
+                                filter,
+                                origin(view, group, event.get()),
+                                orders.apply(event.get()));
                 long more = read instanceof Evaluated message ? message.event().body().length : 0;
                 if (bytes > 0 && bytes + more > maxBytes) {
                     events.addAll(Collections.nCopies(offsets.length - events.size(), new Surplus()));
@@ -99,6 +116,21 @@ final class MessageReader {
             }
             return events;
         }
+    }
+
+    private static Function<GroupEvent, KeyOrder> orders(GroupConfig config) {
+        if (config.ordering() != GroupConfig.Ordering.KEY) {
+            return event -> KeyOrder.NONE;
+        }
+        EventOrders orders = EventOrders.of(config);
+        Map<Long, long[]> subjectsOfBatch = new HashMap<>();
+        return event -> event.deadLetter()
+                .map(DeadLetter::order)
+                .orElseGet(() -> orders.at(
+                        event.batch(),
+                        event.index(),
+                        subjectsOfBatch.computeIfAbsent(
+                                event.batch().baseOffset(), base -> EventOrders.subjects(event.batch()))));
     }
 
     /** Leaves to the follower the events that it has, if no transform applies: only the leader can act on a failing one. */
@@ -145,12 +177,13 @@ final class MessageReader {
             GroupEvent event,
             @Nullable SharedMetadata shared,
             GroupFilter filter,
-            Optional<DeliveredMessage.DeadLetterOrigin> origin) {
+            Optional<DeliveredMessage.DeadLetterOrigin> origin,
+            KeyOrder order) {
         FilterResult result = filter.evaluate(event.batch(), event.index());
         Optional<String> error =
                 result.verdict() == FilterResult.Verdict.FAILED ? Optional.of(result.reason()) : Optional.empty();
         try {
-            return new Evaluated(renderer.render(event, error.isEmpty() ? shared : null), error, origin);
+            return new Evaluated(renderer.render(event, error.isEmpty() ? shared : null), error, origin, order);
         } catch (TransformFailed failed) {
             return new Failed(failed.reason());
         }

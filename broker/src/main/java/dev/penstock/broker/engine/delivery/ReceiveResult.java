@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.delivery;
 
+import dev.penstock.storage.model.KeyOrder;
 import java.util.List;
 
 /**
@@ -33,6 +34,16 @@ public record ReceiveResult(
                 deliveries,
                 acks.results(),
                 withheld);
+    }
+
+    /** Returns the {@linkplain Lanes lane} of each message. */
+    public int[] lanes() {
+        return Lanes.of(deliveries.stream().map(DeliveredMessage::order).toList());
+    }
+
+    /** Returns whether it has messages of an ordered group. */
+    public boolean isOrdered() {
+        return !deliveries.isEmpty() && !deliveries.get(0).order().equals(KeyOrder.NONE);
     }
 
     /** Returns the result without its last messages. */

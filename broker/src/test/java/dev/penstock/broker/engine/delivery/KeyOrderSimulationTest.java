@@ -8,6 +8,8 @@ import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.features.deadletters.DeadLetterService;
 import dev.penstock.broker.features.groups.SteppedGroups;
 import dev.penstock.storage.codec.BatchCodec;
+import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.kv.InMemoryStore;
@@ -229,6 +231,11 @@ class KeyOrderSimulationTest {
             checker.rowsOnly();
         }
         for (int step = 0; step < STEPS; step++) {
+            if (step == STEPS / 4) {
+                // From here on, new messages are leased in ranges.
+                log.submit(List.of(new Command.RaiseFeatureLevel(CommandCodec.FEATURE_LEVEL)))
+                        .join();
+            }
             step(random, events, groups);
         }
         if (changes) {
@@ -421,6 +428,22 @@ class KeyOrderSimulationTest {
                 i.remove();
                 if (!response.isCompletedExceptionally()) {
                     note(response.join().deliveries());
+                    checkLanes(response.join());
+                }
+            }
+        }
+    }
+
+    /** The consumer loops and webhooks handle lanes at the same time. */
+    private void checkLanes(ReceiveResult response) {
+        int[] lanes = response.lanes();
+        List<KeyedEvents.Seen> events = response.deliveries().stream()
+                .map(message -> seen.get((int) message.event().offset()))
+                .toList();
+        for (int later = 0; later < lanes.length; later++) {
+            for (int earlier = 0; earlier < later; earlier++) {
+                if (events.get(earlier).holdsBack(events.get(later))) {
+                    assertThat(lanes[later]).as("lanes of %s", events).isEqualTo(lanes[earlier]);
                 }
             }
         }

@@ -8,6 +8,7 @@ import dev.penstock.broker.engine.delivery.DeliveredMessage;
 import dev.penstock.broker.engine.delivery.ReceiptHandles;
 import dev.penstock.broker.engine.events.RenderedEvent;
 import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.LeaseRef;
 import dev.penstock.storage.model.Lsn;
 import java.io.IOException;
@@ -60,7 +61,8 @@ class SequinMessageTest {
                                 1,
                                 event,
                                 Optional.empty(),
-                                Optional.empty()));
+                                Optional.empty(),
+                                KeyOrder.NONE));
         StringBuilder text = new StringBuilder();
         body.forEach(part -> text.append(new String(part, StandardCharsets.UTF_8)));
         return text.toString();

@@ -34,6 +34,10 @@ record GroupSetup(
         @JsonUnwrapped @As(Settings.class) Map<String, JsonNode> settings,
         @Safe @As(FilterMembers.class) EventFilter filter,
         @Safe GroupConfig.Ordering ordering,
+
+        @Safe @Doc("True if the responses to its receives have `lanes`, as in each ordered group.")
+        Optional<Boolean> lanes,
+
         @JsonUnwrapped KeyColumnsMember keyColumns,
         @Safe Optional<QueueSettings> queue,
         @Safe Instant createdAt,
@@ -70,6 +74,7 @@ record GroupSetup(
                 GroupSettings.shown(config),
                 config.filter(),
                 config.ordering(),
+                config.ordering() == GroupConfig.Ordering.KEY ? Optional.of(true) : Optional.empty(),
                 KeyColumnsMember.of(config.keyColumns()),
                 config.queue()
                         .map(queue -> new QueueSettings(

@@ -14,6 +14,7 @@ import dev.penstock.storage.json.JsonSlice;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,6 +26,10 @@ final class MessageJson {
 
     record ReceivedMessages(
             List<Message> messages,
+
+            @Doc(
+                    "In an ordered group, a number for each message. Handle the messages with the same number one after the other.")
+            Optional<List<Integer>> lanes,
 
             @Doc("The number of messages that `max_delivery_count` has kept out. No delivery is counted for them.")
             Optional<Integer> withheld,
@@ -94,6 +99,9 @@ final class MessageJson {
             text.setLength(text.length() - 1);
         }
         text.append(']');
+        if (received.isOrdered()) {
+            text.append(",\"lanes\":").append(Arrays.toString(received.lanes()).replace(" ", ""));
+        }
         if (received.withheld() > 0) {
             text.append(",\"withheld\":").append(received.withheld());
         }
