@@ -1,10 +1,14 @@
 package dev.penstock.broker.engine.sinks;
 
+import dev.penstock.broker.engine.delivery.ItemOutcome;
+import dev.penstock.broker.engine.delivery.ReceiptResults;
 import dev.penstock.storage.command.CommandType;
 import dev.penstock.storage.model.DeadLetter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,11 +25,14 @@ final class Acknowledger {
 
     private final SinkParts parts;
     private final String group;
-    private final List<String> waiting = new ArrayList<>();
+    private final BiConsumer<List<Leases>, Boolean> acknowledged;
+    private final List<Effect.Ack> waiting = new ArrayList<>();
     private boolean acknowledging;
     private int nacking;
 
-    Acknowledger(SinkParts parts, String group) {
+    /** @param acknowledged is given the messages that have waited for acknowledgements, and whether all of these were stored */
+    Acknowledger(SinkParts parts, String group, BiConsumer<List<Leases>, Boolean> acknowledged) {
+        this.acknowledged = acknowledged;
         this.parts = parts;
         this.group = group;
     }
@@ -34,32 +41,46 @@ final class Acknowledger {
         return !acknowledging && nacking == 0;
     }
 
-    void ack(List<String> receipts) {
-        waiting.addAll(receipts);
-        if (!acknowledging && !waiting.isEmpty()) {
-            List<String> next = List.copyOf(waiting);
-            waiting.clear();
-            acknowledging = true;
-            repeat(() -> parts.delivery().ack(group, next), 0, () -> {
-                acknowledging = false;
-                ack(List.of());
-            });
+    void ack(Effect.Ack ack) {
+        waiting.add(ack);
+        ackWaiting();
+    }
+
+    private void ackWaiting() {
+        if (acknowledging || waiting.isEmpty()) {
+            return;
         }
+        List<String> receipts =
+                waiting.stream().flatMap(ack -> ack.receipts().stream()).toList();
+        List<Leases> next =
+                waiting.stream().flatMap(ack -> ack.waiting().stream()).toList();
+        waiting.clear();
+        acknowledging = true;
+        repeat(() -> parts.delivery().ack(group, receipts), 0, stored -> {
+            acknowledging = false;
+            if (!next.isEmpty()) {
+                acknowledged.accept(next, stored);
+            }
+            ackWaiting();
+        });
     }
 
     void nack(Effect.Nack nack) {
         String error = parts.state().hasFeatureLevel(CommandType.NACK_WITH_ERROR.level()) ? nack.error() : "";
         nacking++;
-        repeat(() -> parts.delivery().nack(group, nack.receipts(), nack.delayMillis(), error), 0, () -> nacking--);
+        repeat(() -> parts.delivery().nack(group, nack.receipts(), nack.delayMillis(), error), 0, stored -> nacking--);
     }
 
     void reject(Effect.Reject reject) {
         String error = reject.error().isEmpty() ? "the destination cannot accept the event" : reject.error();
         nacking++;
-        repeat(() -> parts.delivery().reject(group, reject.receipts(), DeadLetter.REJECTED, error), 0, () -> nacking--);
+        repeat(
+                () -> parts.delivery().reject(group, reject.receipts(), DeadLetter.REJECTED, error),
+                0,
+                stored -> nacking--);
     }
 
-    private void repeat(Supplier<CompletableFuture<?>> command, int repeats, Runnable ended) {
+    private void repeat(Supplier<CompletableFuture<ReceiptResults>> command, int repeats, Consumer<Boolean> ended) {
         CompletableFuture<?> unused = CompletableFuture.completedFuture(command)
                 .thenCompose(Supplier::get)
                 .whenComplete((result, failure) -> parts.execute(group, () -> {
@@ -71,7 +92,7 @@ final class Acknowledger {
                         String cause = failure.getMessage();
                         LOG.warn("Cannot store outcomes of sink {}, so the messages are sent again: {}", group, cause);
                     }
-                    ended.run();
+                    ended.accept(failure == null && result.results().stream().allMatch(ItemOutcome.OK::equals));
                 }));
     }
 }

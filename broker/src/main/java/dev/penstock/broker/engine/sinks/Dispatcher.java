@@ -21,6 +21,9 @@ final class Dispatcher {
 
     private static final long BACK_OFF_MILLIS = 500;
 
+    /** While further messages are ready, acknowledgements wait this long for others, with which they share an entry of the log. */
+    private static final long LINGER_MILLIS = 50;
+
     private record Retry(long delayMillis, String error) {}
 
     private final List<Effect> effects = new ArrayList<>();
@@ -29,6 +32,9 @@ final class Dispatcher {
     private final Intake intake;
     private final Health health;
     private final LastDeliveries lastDeliveries = new LastDeliveries();
+    private final List<String> unacknowledged = new ArrayList<>();
+    private final List<Leases> awaitingAcks = new ArrayList<>();
+    private long ackDueMillis;
     private SinkSpec spec;
     private Pace pace = Pace.full(1);
     private BatchLimit limit = BatchLimit.full(1);
@@ -93,10 +99,22 @@ final class Dispatcher {
         boolean tooLargeAlone = batch.messages.size() == 1 && outcomes.get(0).fault() == Fault.BATCH_SIZE;
         List<Outcome> all =
                 tooLargeAlone ? List.of(Outcome.invalid(outcomes.get(0).reason())) : outcomes;
+        ackDueMillis = unacknowledged.isEmpty() ? now.millis() + LINGER_MILLIS : ackDueMillis;
         settle(batch, all, random);
         // An outcome for an earlier revision says nothing about the present destination.
         if (isCurrent(batch.spec)) {
             judge(batch, Collections.max(all, Comparator.comparing(Outcome::fault)), now.millis() - sentMillis, now);
+        }
+    }
+
+    /** @param stored whether the messages before these are acknowledged for certain */
+    void acknowledged(List<Leases> waiting, boolean stored) {
+        for (Leases rest : waiting) {
+            if (stored && isCurrent(rest.spec)) {
+                intake.add(rest);
+            } else {
+                intake.release(rest);
+            }
         }
     }
 
@@ -133,7 +151,8 @@ final class Dispatcher {
             }
             i++;
         }
-        effects.add(new Effect.Ack(accepted));
+        unacknowledged.addAll(accepted);
+        batch.rest.ifPresent(accepted.size() == batch.messages.size() ? awaitingAcks::add : intake::release);
         failed.forEach((retry, receipts) -> effects.add(new Effect.Nack(receipts, retry.delayMillis, retry.error)));
         invalid.forEach((reason, receipts) -> effects.add(new Effect.Reject(receipts, reason)));
         effects.add(new Effect.Release(batch.end(uncounted)));
@@ -175,9 +194,22 @@ final class Dispatcher {
                 sendAndReceive(now, pace.failures() == 0 && (hasNoLimit || !lostLeasesCount));
             }
         }
+        if (!unacknowledged.isEmpty()) {
+            acknowledgeIfDue(now);
+        }
         List<Effect> due = List.copyOf(effects);
         effects.clear();
         return due;
+    }
+
+    private void acknowledgeIfDue(Now now) {
+        if (intake.hasReady() && intake.isQuick() && awaitingAcks.isEmpty() && now.millis() < ackDueMillis) {
+            effects.add(new Effect.StepAt(ackDueMillis));
+            return;
+        }
+        effects.add(0, new Effect.Ack(List.copyOf(unacknowledged), List.copyOf(awaitingAcks)));
+        unacknowledged.clear();
+        awaitingAcks.clear();
     }
 
     private void sendAndReceive(Now now, boolean mayLeaseAhead) {

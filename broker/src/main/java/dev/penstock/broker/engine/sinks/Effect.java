@@ -28,7 +28,8 @@ sealed interface Effect {
 
     record Send(SinkBatch batch, Leases leases) implements Effect {}
 
-    record Ack(List<String> receipts) implements Effect {}
+    /** @param waiting messages that may be sent when the acknowledgements are stored */
+    record Ack(List<String> receipts, List<Leases> waiting) implements Effect {}
 
     /** Counts a failed delivery of each message, which comes again after the delay. */
     record Nack(List<String> receipts, long delayMillis, String error) implements Effect {}

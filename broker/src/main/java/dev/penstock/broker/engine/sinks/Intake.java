@@ -25,10 +25,22 @@ final class Intake {
 
     private static final long AHEAD_MILLIS = 1_000;
 
+    /** A quick destination gets as many windows ahead as it takes in this time, so that few entries of the log serve many requests. */
+    private static final long QUICK_AHEAD_MILLIS = 100;
+
+    /** A receive of an ordered group asks for this many batches for each independent part of the last one, because one row could fill it. */
+    private static final int BATCHES_PER_PART = 8;
+
     private final PushMemory.Account memory;
     private final List<Effect> effects;
     private final ArrayDeque<Leases> ready = new ArrayDeque<>();
     private int receives;
+    private int lastParts = 1;
+    private long perBatch = 1;
+
+    /** The group and the time for which all that is ready was found to be current. */
+    private List<Long> checked = List.of();
+
     private long usualMillis = AHEAD_MILLIS;
     private long usualEventBytes = PushMemory.EVENT_OVERHEAD_BYTES;
     private long lastGrantBytes = 1;
@@ -55,7 +67,17 @@ final class Intake {
         ready.clear();
     }
 
-    private boolean release(Leases leases) {
+    boolean hasReady() {
+        return !ready.isEmpty();
+    }
+
+    /** Takes messages that may be sent. */
+    void add(Leases leases) {
+        ready.add(leases);
+        checked = List.of();
+    }
+
+    boolean release(Leases leases) {
         return effects.add(new Effect.Release(leases.end(leases.messages)));
     }
 
@@ -65,6 +87,12 @@ final class Intake {
                 .map(GroupState::generation)
                 .orElse(-1L);
         long planVersion = group.map(GroupState::planVersion).orElse(0L);
+        // This runs after each response, and an ordered group can have a thousand parts.
+        List<Long> present = List.of(generation, planVersion, nowMillis / QUICK_AHEAD_MILLIS);
+        if (present.equals(checked)) {
+            return;
+        }
+        checked = present;
         ready.removeIf(leases -> {
             boolean late = nowMillis - leases.receive.plannedNanos() / 1_000_000 > STALE_MILLIS;
             // If they are late, the destination has become slow, although no outcome has said so yet.
@@ -84,9 +112,10 @@ final class Intake {
         Leases batch = first.take(maxBytes, last);
         eventsPerTarget = Math.min(MAX_RECEIVED, 2 * (first.hasOtherTargets ? batch.messages.size() : eventsPerTarget));
         effects.add(new Effect.Send(batch.handOver(), batch));
-        if (first.spec.ordered() || first.messages.isEmpty()) {
-            // In a batch of its own, the rest of an ordered receive could overtake earlier changes of its rows.
-            release(first);
+        if (first.messages.isEmpty()) {
+            first.memory.giveBack();
+        } else if (first.spec.ordered()) {
+            batch.rest = Optional.of(first);
         } else {
             ready.addFirst(first);
         }
@@ -99,13 +128,12 @@ final class Intake {
 
     /** Begins the receives that the window of batches and the memory allow. */
     void receive(SinkSpec spec, int window, int inFlight, long maxBytes, boolean mayLeaseAhead) {
-        long perBatch =
-                Math.max(1, Math.min(Math.min(spec.limits().events(), eventsPerTarget), maxBytes / usualEventBytes));
+        perBatch = Math.max(1, Math.min(Math.min(spec.limits().events(), eventsPerTarget), maxBytes / usualEventBytes));
         long readyBatches = spec.ordered()
                 ? ready.size()
                 : (ready.stream().mapToInt(leases -> leases.messages.size()).sum() + perBatch - 1) / perBatch;
         long free = window - inFlight - readyBatches;
-        long ahead = mayLeaseAhead ? Math.min(MAX_WINDOWS_AHEAD, AHEAD_MILLIS / Math.max(1, usualMillis)) * window : 0;
+        long ahead = mayLeaseAhead ? windowsAhead() * window : 0;
         if (wantedBytes > 0) {
             // Other sinks wait after this one, so it keeps its turn only while it could send the event at once.
             if (free <= 0) {
@@ -115,16 +143,24 @@ final class Intake {
             }
         } else if (memory.isFull()) {
             effects.add(new Effect.CancelReceives());
-        } else if (spec.ordered()) {
-            // Each receive is a command of its own, and one window ahead is enough to hide its time.
-            long wanted = Math.min(free + Math.min(window, ahead), Math.max(1, memory.room() / lastGrantBytes));
-            while (receives < wanted) {
-                receive(spec, perBatch, maxBytes, WAIT_MILLIS);
-            }
-        } else if (receives == 0 && readyBatches <= ahead / 2 && free + ahead > 0) {
+        } else if (readyBatches <= ahead / 2 && free + ahead > 0) {
             // It does not receive after each batch, because an entry of the log can cost far more than a batch.
-            receive(spec, (free + ahead) * perBatch, Long.MAX_VALUE, WAIT_MILLIS);
+            long batches = spec.ordered() ? Math.min(free + ahead, (long) BATCHES_PER_PART * lastParts) : free + ahead;
+            long wanted =
+                    Math.min(Math.min(window, (free + ahead) / batches), Math.max(1, memory.room() / lastGrantBytes));
+            while (receives < wanted) {
+                receive(spec, batches * perBatch, Long.MAX_VALUE, WAIT_MILLIS);
+            }
         }
+    }
+
+    boolean isQuick() {
+        return windowsAhead() > MAX_WINDOWS_AHEAD;
+    }
+
+    private long windowsAhead() {
+        long millis = Math.max(1, usualMillis);
+        return Math.max(Math.min(MAX_WINDOWS_AHEAD, AHEAD_MILLIS / millis), QUICK_AHEAD_MILLIS / millis);
     }
 
     /** Asks for no more than the memory has room for: half of it for the events, and half for their overhead. */
@@ -150,11 +186,13 @@ final class Intake {
             release(leases);
             return;
         }
-        ready.add(leases);
         lastGrantBytes = receive.memory().bytes;
         growth = receive.memory().growth;
         // The estimate rises slowly, so that one large event does not end the batches.
         usualEventBytes = Math.max(1, Math.min(leases.nextBytes(), 2 * usualEventBytes));
+        List<Leases> parts = receive.spec().ordered() ? leases.divide(result.lanes(), perBatch) : List.of(leases);
+        parts.forEach(this::add);
+        lastParts = parts.size();
     }
 
     /** Returns true if the receive failed for lack of memory. Several events then come again in smaller receives. */

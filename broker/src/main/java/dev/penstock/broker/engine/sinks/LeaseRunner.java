@@ -34,9 +34,13 @@ final class LeaseRunner implements SinkRunner {
         this.catalog = catalog;
         this.group = spec.group();
         this.steps = new Steps(parts, catalog, group, this::step);
-        this.acknowledger = new Acknowledger(parts, group);
+
         PushMemory.Account account = memory.new Account(() -> steps.tell(() -> {}));
         this.dispatcher = new Dispatcher(spec, account, connections, parts.disableAfterMillis());
+        this.acknowledger = new Acknowledger(parts, group, (waiting, stored) -> {
+            dispatcher.acknowledged(waiting, stored);
+            step();
+        });
     }
 
     @Override
@@ -76,7 +80,7 @@ final class LeaseRunner implements SinkRunner {
         if (effect instanceof Effect.Send send) {
             send(send.batch(), send.leases());
         } else if (effect instanceof Effect.Ack ack) {
-            acknowledger.ack(ack.receipts());
+            acknowledger.ack(ack);
         } else if (effect instanceof Effect.Nack nack) {
             acknowledger.nack(nack);
         } else if (effect instanceof Effect.Reject reject) {

@@ -7,10 +7,12 @@ import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Leased messages of one receive, in order, with the memory that is claimed for them. */
 final class Leases {
@@ -29,6 +31,9 @@ final class Leases {
 
     /** Whether the last batch that was taken had to leave out a message because of its target or a last delivery. */
     boolean hasOtherTargets;
+
+    /** For a batch of an ordered group, these are the messages that must wait until it is acknowledged. */
+    Optional<Leases> rest = Optional.empty();
 
     private final Map<Long, Object> targetsByOffset = new HashMap<>();
     private long jsonBytes;
@@ -64,12 +69,44 @@ final class Leases {
         }
         hasOtherTargets = !passed.isEmpty();
         passed.forEach(messages::addFirst);
-        long json = jsonBytes(taken);
-        long overhead = Math.max(0, memory.bytes - jsonBytes) * taken.size() / (taken.size() + messages.size());
-        jsonBytes -= json;
-        Leases batch = new Leases(spec, receive, taken, memory.split(json + overhead));
+        Leases batch = part(taken, taken.size() + messages.size());
         batch.batchBytes = bytes;
         return batch;
+    }
+
+    /** Divides the messages of an ordered group into parts that do not depend on each other: whole lanes, as many as fit into a batch. */
+    List<Leases> divide(int[] lanes, long perBatch) {
+        int[] sizes = new int[lanes.length];
+        Arrays.stream(lanes).forEach(lane -> sizes[lane]++);
+        int[] partOfLane = new int[lanes.length];
+        List<List<DeliveredMessage>> parts = new ArrayList<>();
+        long room = 0;
+        for (int i = 0; i < lanes.length; i++) {
+            if (lanes[i] == i) {
+                if (sizes[i] > room) {
+                    parts.add(new ArrayList<>(1));
+                    room = perBatch;
+                }
+                room -= sizes[i];
+                partOfLane[i] = parts.size() - 1;
+            }
+            parts.get(partOfLane[lanes[i]]).add(messages.remove());
+        }
+        List<Leases> divided = new ArrayList<>();
+        int left = lanes.length;
+        for (List<DeliveredMessage> part : parts) {
+            divided.add(part(part, left));
+            left -= part.size();
+        }
+        return divided;
+    }
+
+    /** @param among the number of messages that share the memory, with the taken ones */
+    private Leases part(List<DeliveredMessage> taken, int among) {
+        long json = jsonBytes(taken);
+        long overhead = Math.max(0, memory.bytes - jsonBytes) * taken.size() / among;
+        jsonBytes -= json;
+        return new Leases(spec, receive, taken, memory.split(json + overhead));
     }
 
     /** Hands the events over to a sink, and keeps only what is needed to settle their messages. */

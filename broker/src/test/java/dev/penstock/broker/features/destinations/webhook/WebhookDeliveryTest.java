@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests of one webhook in virtual time; the test responds to each. */
 class WebhookDeliveryTest {
@@ -225,9 +226,10 @@ class WebhookDeliveryTest {
         }
     }
 
-    @Test
-    void shouldLeaseAheadInFewEntries() {
-        workOffABacklog(UNORDERED);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldLeaseAndAcknowledgeInFewEntries(boolean ordered) {
+        workOffABacklog(ordered ? ORDERED : UNORDERED);
         long before = appliedIndex();
 
         for (int i = 0; i < 160; i++) {
@@ -235,9 +237,12 @@ class WebhookDeliveryTest {
             respond(sent.remove(), 200, "");
         }
 
-        assertThat(appliedIndex() - before)
-                .as("160 acknowledgements, and the receives")
-                .isBetween(160L, 170L);
+        pass(50);
+
+        assertThat(appliedIndex() - before).as("entries for 160 requests").isBetween(1L, 10L);
+        assertThat(group().readPosition() - group().unsettledRows())
+                .as("acknowledged")
+                .isEqualTo(200);
     }
 
     @Test
