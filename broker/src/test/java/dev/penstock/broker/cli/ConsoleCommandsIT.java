@@ -31,7 +31,15 @@ class ConsoleCommandsIT {
             + " create table b(id int primary key, a int references a, x text, y text); create table c(id int primary key)";
 
     /** The remedies for trouble that this cluster does not have, with what the node answers. */
-    private static final Map<String, String> REFUSALS = Map.of("sources accept-gap", "there is no gap to accept", "sources resync", "there is no gap to accept", "groups discard", "has no message at offset");
+    private static final Map<String, String> REFUSALS = Map.of(
+            "sources accept-gap",
+            "there is no gap to accept",
+            "sources resync",
+            "there is no gap to accept",
+            "groups discard",
+            "has no message at offset",
+            "sinks skip",
+            "is not held at any event");
 
     @Test
     void shouldShowCommandsThatWork(@TempDir Path home) throws Exception {
@@ -61,7 +69,6 @@ class ConsoleCommandsIT {
                         words(line.replace(
                                         "@db/",
                                         "@127.0.0.1:" + cluster.postgres().port() + "/")
-                                
                                 .replace("https://app.example/hook", endpoint.url("/hook"))
                                 .replace("FILE", password.toString())
                                 .replace("tls-ca.pem", authority.toString())));
@@ -100,7 +107,8 @@ class ConsoleCommandsIT {
                 "shop",
                 TABLES,
                 "select pg_create_logical_replication_slot('old', 'pgoutput')",
-                "insert into a values (1, 2, 3)", "grant select on a, b to me",
+                "insert into a values (1, 2, 3)",
+                "grant select on a, b to me",
                 "create publication own for table a, b");
     }
 

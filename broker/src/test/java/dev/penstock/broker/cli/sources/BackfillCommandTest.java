@@ -104,7 +104,7 @@ class BackfillCommandTest extends OnFakeApi {
 
     @Test
     void shouldAddASourceWithItsPasswordApart() {
-sources(SOURCE.formatted("main", "null"));
+        sources(SOURCE.formatted("main", "null"));
         api.responses("POST /v1/sources", SOURCE.formatted("crm", "null"));
 
         CliRun run =
