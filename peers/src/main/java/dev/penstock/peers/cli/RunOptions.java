@@ -28,6 +28,8 @@ final class RunOptions {
         DRAIN,
         CHANGES,
         USES,
+        ORDER,
+        WEBHOOKS,
         RESTART,
         FAILOVER;
 
@@ -40,9 +42,15 @@ final class RunOptions {
     @Parameters(
             paramLabel = "SYSTEM",
             description =
-                    "Any of ${COMPLETION-CANDIDATES}. Default: penstock, kafka, kafka-fsync, nats-fsync and rabbitmq.")
+                    "Any of ${COMPLETION-CANDIDATES}. Default: penstock, kafka, kafka-fsync, kafka-plain, nats-fsync, rabbitmq and bare-loop.")
     List<Contender> systems = List.of(
-            Contender.PENSTOCK, Contender.KAFKA, Contender.KAFKA_FSYNC, Contender.NATS_FSYNC, Contender.RABBITMQ);
+            Contender.PENSTOCK,
+            Contender.KAFKA,
+            Contender.KAFKA_FSYNC,
+            Contender.KAFKA_PLAIN,
+            Contender.NATS_FSYNC,
+            Contender.RABBITMQ,
+            Contender.BARE_LOOP);
 
     @Option(
             names = "--parts",
@@ -55,7 +63,7 @@ final class RunOptions {
             names = "--warmup-seconds",
             paramLabel = "N",
             description = "Longest wait for quiet compilers, for each kind of work. Default: ${DEFAULT-VALUE}.")
-    int warmupSeconds = 240;
+    int warmupSeconds = 400;
 
     @Option(
             names = "--rounds",

@@ -74,13 +74,19 @@ public final class SystemRun {
             case BY_10 -> part(RunOptions.Part.DRAIN, () -> warmRate = Drain.measure(work, broker, timing, results));
             case BY_500 -> part(RunOptions.Part.DRAIN, () -> Drain.measure(work, broker, timing, results));
             case BY_SDK -> part(RunOptions.Part.USES, () -> Drain.measure(work, broker, timing, results));
-            case CHANGES, BY_KEY, WEBHOOK -> {
+            case CHANGES -> {
                 if (broker instanceof Broker.Capturing capturing) {
-                    part(
-                            work == Work.CHANGES ? RunOptions.Part.CHANGES : RunOptions.Part.USES,
-                            () -> Changes.measure(work, capturing, timing, results));
+                    part(RunOptions.Part.CHANGES, () -> Changes.measure(work, capturing, timing, results));
                 }
             }
+            case BY_HANDLERS, BY_KEY ->
+                part(RunOptions.Part.ORDER, () -> Changes.measure(work, (Broker.Capturing) broker, timing, results));
+            case WEBHOOK, WEBHOOK_BY_KEY ->
+                part(
+                        RunOptions.Part.WEBHOOKS,
+                        broker instanceof Broker.Capturing capturing
+                                ? () -> Changes.measure(work, capturing, timing, results)
+                                : () -> Drain.measure(work, broker, timing, results));
         }
     }
 

@@ -59,8 +59,10 @@ public final class Tables {
                         rate(Work.BY_10),
                         rate(Work.BY_500),
                         rate(Work.BY_SDK),
+                        rate(Work.BY_HANDLERS),
                         rate(Work.BY_KEY),
                         rate(Work.WEBHOOK),
+                        rate(Work.WEBHOOK_BY_KEY),
                         Figure.FAILOVER_GAP)));
         text.append(table(
                 "After a restart of all nodes",

@@ -16,7 +16,8 @@ public enum Contender {
     NATS,
     NATS_FSYNC,
     RABBITMQ,
-    POSTGRES;
+    POSTGRES,
+    BARE_LOOP;
 
     /** The server that {@code peers/fetch} must provide, because Maven does not. */
     public Optional<String> download() {
@@ -39,6 +40,7 @@ public enum Contender {
             case NATS, NATS_FSYNC -> new NatsCluster(testbed, installation, this == NATS_FSYNC);
             case RABBITMQ -> new RabbitCluster(testbed, installation);
             case POSTGRES -> new PostgresQueue(testbed);
+            case BARE_LOOP -> new BareLoop();
         };
     }
 

@@ -17,7 +17,7 @@ final class Debezium {
             bootstrap.servers=%s
             listeners=http://127.0.0.1:%d
             plugin.discovery=service_load
-            offset.storage.file.filename=connect.offsets
+            offset.storage.file.filename=connect-%s.offsets
             offset.flush.interval.ms=1000
             key.converter=org.apache.kafka.connect.json.JsonConverter
             key.converter.schemas.enable=false
@@ -43,10 +43,10 @@ final class Debezium {
             database.sslmode=disable
             topic.prefix=shop
             plugin.name=pgoutput
-            slot.name=debezium
-            publication.name=debezium
+            slot.name=%3$s
+            publication.name=%3$s
             publication.autocreate.mode=disabled
-            table.include.list=public.%s
+            table.include.list=public.%3$s
             snapshot.mode=no_data
             extended.headers.enabled=false
             max.batch.size=4096
@@ -63,11 +63,11 @@ final class Debezium {
     static ProcessHandle start(Testbed testbed, KafkaNodes kafka, Postgres postgres, String table) throws Exception {
         // Its connection has to outlast the turns of the other systems, in which it is suspended.
         postgres.execute("alter role postgres set wal_sender_timeout = 0");
-        postgres.execute("create publication debezium for table " + table);
-        postgres.execute("select pg_create_logical_replication_slot('debezium', 'pgoutput')");
+        postgres.execute("create publication " + table + " for table " + table);
+        postgres.execute("select pg_create_logical_replication_slot('" + table + "', 'pgoutput')");
         String worker = testbed.file(
                 "worker.properties",
-                WORKER.formatted(kafka.bootstrap(), testbed.ports(1).get(0)));
+                WORKER.formatted(kafka.bootstrap(), testbed.ports(1).get(0), table));
         String connector = testbed.file(
                 "connector.properties", CONNECTOR.formatted(postgres.server().port(), EmbeddedServer.DATABASE, table));
         ProcessHandle connect = testbed.serve(

@@ -7,6 +7,7 @@ import dev.penstock.peers.measure.Receiver;
 import dev.penstock.peers.measure.Supply;
 import dev.penstock.peers.process.Postgres;
 import dev.penstock.peers.process.Testbed;
+import dev.penstock.peers.report.Work;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -160,11 +161,19 @@ final class KafkaCluster implements Broker.Replicated, Broker.Capturing {
         }
     }
 
+    /** Only a plain group keeps the order of each row. */
+    @Override
+    public boolean offers(Work work) {
+        return work == Work.BY_KEY ? variant == Variant.PLAIN_GROUP : !Work.USES.contains(work);
+    }
+
     @Override
     public Receiver receiver(String name, int batch) {
         ToLongFunction<byte[]> idOf = name.startsWith(Debezium.TOPIC_PREFIX) ? Debezium::idInChange : Bodies::id;
+        // Changes are polled in batches of Kafka's default size, whatever Penstock's consumer takes.
+        int records = name.startsWith(Debezium.TOPIC_PREFIX) ? Work.CHANGES.batch : batch;
         Map<String, Object> settings = clientSettings(
-                Map.of("group.id", name, "max.poll.records", batch, "fetch.max.wait.ms", Receiver.WAIT_MILLIS));
+                Map.of("group.id", name, "max.poll.records", records, "fetch.max.wait.ms", Receiver.WAIT_MILLIS));
         return variant == Variant.PLAIN_GROUP
                 ? new KafkaPlainReceiver(name, settings, idOf)
                 : new KafkaShareReceiver(name, settings, idOf);

@@ -12,17 +12,17 @@ import org.jspecify.annotations.Nullable;
 final class PenstockConsumer implements Receiver {
     private final PenstockClient client;
     private final String group;
-    private final int batch;
+    private final ConsumeOptions options;
     private final String member;
     private @Nullable Running running;
 
     private record Running(GroupConsumer consumer, FutureTask<Void> outcome) {}
 
     /** @param member the member of an event's row that holds the body */
-    PenstockConsumer(PenstockClient client, String group, int batch, String member) {
+    PenstockConsumer(PenstockClient client, String group, ConsumeOptions options, String member) {
         this.client = client;
         this.group = group;
-        this.batch = batch;
+        this.options = options;
         this.member = member;
     }
 
@@ -33,7 +33,7 @@ final class PenstockConsumer implements Receiver {
                     group,
                     message -> listener.received(
                             Bodies.id(message.event().row().path(member).asText())),
-                    ConsumeOptions.defaults().batch(batch));
+                    options);
             running = new Running(consumer, new FutureTask<>(consumer, null));
             new Thread(running.outcome).start();
         } else if (running.outcome.isDone()) {

@@ -1,5 +1,6 @@
 package dev.penstock.peers.systems;
 
+import dev.penstock.client.ConsumeOptions;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.peers.measure.Broker;
 import dev.penstock.peers.measure.Receiver;
@@ -9,6 +10,7 @@ import dev.penstock.peers.report.Work;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +19,7 @@ import java.util.Set;
 /** Penstock with its Java client, and with the other consumers of {@link Work#USES}. */
 final class PenstockNative extends PenstockCluster implements Broker.Capturing, Broker.Restartable {
     private final Set<String> tables = new HashSet<>();
-    private final WebhookEndpoint endpoint = new WebhookEndpoint(() -> unacknowledged(Work.WEBHOOK.id) == 0);
+    private final Map<String, WebhookEndpoint> endpoints = new HashMap<>();
 
     PenstockNative(Testbed testbed) throws Exception {
         super(testbed);
@@ -34,13 +36,16 @@ final class PenstockNative extends PenstockCluster implements Broker.Capturing, 
     }
 
     @Override
-    public String capture(String table) throws SQLException {
+    public String capture(String table) throws SQLException, IOException {
         postgres.execute("alter publication " + rig.names().publication() + " add table " + table);
         GroupSpec group = GroupSpec.named(table).ofTables(List.of("public." + table));
-        if (table.equals(Work.WEBHOOK.id)) {
+        group = table.equals(Work.BY_KEY.id) || table.equals(Work.WEBHOOK_BY_KEY.id) ? group.inOrder() : group;
+        if (table.equals(Work.WEBHOOK.id) || table.equals(Work.WEBHOOK_BY_KEY.id)) {
+            WebhookEndpoint endpoint = new WebhookEndpoint(() -> unacknowledged(table) == 0);
+            endpoints.put(table, endpoint);
             client.sinks().create(group, "webhook", Map.of("url", endpoint.url()));
         } else {
-            client.createGroup(table.equals(Work.BY_KEY.id) ? group.inOrder() : group);
+            client.createGroup(group);
         }
         tables.add(table);
         return table;
@@ -53,16 +58,15 @@ final class PenstockNative extends PenstockCluster implements Broker.Capturing, 
 
     @Override
     public Receiver consumer(String name, int batch) throws InterruptedException {
-        if (name.equals(Work.WEBHOOK.id)) {
-            return endpoint;
+        if (endpoints.containsKey(name)) {
+            return endpoints.get(name);
         }
         if (name.equals(Work.BY_SDK.id)) {
             return sdkReceiver(name, batch);
         }
-        // The consumer loop would take the messages of an ordered group one at a time.
-        return name.equals(Work.BY_KEY.id)
-                ? receiver(name, batch)
-                : new PenstockConsumer(client, name, batch, bodyMember(name));
+        int handlers = name.equals(Work.BY_KEY.id) || name.equals(Work.BY_HANDLERS.id) ? 10 : 1;
+        return new PenstockConsumer(
+                client, name, ConsumeOptions.defaults().batch(batch).concurrency(handlers), bodyMember(name));
     }
 
     @Override
