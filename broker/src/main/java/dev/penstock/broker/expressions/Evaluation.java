@@ -91,11 +91,29 @@ final class Evaluation {
         bytesRead += json.length();
         try {
             FragmentReader.read(json, tree, slots);
+            if (fragment == Fragment.RECORD || fragment == Fragment.CHANGES || fragment == Fragment.KEY) {
+                readRenamed(json, tree);
+            }
         } catch (MalformedJsonException notJson) {
             for (int slot : tree.slots()) {
                 slots[slot] = new Value.Failed(ExpressionFailed.UNREADABLE);
             }
         }
+    }
+
+    private void readRenamed(JsonSlice json, MemberTree tree) {
+        for (Map.Entry<String, MemberTree> member : tree.names().entrySet()) {
+            String column = column(member.getKey());
+            if (!column.equals(member.getKey())) {
+                bytesRead += json.length();
+                FragmentReader.read(json, member.getValue().under(column), slots);
+            }
+        }
+    }
+
+    /** Returns what the event calls a column that the expression names. */
+    String column(String name) {
+        return event.names().column(name);
     }
 
     /** Whether the row's value of this column did not change and is therefore not in the event (TOAST). */
@@ -111,7 +129,7 @@ final class Evaluation {
             unchanged = names;
             bytesRead += json.length();
         }
-        return names.contains(column);
+        return names.contains(column(column));
     }
 
     /** Returns the columns of a fragment whose values are too large for the event. */

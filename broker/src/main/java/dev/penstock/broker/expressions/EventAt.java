@@ -1,5 +1,6 @@
 package dev.penstock.broker.expressions;
 
+import dev.penstock.broker.expressions.lineage.ColumnNames;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.EventSubject;
@@ -10,7 +11,17 @@ import java.util.function.Supplier;
  *
  * @param index place of the event in its batch
  */
-public record EventAt(BatchHeader header, EventBatch.Columns columns, int index, Supplier<byte[]> bodies) {
+public record EventAt(
+        BatchHeader header, EventBatch.Columns columns, int index, Supplier<byte[]> bodies, ColumnNames names) {
+
+    /** Makes an event whose columns are read by their own names only. */
+    public EventAt(BatchHeader header, EventBatch.Columns columns, int index, Supplier<byte[]> bodies) {
+        this(header, columns, index, bodies, ColumnNames.AS_WRITTEN);
+    }
+
+    EventAt assuming(String name, String column) {
+        return new EventAt(header, columns, index, bodies, names.assuming(name, column));
+    }
 
     EventSubject subject() {
         return header.subjects().get(columns.subject(index));

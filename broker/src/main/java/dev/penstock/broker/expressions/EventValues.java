@@ -1,5 +1,6 @@
 package dev.penstock.broker.expressions;
 
+import dev.penstock.broker.expressions.lineage.ColumnNames;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.json.Omissions;
 import dev.penstock.storage.model.Action;
@@ -19,6 +20,10 @@ sealed interface EventValues {
     Omissions omissions();
 
     int bytes();
+
+    default ColumnNames names() {
+        return ColumnNames.AS_WRITTEN;
+    }
 
     /** An event of a batch, whose bodies are decompressed only when a fragment is read. */
     record Stored(EventAt event) implements EventValues {
@@ -52,6 +57,11 @@ sealed interface EventValues {
         @Override
         public Value metadata(MetadataMember member) {
             return member.of(event);
+        }
+
+        @Override
+        public ColumnNames names() {
+            return event.names();
         }
 
         @Override
@@ -103,6 +113,11 @@ sealed interface EventValues {
         @Override
         public int bytes() {
             return other.bytes();
+        }
+
+        @Override
+        public ColumnNames names() {
+            return other.names();
         }
     }
 

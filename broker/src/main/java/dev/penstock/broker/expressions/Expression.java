@@ -70,7 +70,8 @@ sealed interface Expression
                             && !evaluation.omitted(fragment).isEmpty()
                     : value == Value.Missing.ABSENT
                             && evaluation.omitted(fragment).stream()
-                                    .anyMatch(column -> rowColumn().equals(Optional.of(column)));
+                                    .anyMatch(column ->
+                                            rowColumn().map(evaluation::column).equals(Optional.of(column)));
         }
 
         @Override

@@ -89,4 +89,11 @@ final class MemberTree {
         names.values().forEach(child -> child.collect(into));
         indexes.values().forEach(child -> child.collect(into));
     }
+
+    /** Returns a tree that reads this member under a name. */
+    MemberTree under(String name) {
+        MemberTree parent = new MemberTree();
+        parent.names.put(name, this);
+        return parent;
+    }
 }

@@ -99,7 +99,10 @@ public final class RowCondition {
     public boolean mayHold(EventAt event, Row row) {
         return writes.stream().anyMatch(action -> {
             Evaluation evaluation = assuming(event, action, row);
-            return of(expression, evaluation, test -> test.ofChange || test.lacksInput(row.isUnknown, evaluation))
+            return of(
+                            expression,
+                            evaluation,
+                            test -> test.ofChange || test.lacksInput(byWrittenName(event, row.isUnknown), evaluation))
                     .mayBeTrue();
         });
     }
@@ -110,7 +113,7 @@ public final class RowCondition {
         return of(
                         expression,
                         evaluation,
-                        test -> !test.ofChange && test.columns.stream().anyMatch(isColumn))
+                        test -> !test.ofChange && test.columns.stream().anyMatch(byWrittenName(event, isColumn)))
                 .mayBeTrue();
     }
 
@@ -120,6 +123,12 @@ public final class RowCondition {
         Predicate<Test> isOpen = test -> !test.ofChange && test.lacksInput(evaluation::isUnchanged, evaluation);
         return tests.values().stream().anyMatch(isOpen)
                 && of(expression, evaluation, isOpen).mayBeTrue();
+    }
+
+    /** A name in doubt counts as a column whose value is not known. */
+    private static Predicate<String> byWrittenName(EventAt event, Predicate<String> ofColumn) {
+        return name -> ofColumn.test(event.names().column(name))
+                || !event.names().candidates(name).isEmpty();
     }
 
     private Evaluation assuming(EventAt event, Action action, Row row) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A condition on an event's values, compiled: the {@code where} of a group's filter. Immutable and thread-safe; an
@@ -29,6 +30,9 @@ public final class Where {
      */
     public record Unmet(String condition, boolean isNull) {}
 
+    /** The most meanings of its names with which one event is evaluated. */
+    private static final int MAX_READINGS = 16;
+
     private final Expression expression;
 
     /** The texts of the operands if the expression is an {@code and}, else its own. */
@@ -38,6 +42,7 @@ public final class Where {
     private final int slots;
     private final Set<String> columns;
     private final Set<String> oldValues;
+    private final Set<String> allColumns = new TreeSet<>();
     private final List<String> quotedNames;
     private final boolean sqlSyntax;
 
@@ -48,6 +53,8 @@ public final class Where {
         this.slots = parser.slots();
         this.columns = Set.copyOf(columns(parser));
         this.oldValues = Set.copyOf(names(parser, Fragment.CHANGES));
+        List.of(Fragment.RECORD, Fragment.CHANGES, Fragment.KEY)
+                .forEach(part -> allColumns.addAll(names(parser, part)));
         this.quotedNames = parser.quotedNames();
         this.sqlSyntax = parser.hasSqlSyntax();
     }
@@ -142,7 +149,34 @@ public final class Where {
         return AskedNames.in(expression);
     }
 
+    /** Fails if the result depends on whether a column was renamed or dropped, and Postgres has left that open. */
     public FilterResult evaluate(EventAt event) {
+        FilterResult result = evaluateOnce(event);
+        List<EventAt> readings = List.of(event);
+        for (String name : allColumns) {
+            List<String> candidates = event.names().candidates(name);
+            if (candidates.isEmpty()) {
+                continue;
+            }
+            List<EventAt> further = readings.stream()
+                    .flatMap(one -> candidates.stream().map(column -> one.assuming(name, column)))
+                    .toList();
+            readings = Stream.concat(readings.stream(), further.stream()).toList();
+            if (readings.size() > MAX_READINGS
+                    || further.stream().anyMatch(one -> evaluateOnce(one).verdict() != result.verdict())) {
+                return new FilterResult(
+                        Verdict.FAILED,
+                        "Postgres does not tell whether the column " + name
+                                + " was renamed or dropped; give the filter a column that the table has",
+                        result.cost() * readings.size());
+            }
+        }
+        return readings.size() == 1
+                ? result
+                : new FilterResult(result.verdict(), result.reason(), result.cost() * readings.size());
+    }
+
+    private FilterResult evaluateOnce(EventAt event) {
         Evaluation evaluation = new Evaluation(event, members, slots);
         Value value;
         try {

@@ -18,6 +18,7 @@ final class Group {
     final StartPosition requestedStart;
     GroupConfig config;
     boolean paused;
+    boolean followsTables;
     long changedWallMillis;
     Losses losses;
     SortedMap<String, String> tags = new TreeMap<>();
@@ -61,6 +62,7 @@ final class Group {
         config = state.config();
         requestedStart = state.requestedStart();
         paused = state.paused();
+        followsTables = state.followsTables();
         changedWallMillis = state.changedWallMillis();
         losses = state.losses();
         lowWatermark = row.lowWatermark();
@@ -147,7 +149,8 @@ final class Group {
                 losses,
                 exhausted,
                 redriven,
-                deadLetters);
+                deadLetters,
+                followsTables);
         return new GroupTable.Row(state, lowWatermark);
     }
 }

@@ -65,11 +65,13 @@ import dev.penstock.storage.table.TakeoverTable;
 import dev.penstock.storage.table.UnsettledKeyTable;
 import dev.penstock.storage.table.WebhookTable;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +84,7 @@ public final class MachineView implements AutoCloseable {
 
     private final ReadView view;
     private final VersionCache versions;
+    private final Map<Integer, StreamTables> tables = new TreeMap<>();
     /** Read when it is first wanted: most views are opened for a group or a message. */
     private MetaTable.@Nullable Progress progress;
 
@@ -161,7 +164,7 @@ public final class MachineView implements AutoCloseable {
 
     /** Returns the versions of the tables of a source's stream. Cheap, unless they have changed. */
     public StreamTables tables(int streamId) {
-        return versions.tables(view, streamId);
+        return tables.computeIfAbsent(streamId, id -> versions.tables(view, id));
     }
 
     public Numbering numbering(int streamId) {

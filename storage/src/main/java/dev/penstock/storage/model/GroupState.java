@@ -18,6 +18,7 @@ package dev.penstock.storage.model;
  * @param exhausted messages with exhausted deliveries that are not stored as dead letters yet
  * @param redriven redriven messages among the unsettled ones
  * @param deadLetters number of kept dead letters, see {@link DeadLetter}
+ * @param followsTables true if it was created at {@link #FOLLOWING_FEATURE_LEVEL} or later. An upgrade must not give the others further rows.
  */
 public record GroupState(
         int id,
@@ -39,7 +40,11 @@ public record GroupState(
         Losses losses,
         long exhausted,
         long redriven,
-        long deadLetters) {
+        long deadLetters,
+        boolean followsTables) {
+
+    /** The feature level from which on the filter of a new group selects partitions and renamed tables. */
+    public static final int FOLLOWING_FEATURE_LEVEL = 7;
 
     public static GroupState created(
             int id,
@@ -70,7 +75,8 @@ public record GroupState(
                 Losses.NONE,
                 0,
                 0,
-                0);
+                0,
+                false);
     }
 
     public long unsettledRows() {

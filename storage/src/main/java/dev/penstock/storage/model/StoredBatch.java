@@ -61,21 +61,6 @@ public record StoredBatch(
                 StreamTables.EMPTY);
     }
 
-    public StoredBatch withoutTables() {
-        return new StoredBatch(
-                streamId,
-                baseOffset,
-                eventCount,
-                encoded,
-                logIndex,
-                stampMillis,
-                wallMillis,
-                maxCommitMicros,
-                chain,
-                duplicates,
-                numbering);
-    }
-
     public long endOffset() {
         return baseOffset + eventCount;
     }

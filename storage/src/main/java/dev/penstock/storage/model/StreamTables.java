@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The stored versions of all tables of one stream. Immutable. */
 public final class StreamTables {
@@ -25,6 +27,7 @@ public final class StreamTables {
     private final List<Stored> all;
     private final Map<Integer, Stored> byNumber = new TreeMap<>();
     private final Map<Integer, List<TableVersion>> byTable = new TreeMap<>();
+    private volatile @Nullable Object derived;
 
     /** @param all by rising number */
     public StreamTables(long revision, List<Stored> all) {
@@ -90,5 +93,16 @@ public final class StreamTables {
         return history(version.tableId()).stream()
                 .filter(earlier -> earlier.number() < version.number())
                 .max(Comparator.comparing(TableVersion::number));
+    }
+
+    /** Returns what a reader works out from these versions. It lives as long as they do, and threads that race each make one. */
+    public <T> T derived(Class<T> type, Function<StreamTables, T> make) {
+        Object known = derived;
+        if (known != null && type.isInstance(known)) {
+            return type.cast(known);
+        }
+        T made = make.apply(this);
+        derived = made;
+        return made;
     }
 }

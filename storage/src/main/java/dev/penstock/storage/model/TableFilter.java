@@ -46,7 +46,12 @@ public final class TableFilter {
 
     /** Only its name selects a derived table, because the rules that hide a reader's columns do not reach into documents. */
     public boolean wants(TableName name, boolean isDerived) {
-        return isDerived ? tables.contains(name.text()) : wants(name);
+        return isDerived ? names(name) : wants(name);
+    }
+
+    /** Returns whether the table is selected by its name, and not by a pattern. */
+    public boolean names(TableName name) {
+        return tables.contains(name.text());
     }
 
     /** Tables selected by name, in the given order. */

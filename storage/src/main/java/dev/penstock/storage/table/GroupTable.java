@@ -103,14 +103,14 @@ public final class GroupTable {
                 .zigzag(group.createdWallMillis());
         ModelCodec.writeConfig(out, group.config());
         ModelCodec.writeStart(out, group.requestedStart());
-        return out.flag(group.paused())
+        out.flag(group.paused())
                 .zigzag(group.changedWallMillis())
                 .varint(group.losses().atMost())
                 .zigzag(group.losses().lastWallMillis())
                 .varint(group.exhausted())
                 .varint(group.redriven())
-                .varint(group.deadLetters())
-                .toBytes();
+                .varint(group.deadLetters());
+        return (group.followsTables() ? out.flag(true) : out).toBytes();
     }
 
     private static Row decode(KeyReader reader, int groupId, byte[] value) {
@@ -137,6 +137,7 @@ public final class GroupTable {
         long exhausted = in.varint();
         long redriven = in.varint();
         long deadLetters = in.varint();
+        boolean followsTables = in.remaining() > 0 && in.flag("following of tables");
         in.finish();
         GroupState state = new GroupState(
                 groupId,
@@ -158,7 +159,8 @@ public final class GroupTable {
                 losses,
                 exhausted,
                 redriven,
-                deadLetters);
+                deadLetters,
+                followsTables);
         return new Row(state, lowWatermark);
     }
 

@@ -88,7 +88,8 @@ class GoldenRowShapesTest {
             new Losses(Long.MAX_VALUE, -1),
             5,
             Long.MAX_VALUE,
-            128);
+            128,
+            false);
 
     private static final TreeMap<String, String> TAGS = new TreeMap<>(Map.of("ä", "", "b", "日本"));
 

@@ -168,7 +168,8 @@ class GoldenRowsTest {
                                         Losses.NONE,
                                         0,
                                         0,
-                                        0),
+                                        0,
+                                        false),
                                 4),
                         new GroupTable.Row(
                                 new GroupState(
@@ -191,7 +192,8 @@ class GoldenRowsTest {
                                         Losses.NONE,
                                         0,
                                         0,
-                                        0),
+                                        0,
+                                        false),
                                 0));
         assertThat(TagTable.get(store, 1)).isEmpty();
         assertThat(TagTable.get(store, 2)).containsExactly(Map.entry("team", "payments"));

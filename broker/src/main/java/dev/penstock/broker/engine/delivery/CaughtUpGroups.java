@@ -124,7 +124,7 @@ final class CaughtUpGroups {
         if (batch == null) {
             end.groups.forEach(found::add);
         } else {
-            end.groups.forEachMatching(batch.header(), found::add);
+            end.groups.forEachMatching(batch.header(), batch.names(), found::add);
         }
         found.removeIf(group -> group.phase() != Phase.CAUGHT_UP);
         return found;

@@ -215,7 +215,7 @@ public final class EventSearch {
             while (isBefore(stop) && !full && (next == first || !scan.isSpent())) {
                 StoredBatch batch = scan.batchAt(next);
                 long batchStop = step > 0 ? Math.min(stop, batch.endOffset()) : Math.max(stop, batch.baseOffset() - 1);
-                if (wanted.selector().mayWant(BatchCodec.header(batch.encoded()))) {
+                if (wanted.selector().mayWant(batch)) {
                     read(new LogBatch(batch), batchStop);
                 } else {
                     next = batchStop;

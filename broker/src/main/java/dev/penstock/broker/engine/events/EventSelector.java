@@ -4,11 +4,14 @@ import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.planning.LogBatch;
 import dev.penstock.broker.expressions.FilterResult;
 import dev.penstock.broker.expressions.Where;
+import dev.penstock.broker.expressions.lineage.StreamNames;
+import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.QueueConfig;
+import dev.penstock.storage.model.StoredBatch;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -59,12 +62,14 @@ public record EventSelector(
     /**
      * For a reader that may see what {@code granted} selects. It gets documents and messages to queues only if that filter
      * names them, because the reader chooses {@code asked} itself. Throws as {@link #of(EventFilter)} does.
+     *
+     * @param followsTables of {@code granted}, see {@link GroupFilter#followingTables}
      */
-    public static EventSelector of(EventFilter asked, EventFilter granted) {
+    public static EventSelector of(EventFilter asked, EventFilter granted, boolean followsTables) {
         boolean named = namesMessages(granted);
         return new EventSelector(
                 compile(asked).map(GroupFilter::narrowing),
-                compile(granted),
+                compile(granted).map(filter -> filter.followingTables(followsTables)),
                 queue -> named,
                 false,
                 !granted.tables().isEmpty(),
@@ -89,8 +94,9 @@ public record EventSelector(
     }
 
     /** False if the header shows that the batch has no event that is asked for. */
-    boolean mayWant(BatchHeader header) {
-        for (boolean wanted : subjects(asked, header)) {
+    boolean mayWant(StoredBatch batch) {
+        for (boolean wanted : subjects(
+                asked, BatchCodec.header(batch.encoded()), StreamNames.of(batch.tables()), batch.baseOffset())) {
             if (wanted) {
                 return true;
             }
@@ -98,9 +104,9 @@ public record EventSelector(
         return false;
     }
 
-    private boolean[] subjects(Optional<GroupFilter> filter, BatchHeader header) {
+    private boolean[] subjects(Optional<GroupFilter> filter, BatchHeader header, StreamNames names, long baseOffset) {
         if (filter.isPresent()) {
-            return filter.get().subjects(exclusiveRows ? forAllGroups(header) : header);
+            return filter.get().subjects(exclusiveRows ? forAllGroups(header) : header, names, baseOffset);
         }
         boolean[] all = new boolean[header.subjects().size()];
         Arrays.fill(all, true);
@@ -135,8 +141,8 @@ public record EventSelector(
             this.grantedValues = rules.grantedValues();
             Optional<Where> condition = granted.flatMap(GroupFilter::where);
             this.batch = batch;
-            this.askedSubjects = subjects(asked, batch.header());
-            this.visibleSubjects = subjects(granted, batch.header());
+            this.askedSubjects = subjects(asked, batch.header(), batch.names(), batch.baseOffset());
+            this.visibleSubjects = subjects(granted, batch.header(), batch.names(), batch.baseOffset());
             boolean isVisible = exclusiveRows || batch.header().groupId() == 0;
             for (int i = 0; i < visibleSubjects.length; i++) {
                 EventSubject subject = batch.header().subjects().get(i);

@@ -1,6 +1,7 @@
 package dev.penstock.broker.engine.events;
 
 import dev.penstock.broker.expressions.Where;
+import dev.penstock.broker.expressions.lineage.StreamNames;
 import dev.penstock.broker.expressions.transforms.ColumnRules;
 import dev.penstock.broker.expressions.transforms.StreamRules;
 import dev.penstock.storage.machine.MachineView;
@@ -55,6 +56,7 @@ final class ReaderRules {
                     .stored()
                     .version(version)
                     .filter(found -> where.columnsOf(found.name()).stream()
+                            .map(StreamNames.of(rules.lineage().stored()).columns(version)::column)
                             .anyMatch(column -> rules.lineage().hasMoved(column, found, rules.start())))
                     .isPresent();
         });

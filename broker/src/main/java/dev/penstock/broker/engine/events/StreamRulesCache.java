@@ -1,6 +1,7 @@
 package dev.penstock.broker.engine.events;
 
 import dev.penstock.broker.expressions.lineage.Lineage;
+import dev.penstock.broker.expressions.lineage.StreamNames;
 import dev.penstock.broker.expressions.transforms.ColumnRules;
 import dev.penstock.broker.expressions.transforms.StreamRules;
 import dev.penstock.broker.expressions.transforms.Transform;
@@ -71,7 +72,7 @@ public final class StreamRulesCache {
                 streamId,
                 (id, known) -> known != null && known.lineage.stored().revision() == tables.revision()
                         ? known
-                        : new OfStream(new Lineage(tables), new ConcurrentHashMap<>()));
+                        : new OfStream(StreamNames.of(tables).lineage(), new ConcurrentHashMap<>()));
         if (stream.readers.size() >= MAX_READERS) {
             stream.readers.clear();
         }

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the batches read last, decoded, so that many groups and readers at the end of a log share them. Batches never
- * change, so a cached one is never stale. Thread-safe; the lock covers look-ups only, never reading or decoding.
+ * Caches the batches read last, decoded, so that many groups and readers at the end of a log share them. A migration
+ * ends those of its stream, because it changes what the names in filters mean. Thread-safe; the lock covers look-ups only, never reading or decoding.
  */
 public final class BatchCache {
 
@@ -33,6 +33,9 @@ public final class BatchCache {
     private final long maxBytes;
     private final Map<Key, LogBatch> byAge = new LinkedHashMap<>(64, 0.75f, true);
     private final Map<Integer, TreeMap<Long, LogBatch>> byOffset = new HashMap<>();
+    /** By stream, the revision of the tables with which its batches were read. */
+    private final Map<Integer, Long> revisions = new HashMap<>();
+
     private long bytes;
 
     public BatchCache(long maxBytes) {
@@ -42,13 +45,14 @@ public final class BatchCache {
     /** The batch that holds {@code offset}, from the cache or the view; empty if the view holds none. */
     @SuppressWarnings("UnusedVariable") // the assignment of null is for the garbage collector
     public Optional<LogBatch> at(MachineView view, int streamId, long offset) {
-        LogBatch cached = cached(streamId, offset);
+        long revision = view.tables(streamId).revision();
+        LogBatch cached = cached(streamId, revision, offset);
         if (cached != null && cached.bodyBytes() > LargeEventTurn.LARGE_BYTES) {
             int bodyBytes = cached.bodyBytes();
             // The wait must not keep a batch in memory that the cache evicts meanwhile.
             cached = null;
             LargeEventTurn.awaitFor(bodyBytes);
-            cached = cached(streamId, offset);
+            cached = cached(streamId, revision, offset);
         }
         if (cached != null) {
             return Optional.of(cached);
@@ -72,7 +76,8 @@ public final class BatchCache {
                         .map(batch -> new GroupEvent(batch, 0, deadLetter.offset(), Optional.of(deadLetter))));
     }
 
-    private synchronized @Nullable LogBatch cached(int streamId, long offset) {
+    private synchronized @Nullable LogBatch cached(int streamId, long revision, long offset) {
+        advance(streamId, revision);
         TreeMap<Long, LogBatch> stream = byOffset.get(streamId);
         if (stream == null) {
             return null;
@@ -86,12 +91,27 @@ public final class BatchCache {
 
     private synchronized void remember(int streamId, LogBatch batch) {
         Key key = new Key(streamId, batch.baseOffset());
-        if (byAge.putIfAbsent(key, batch) != null) {
+        if (!advance(streamId, batch.names().revision()) || byAge.putIfAbsent(key, batch) != null) {
             return;
         }
         byOffset.computeIfAbsent(streamId, id -> new TreeMap<>()).put(batch.baseOffset(), batch);
         bytes += batch.weightBytes();
         evict();
+    }
+
+    /** Forgets the batches of an older revision. Returns false if a newer one is known. */
+    private boolean advance(int streamId, long revision) {
+        long known = revisions.getOrDefault(streamId, 0L);
+        if (revision > known) {
+            revisions.put(streamId, revision);
+            for (LogBatch batch :
+                    byOffset.getOrDefault(streamId, new TreeMap<>()).values()) {
+                byAge.remove(new Key(streamId, batch.baseOffset()));
+                bytes -= batch.weightBytes();
+            }
+            byOffset.remove(streamId);
+        }
+        return revision >= known;
     }
 
     private void evict() {

@@ -6,6 +6,7 @@ import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.broker.expressions.EventShape;
 import dev.penstock.broker.expressions.FilterResult;
 import dev.penstock.broker.expressions.Where;
+import dev.penstock.broker.expressions.lineage.StreamNames;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.EventFilter;
@@ -14,6 +15,7 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.SendOptions;
+import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
 import java.util.Collections;
@@ -21,6 +23,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +49,7 @@ public final class GroupFilter {
 
     private static final FilterResult MATCHES = new FilterResult(FilterResult.Verdict.MATCHES, "", 0);
 
-    private final TableFilter tables;
+    private final FilterNames names;
     private final Set<Action> actions;
     private final boolean namesMessages;
     private final boolean namesSchema;
@@ -62,22 +65,17 @@ public final class GroupFilter {
     /** 0 if the filter belongs to no group. */
     private final int groupId;
 
-    /** True if it only chooses among events that another filter has selected, and so need not name a derived table. */
-    private final boolean narrows;
-
     private GroupFilter(
-            TableFilter tables,
+            FilterNames names,
             Set<Action> actions,
             boolean namesMessages,
             boolean namesSchema,
             @Nullable Where where,
             String expression,
             @Nullable GroupState queue,
-            int groupId,
-            boolean narrows) {
-        this.narrows = narrows;
+            int groupId) {
         this.groupId = groupId;
-        this.tables = tables;
+        this.names = names;
         this.actions = actions;
         this.namesMessages = namesMessages;
         this.namesSchema = namesSchema;
@@ -87,15 +85,14 @@ public final class GroupFilter {
         this.removals = null;
     }
 
-    private GroupFilter(GroupFilter plain, Removals removals) {
+    private GroupFilter(GroupFilter plain, FilterNames names, String expression, @Nullable Removals removals) {
         this.groupId = plain.groupId;
-        this.narrows = plain.narrows;
-        this.tables = plain.tables;
+        this.names = names;
         this.actions = plain.actions;
         this.namesMessages = plain.namesMessages;
         this.namesSchema = plain.namesSchema;
         this.where = plain.where;
-        this.expression = plain.expression + removals.verdictKey();
+        this.expression = expression;
         this.queue = plain.queue;
         this.removals = removals;
     }
@@ -104,22 +101,27 @@ public final class GroupFilter {
     public static GroupFilter of(GroupState group) {
         return group.config().queue().isPresent()
                 ? new GroupFilter(
-                        new TableFilter(List.of()),
+                        new FilterNames(List.of()),
                         EnumSet.of(Action.MESSAGE),
                         true,
                         false,
                         null,
                         "",
                         group,
-                        group.id(),
-                        false)
+                        group.id())
                 : compile(group.config().filter(), group.config().mode(), group.id(), followsMigrations(group.config()))
+                        .followingTables(followsTablesOf(group))
                         .withRemovalsOf(group);
+    }
+
+    /** A sink writes each table under the name that its events have, so it selects them by that name. */
+    public static boolean followsTablesOf(GroupState group) {
+        return group.followsTables() && !group.config().isSink();
     }
 
     private GroupFilter withRemovalsOf(GroupState group) {
         Removals found = where == null ? null : Removals.of(group, where);
-        return found == null ? this : new GroupFilter(this, found);
+        return found == null ? this : new GroupFilter(this, names, expression + found.verdictKey(), found);
     }
 
     /** Present if the filter also selects the events with which rows leave it. Only the filter {@linkplain #of of} a group can. */
@@ -142,7 +144,8 @@ public final class GroupFilter {
             throw new IllegalArgumentException(
                     "expected the mode changes and the action delete with remove_unmatched, because a removal is a delete");
         }
-        return compile(config.filter(), config.mode(), 0, followsMigrations(config));
+        return compile(config.filter(), config.mode(), 0, followsMigrations(config))
+                .followingTables(!config.isSink());
     }
 
     /** Compiles a filter for choosing among messages that a group has got. Without actions and an expression it selects schema events too. */
@@ -166,7 +169,7 @@ public final class GroupFilter {
 
     private static GroupFilter compile(
             EventFilter filter, GroupConfig.Mode mode, int groupId, boolean followsMigrations) {
-        TableFilter tables = new TableFilter(filter.tables());
+        FilterNames names = new FilterNames(filter.tables());
         Set<Action> actions = EnumSet.noneOf(Action.class);
         for (String word : filter.actions()) {
             actions.add(actionOf(word));
@@ -188,13 +191,44 @@ public final class GroupFilter {
             actions.add(Action.SCHEMA);
         }
         Where where = filter.where().isEmpty() ? null : Where.compile(filter.where());
-        return new GroupFilter(
-                tables, actions, namesMessages, namesSchema, where, filter.where(), null, groupId, false);
+        return new GroupFilter(names, actions, namesMessages, namesSchema, where, filter.where(), null, groupId);
     }
 
     /** Returns this filter for choosing among the events that another one has selected. */
     public GroupFilter narrowing() {
-        return new GroupFilter(tables, actions, namesMessages, namesSchema, where, expression, queue, groupId, true);
+        return with(names.narrowing());
+    }
+
+    /** @param follows false for a filter that selects events only by the name of their own table */
+    public GroupFilter followingTables(boolean follows) {
+        return with(names.following(follows));
+    }
+
+    public boolean followsTables() {
+        return names.followsTables();
+    }
+
+    /** Returns this filter for questions about the present tables, which go by their names. It is not for events. */
+    public GroupFilter today(StreamNames stream, Predicate<TableName> isPublished) {
+        return with(names.in(stream, isPublished));
+    }
+
+    /** The same, for a caller that asks only about tables that it knows. */
+    public GroupFilter today(StreamTables stream) {
+        return today(StreamNames.of(stream), table -> true);
+    }
+
+    private GroupFilter with(FilterNames other) {
+        return new GroupFilter(this, other, expression, removals);
+    }
+
+    public TableFilter tables() {
+        return names.tables();
+    }
+
+    /** Returns what a table calls a column {@link #today} that the expression names. Other names are returned as they are. */
+    public String columnIn(TableName table, String name) {
+        return columns().contains(name) ? names.today().columns(table).column(name) : name;
     }
 
     private static Action actionOf(String word) {
@@ -208,12 +242,16 @@ public final class GroupFilter {
     }
 
     /** Whether each of the batch's subjects can match at all, by number. */
-    public boolean[] subjects(BatchHeader header) {
+    public boolean[] subjects(LogBatch batch) {
+        return subjects(batch.header(), batch.names(), batch.baseOffset());
+    }
+
+    public boolean[] subjects(BatchHeader header, StreamNames stream, long baseOffset) {
         List<EventSubject> subjects = header.subjects();
         boolean[] wanted = new boolean[subjects.size()];
         boolean isForOther = header.groupId() != 0 && header.groupId() != groupId;
         for (int i = 0; i < wanted.length; i++) {
-            wanted[i] = !isForOther && wants(subjects.get(i));
+            wanted[i] = !isForOther && wants(subjects.get(i), stream, baseOffset, baseOffset + header.eventCount());
         }
         return wanted;
     }
@@ -223,7 +261,7 @@ public final class GroupFilter {
         if (batch.size() > MAX_LOOKED_AT) {
             return true;
         }
-        boolean[] wanted = subjects(batch.header());
+        boolean[] wanted = subjects(batch);
         ValueFilter values = new ValueFilter(this, LOOK_BUDGET);
         for (int i = 0; i < batch.size(); i++) {
             if (wanted[batch.columns().subject(i)]
@@ -237,7 +275,7 @@ public final class GroupFilter {
 
     /** How many events from one offset to another match; both lie in the batch. */
     public long count(LogBatch batch, long from, long to) {
-        boolean[] wanted = subjects(batch.header());
+        boolean[] wanted = subjects(batch);
         long count = 0;
         for (long offset = UnorderedGrantPlanner.any(wanted) ? from : to; offset < to; offset++) {
             if (matches(wanted, batch, Math.toIntExact(offset - batch.baseOffset()))) {
@@ -254,25 +292,21 @@ public final class GroupFilter {
                 && (where == null || new ValueFilter(this, ValueFilter.BUDGET).matches(batch, i));
     }
 
-    /** Whether an event of the subject can match at all. */
-    boolean wants(EventSubject subject) {
+    /** Whether an event of the subject can match at all, at one of these offsets. */
+    boolean wants(EventSubject subject, StreamNames stream, long from, long to) {
         return switch (subject.kind()) {
-            case TABLE -> queue == null && (wantsTable(subject) || wantsFormerName(subject));
+            case TABLE -> queue == null && (names.wants(subject, stream, from, to) || wantsFormerName(subject));
             case MESSAGE -> queue == null ? wantsPrefix(subject.name()) : isOwn(queue, subject.name());
             case SOURCE -> true;
         };
     }
 
-    private boolean wantsTable(EventSubject table) {
-        return tables.wants(new TableName(table.schema(), table.name()), table.derived() && !narrows);
-    }
-
     private boolean wantsFormerName(EventSubject table) {
-        return namesSchema && table.formerName().filter(tables::wants).isPresent();
+        return namesSchema && table.formerName().filter(tables()::wants).isPresent();
     }
 
     private boolean wantsPrefix(String prefix) {
-        return namesMessages || (tables.isEmpty() && !QueueConfig.isPrefix(prefix));
+        return namesMessages || (tables().isEmpty() && !QueueConfig.isPrefix(prefix));
     }
 
     private static boolean isOwn(GroupState queue, String prefix) {
@@ -317,7 +351,7 @@ public final class GroupFilter {
 
     /** False if the filter selects no event of this shape, whatever its values. */
     public boolean mayMatch(EventShape shape) {
-        boolean ofSubject = shape.table().map(tables::wants).orElseGet(() -> namesMessages || tables.isEmpty());
+        boolean ofSubject = shape.table().map(tables()::wants).orElseGet(() -> namesMessages || tables().isEmpty());
         return ofSubject && wants(shape.action()) && (where == null || where.mayBeTrue(shape));
     }
 

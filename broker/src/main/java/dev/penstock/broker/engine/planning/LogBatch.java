@@ -1,6 +1,7 @@
 package dev.penstock.broker.engine.planning;
 
 import dev.penstock.broker.expressions.EventAt;
+import dev.penstock.broker.expressions.lineage.StreamNames;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BatchHeader;
@@ -23,6 +24,7 @@ public final class LogBatch {
 
     private final StoredBatch stored;
     private final BatchHeader header;
+    private final StreamNames names;
     private final List<Optional<TableVersion>> versions;
     private final EventBatch.Columns columns;
     private final BitSet duplicates = new BitSet();
@@ -30,8 +32,8 @@ public final class LogBatch {
     private volatile @Nullable EventBatch decoded;
 
     public LogBatch(StoredBatch stored) {
-        // A cached batch must not keep the versions of all other tables in memory.
-        this.stored = stored.withoutTables();
+        this.stored = stored;
+        this.names = StreamNames.of(stored.tables());
         this.header = BatchCodec.header(stored.encoded());
         this.versions = header.subjects().stream()
                 .map(subject -> stored.tables().version(subject.version()))
@@ -44,6 +46,7 @@ public final class LogBatch {
     private LogBatch(StoredBatch stored, EventBatch alone, Optional<TableVersion> version) {
         this.stored = stored;
         this.header = alone.header();
+        this.names = StreamNames.of(stored.tables());
         this.versions = List.of(version);
         this.columns = alone.columns();
         this.verdicts = new FilterVerdicts(1);
@@ -127,8 +130,15 @@ public final class LogBatch {
         return batch;
     }
 
-    EventAt valuesAt(int i) {
-        return new EventAt(header, columns, i, () -> decoded().bodies());
+    /** Returns the event as a filter reads it. */
+    public EventAt valuesAt(int i) {
+        int version = header.subjects().get(columns.subject(i)).version();
+        return new EventAt(header, columns, i, () -> decoded().bodies(), names.columns(version));
+    }
+
+    /** Returns what names meant when the batch was read. */
+    public StreamNames names() {
+        return names;
     }
 
     FilterVerdicts verdicts() {

@@ -219,7 +219,7 @@ public final class OrderedGrantPlanner implements GrantPlanner {
         long to = Math.min(blocked.evaluated(), at + UnorderedGrantPlanner.READ_BUDGET);
         while (at < to && blocked.wantsReading() && !values.isSpent()) {
             LogBatch batch = batchAt(at);
-            boolean[] wanted = filter.subjects(batch.header());
+            boolean[] wanted = filter.subjects(batch);
             long[] subjects = EventOrders.subjects(batch);
             long end = Math.min(to, batch.endOffset());
             for (; at < end && blocked.wantsReading() && !values.isSpent(); at++) {
@@ -269,7 +269,7 @@ public final class OrderedGrantPlanner implements GrantPlanner {
         boolean due = true;
         while (at < to && due) {
             LogBatch batch = batchAt(at);
-            boolean[] wanted = filter.subjects(batch.header());
+            boolean[] wanted = filter.subjects(batch);
             long[] subjects = EventOrders.subjects(batch);
             due = filter.dueMillis(batch, 0, group.config().delayMillis()) <= nowMillis;
             for (; due && at < Math.min(to, batch.endOffset()); at++) {
@@ -283,7 +283,7 @@ public final class OrderedGrantPlanner implements GrantPlanner {
     }
 
     private void pickFresh(KeyedPicks picks, LogBatch batch, long to, NavigableSet<Long> leftToOthers) {
-        boolean[] wanted = filter.subjects(batch.header());
+        boolean[] wanted = filter.subjects(batch);
         long[] subjects = EventOrders.subjects(batch);
         for (long offset = blocked.evaluated(); offset < to && !values.isSpent(); offset++) {
             int i = (int) (offset - batch.baseOffset());

@@ -86,7 +86,7 @@ public final class QueueRetention {
         }
 
         int in(LogBatch batch, long from) {
-            boolean[] wanted = filter.subjects(batch.header());
+            boolean[] wanted = filter.subjects(batch);
             if (!UnorderedGrantPlanner.any(wanted)) {
                 return 0;
             }

@@ -99,7 +99,7 @@ public final class RowVersions {
             if (batch.stampMillis() > newestMillis) {
                 return;
             }
-            boolean[] wanted = filter.subjects(batch.header());
+            boolean[] wanted = filter.subjects(batch);
             for (; seenTo < Math.min(to, batch.endOffset()); seenTo++) {
                 int i = (int) (seenTo - batch.baseOffset());
                 long key = batch.columns().keyHash(i);

@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.planning;
 
+import dev.penstock.broker.expressions.lineage.StreamNames;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.EventSubject;
 import java.util.ArrayList;
@@ -71,9 +72,9 @@ public final class SubjectIndex<G> {
      * Calls the action for each group that may want events of the batch; for some more than once. No entry may be added
      * or removed meanwhile.
      */
-    public void forEachMatching(BatchHeader header, Consumer<G> action) {
+    public void forEachMatching(BatchHeader header, StreamNames names, Consumer<G> action) {
         for (EventSubject subject : header.subjects()) {
-            for (IndexedSubjects<G> entry : matching(subject)) {
+            for (IndexedSubjects<G> entry : matching(subject, names)) {
                 if (!entry.removed) {
                     action.accept(entry.group);
                 }
@@ -90,14 +91,14 @@ public final class SubjectIndex<G> {
         }
     }
 
-    private List<IndexedSubjects<G>> matching(EventSubject subject) {
+    private List<IndexedSubjects<G>> matching(EventSubject subject, StreamNames names) {
         if (bySubject.size() >= MAX_SUBJECTS && !bySubject.containsKey(subject)) {
             bySubject.clear();
         }
         Matching<G> matching = bySubject.computeIfAbsent(subject, each -> new Matching<>());
         for (; matching.asked < entries.size(); matching.asked++) {
             IndexedSubjects<G> entry = entries.get(matching.asked);
-            if (!entry.removed && entry.filter.wants(subject)) {
+            if (!entry.removed && entry.filter.wants(subject, names, 0, Long.MAX_VALUE)) {
                 matching.entries.add(entry);
             }
         }

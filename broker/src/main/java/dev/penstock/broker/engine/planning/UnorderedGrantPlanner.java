@@ -138,7 +138,7 @@ public final class UnorderedGrantPlanner implements GrantPlanner {
     }
 
     private void pickFresh(Picked picked, LogBatch batch) {
-        boolean[] subjects = filter.subjects(batch.header());
+        boolean[] subjects = filter.subjects(batch);
         if (!any(subjects)) {
             evaluated = batch.endOffset();
             return;

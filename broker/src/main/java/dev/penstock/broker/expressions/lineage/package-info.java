@@ -4,6 +4,7 @@
  *
  * <p>{@code Lineage} is the entry. It sorts the versions into a {@code Timeline}, whose indexes are called moments. Tables
  * that have shared a name or an ancestor form a {@code Family}, in which each column has one {@code ColumnLineage}.
+ * {@code StreamNames} keeps the lineage of a stream, and says what the names in a filter mean.
  */
 @NullMarked
 package dev.penstock.broker.expressions.lineage;

@@ -324,7 +324,7 @@ public final class DeadLetterService {
 
         private boolean matches(GroupEvent event) {
             LogBatch batch = event.batch();
-            return filter.subjects(batch.header())[batch.columns().subject(event.index())]
+            return filter.subjects(batch)[batch.columns().subject(event.index())]
                     && filter.wants(batch, event.index())
                     && filter.evaluate(batch, event.index()).verdict() == FilterResult.Verdict.MATCHES;
         }

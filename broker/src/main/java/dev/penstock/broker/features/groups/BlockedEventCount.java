@@ -33,7 +33,7 @@ final class BlockedEventCount {
                 return blocked;
             }
             long end = Math.min(batch.endOffset(), group.readPosition());
-            boolean[] wanted = filter.subjects(batch.header());
+            boolean[] wanted = filter.subjects(batch);
             long[] subjects = EventOrders.subjects(batch);
             for (; at < end; at++) {
                 int i = Math.toIntExact(at - batch.baseOffset());

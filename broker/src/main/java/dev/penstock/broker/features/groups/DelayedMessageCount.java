@@ -32,7 +32,7 @@ final class DelayedMessageCount {
             if (batch == null) {
                 return delayed;
             }
-            boolean[] wanted = filter.subjects(batch.header());
+            boolean[] wanted = filter.subjects(batch);
             for (; at < batch.endOffset(); at++) {
                 int i = Math.toIntExact(at - batch.baseOffset());
                 if (filter.matches(wanted, batch, i) && filter.dueMillis(batch, i, queueDelayMillis) > nowMillis) {

@@ -8,6 +8,7 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
 import java.util.Comparator;
@@ -33,7 +34,7 @@ public record BackfillRecipients(
         List<GroupState> all = view.groups().stream()
                 .filter(group -> group.streamId() == streamId
                         && !group.name().equals(except)
-                        && names.stream().anyMatch(tablesOf(group, documents)))
+                        && names.stream().anyMatch(tablesOf(group, view.tables(streamId), documents)))
                 .sorted(Comparator.comparing(GroupState::name))
                 .toList();
         return new BackfillRecipients(
@@ -48,12 +49,12 @@ public record BackfillRecipients(
     }
 
     /** Tells the tables whose rows the group can get. A filter that only a newer version can read may select anything. */
-    static Predicate<TableName> tablesOf(GroupState group, List<DocumentState> documents) {
-        Optional<GroupFilter> filter = GroupFilter.ifReadable(group);
+    static Predicate<TableName> tablesOf(GroupState group, StreamTables versions, List<DocumentState> documents) {
+        Optional<GroupFilter> filter = GroupFilter.ifReadable(group).map(found -> found.today(versions));
         if (filter.isEmpty()) {
             return table -> true;
         }
-        TableFilter selected = new TableFilter(group.config().filter().tables());
+        TableFilter selected = filter.get().tables();
         List<TableName> derived =
                 documents.stream().map(one -> one.definition().table()).toList();
         return table -> selected.wants(table, derived.contains(table))

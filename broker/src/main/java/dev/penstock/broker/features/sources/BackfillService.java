@@ -57,7 +57,7 @@ public final class BackfillService {
     private final SourceView sources;
     private final ExclusiveBackfills exclusive;
     private final CompiledFilters filters = new CompiledFilters();
-    private final PublicationCache<GroupNeeds> needs;
+
     private final FilterCheck filterCheck;
 
     /** @param sinkExpressions returns what the destination of a group reads of each event, by the name of the setting */
@@ -71,7 +71,7 @@ public final class BackfillService {
         this.leader = leader;
         this.state = state;
         this.sources = sources;
-        this.needs = new PublicationCache<>(sources);
+
         this.filterCheck = new FilterCheck(sources, state, filters, sinkExpressions);
         this.exclusive = new ExclusiveBackfills(commands, state);
     }
@@ -215,12 +215,7 @@ public final class BackfillService {
 
     /** Tables and columns that the group selects and the source does not publish. */
     public GroupNeeds missing(GroupState group, String source) {
-        return needs.get(
-                        source,
-                        group.config(),
-                        published -> GroupNeeds.missing(group, filters, published)
-                                .and(filterCheck.neverHidden(group, source)))
-                .and(filterCheck.migrations().gone(group));
+        return filterCheck.missing(group, source);
     }
 
     public FilterCheck filterCheck() {

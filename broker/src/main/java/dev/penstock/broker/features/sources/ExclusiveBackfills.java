@@ -58,7 +58,8 @@ public final class ExclusiveBackfills {
                         ErrorCode.INVALID_REQUEST,
                         "expected a group of stream '" + source + "', but '" + name + "' reads another stream");
             }
-            Predicate<TableName> getsRows = BackfillRecipients.tablesOf(group, view.documents(group.streamId()));
+            Predicate<TableName> getsRows =
+                    BackfillRecipients.tablesOf(group, view.tables(group.streamId()), view.documents(group.streamId()));
             List<String> selected = tables.stream()
                     .filter(table -> getsRows.test(TableName.parse(table)))
                     .toList();

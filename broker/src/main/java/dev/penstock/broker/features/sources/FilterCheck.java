@@ -19,8 +19,10 @@ import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -34,6 +36,7 @@ public final class FilterCheck {
     private final CompiledFilters filters;
     private final Function<GroupConfig, Map<String, ValueExpression>> sinkExpressions;
     private final PublicationCache<List<Warning>> ofGroups;
+    private final PublicationCache<GroupNeeds> needs;
     private final MigrationCheck migrations;
 
     FilterCheck(
@@ -45,6 +48,7 @@ public final class FilterCheck {
         this.sources = sources;
         this.filters = filters;
         this.ofGroups = new PublicationCache<>(sources);
+        this.needs = new PublicationCache<>(sources);
         this.migrations = new MigrationCheck(state, filters, sinkExpressions);
     }
 
@@ -68,32 +72,63 @@ public final class FilterCheck {
         return Stream.concat(withheld, ofNames(group, source).stream()).toList();
     }
 
+    /** Returns the tables and columns that the group names and the source does not publish. */
+    GroupNeeds missing(GroupState group, String source) {
+        return cached(
+                        needs,
+                        group,
+                        source,
+                        (filter, published) -> GroupNeeds.missing(group, today(filter, source), published)
+                                .and(neverHidden(group.config(), filter, source)))
+                .orElse(GroupNeeds.MET)
+                .and(migrations.gone(group));
+    }
+
     /** Returns the columns that the group is to hide, and of which nobody knows what they are called today. */
-    GroupNeeds neverHidden(GroupState group, String source) {
-        Transform transform = GroupSettings.transformOf(group.config());
-        return filters.of(group)
-                .filter(filter -> transform.columns().hides())
-                .map(filter -> new GroupNeeds(
+    private GroupNeeds neverHidden(GroupConfig config, GroupFilter filter, String source) {
+        Transform transform = GroupSettings.transformOf(config);
+        return transform.columns().hides()
+                ? new GroupNeeds(
                         List.of(),
-                        names(transform, group.config().filter(), filter, source)
-                                .untraceable()))
-                .orElse(GroupNeeds.MET);
+                        names(transform, config.filter(), filter, source).untraceable())
+                : GroupNeeds.MET;
     }
 
     private List<Warning> ofNames(GroupState group, String source) {
         GroupConfig config = group.config();
-        return ofGroups.get(
-                source,
-                config,
-                published -> filters.of(group)
-                        .filter(filter -> config.queue().isEmpty())
-                        .map(filter -> warnings(
-                                config,
-                                filter,
-                                GroupSettings.transformOf(config),
-                                sinkExpressions.apply(config),
-                                source))
-                        .orElse(List.of()));
+        return cached(
+                        ofGroups,
+                        group,
+                        source,
+                        (filter, published) -> config.queue().isPresent()
+                                ? List.<Warning>of()
+                                : warnings(
+                                        config,
+                                        filter,
+                                        GroupSettings.transformOf(config),
+                                        sinkExpressions.apply(config),
+                                        source))
+                .orElse(List.of());
+    }
+
+    /** Empty if only a newer version can read the group's filter. */
+    private <T> Optional<T> cached(
+            PublicationCache<T> cache, GroupState group, String source, BiFunction<GroupFilter, Published, T> compute) {
+        boolean follows = migrations.followsTables(group);
+        return filters.of(group)
+                .map(filter -> cache.get(
+                        source,
+                        migrations.names(source).revision(),
+                        new PublicationCache.Reader(group.config(), follows),
+                        published -> compute.apply(filter.followingTables(follows), published)));
+    }
+
+    /** Returns the filter with the names that the published tables and their columns have today. */
+    public GroupFilter today(GroupFilter filter, String source) {
+        Published published = sources.published(source);
+        return filter.today(
+                migrations.names(source),
+                table -> !published.known() || published.columns().containsKey(table.text()));
     }
 
     /**
@@ -125,7 +160,7 @@ public final class FilterCheck {
         Published published = sources.published(source);
         TransformNames names = names(transform, config.filter(), filter, source);
         return Stream.concat(
-                        FilterWarnings.of(config, filter, transform, expressions, published).stream(),
+                        FilterWarnings.of(config, today(filter, source), transform, expressions, published).stream(),
                         names.warnings().stream().map(Warning::new))
                 .toList();
     }
@@ -152,7 +187,7 @@ public final class FilterCheck {
         return new TransformNames(
                 transform,
                 written,
-                filter,
+                today(filter, source),
                 sources.published(source),
                 migrations.ofNewReader(transform.columns(), source));
     }

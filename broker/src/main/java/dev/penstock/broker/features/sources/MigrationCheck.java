@@ -5,10 +5,12 @@ import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.engine.events.StreamRulesCache;
 import dev.penstock.broker.engine.planning.CompiledFilters;
 import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.planning.PulseMark;
 import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.broker.expressions.ValueExpression;
 import dev.penstock.broker.expressions.formats.MessageShape;
 import dev.penstock.broker.expressions.lineage.Lineage;
+import dev.penstock.broker.expressions.lineage.StreamNames;
 import dev.penstock.broker.expressions.transforms.ColumnRules;
 import dev.penstock.broker.expressions.transforms.StreamRules;
 import dev.penstock.broker.expressions.transforms.Transform;
@@ -18,11 +20,13 @@ import dev.penstock.broker.features.sources.warnings.Withholdings;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableVersion;
 import dev.penstock.storage.model.TaggedFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
@@ -80,6 +84,25 @@ public final class MigrationCheck {
         }
     }
 
+    StreamNames names(String source) {
+        try (MachineView view = state.openView()) {
+            return view.stream(source)
+                    .map(stream -> StreamNames.of(view.tables(stream.id())))
+                    .orElse(StreamNames.NONE);
+        }
+    }
+
+    /** A client of Prisma Pulse gets only the events that have the name of its model's table. */
+    boolean followsTables(GroupState group) {
+        if (!GroupFilter.followsTablesOf(group)
+                || group.config().filter().tables().isEmpty()) {
+            return false;
+        }
+        try (MachineView view = state.openView()) {
+            return !PulseMark.isOn(view, group);
+        }
+    }
+
     /** Returns the number of the newest version of the source's tables. */
     public int newestVersion(String source) {
         try (MachineView view = state.openView()) {
@@ -110,8 +133,12 @@ public final class MigrationCheck {
             expressions.add(body.expression());
         }
         StreamRules rules = streamRules.of(view, group, transform.columns());
-        GoneNames gone = new GoneNames(config, filters.of(group).flatMap(GroupFilter::where), expressions, rules);
-        Result result = new Result(config, revision, gone.find(), new Withholdings(config.filter(), rules));
+        Optional<GroupFilter> today = filters.of(group).map(filter -> filter.today(view.tables(group.streamId())));
+        GroupNeeds gone = today.map(filter -> new GoneNames(config, filter, expressions, rules).find())
+                .orElse(GroupNeeds.MET);
+        TableFilter selected = today.map(GroupFilter::tables)
+                .orElseGet(() -> new TableFilter(config.filter().tables()));
+        Result result = new Result(config, revision, gone, new Withholdings(selected, rules));
         if (byGroup.size() >= MAX_RESULTS) {
             byGroup.clear();
         }

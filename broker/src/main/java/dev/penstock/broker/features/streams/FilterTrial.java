@@ -75,7 +75,7 @@ public final class FilterTrial {
                 LogBatch batch = batches.at(view, of.id(), offset)
                         .orElseThrow(() -> new IllegalStateException("expected offset " + offset + " of stream '"
                                 + of.name() + "' below its end " + of.end() + " to be stored"));
-                boolean[] subjects = filter.subjects(batch.header());
+                boolean[] subjects = filter.subjects(batch);
                 while (next < batch.endOffset() && nanoTime.getAsLong() - until < 0) {
                     tally.add(batch, subjects, next);
                     next++;

@@ -109,7 +109,7 @@ final class StreamTrim {
         }
         LogBatch batch = cache.at(view, stream.id(), extent.baseOffset()).orElseThrow();
         boolean hasSubject = false;
-        for (boolean wanted : filter.subjects(batch.header())) {
+        for (boolean wanted : filter.subjects(batch)) {
             hasSubject |= wanted;
         }
         work += hasSubject ? batch.size() : 1;

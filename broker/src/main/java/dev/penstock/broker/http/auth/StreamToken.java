@@ -10,5 +10,12 @@ import java.time.Instant;
  * @param filter of the events that may be seen
  * @param transform what may be seen of each event
  * @param tableVersion the number of the stream's newest table version when the token was made, which tells what its names mean
+ * @param followsTables false for a token of a release whose filters selected no partitions and no renamed tables
  */
-public record StreamToken(String stream, EventFilter filter, Transform transform, Instant expires, int tableVersion) {}
+public record StreamToken(
+        String stream,
+        EventFilter filter,
+        Transform transform,
+        Instant expires,
+        int tableVersion,
+        boolean followsTables) {}

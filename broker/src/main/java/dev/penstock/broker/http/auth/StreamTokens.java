@@ -65,6 +65,9 @@ public final class StreamTokens {
             if (token.tableVersion() != TableVersion.NONE) {
                 out.writeNumberField("table_version", token.tableVersion());
             }
+            if (token.followsTables() && !token.filter().tables().isEmpty()) {
+                out.writeBooleanField("follows_tables", true);
+            }
             out.writeEndObject();
         });
         String encoded = ENCODER.encodeToString(content);
@@ -131,7 +134,8 @@ public final class StreamTokens {
                         content.get("where").asText()),
                 content.has("transform") ? TransformJson.read(content.path("transform"), "transform") : Transform.NONE,
                 Instant.ofEpochMilli(content.get("expires").asLong()),
-                content.path("table_version").asInt(TableVersion.NONE));
+                content.path("table_version").asInt(TableVersion.NONE),
+                content.path("follows_tables").asBoolean());
     }
 
     private static List<String> texts(JsonNode array) {

@@ -275,7 +275,8 @@ final class PulseStream implements Response.Feed, Response.Listener {
         }
         EventSelector selector = EventSelector.of(
                 planned.map(group -> group.config().filter()).orElse(EventFilter.ALL),
-                Objects.requireNonNull(filter).events());
+                Objects.requireNonNull(filter).events(),
+                false);
         Page page = ports.pages().read(subscription.stream(), next, selector, max, MAX_PIECE_BYTES);
         Optional<GroupState> group = group();
         if (!group.map(GroupState::planVersion).equals(planned.map(GroupState::planVersion))) {

@@ -3,6 +3,7 @@ package dev.penstock.broker.engine.planning;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.penstock.broker.expressions.lineage.StreamNames;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.EventSubject;
@@ -35,7 +36,9 @@ class GroupFilterTest {
     private static boolean[] subjects(GroupFilter filter) {
         SourcePosition last = new SourcePosition(1, new Lsn(100), 4);
         return filter.subjects(
-                new BatchHeader("main", "shop", SourcePosition.ORIGIN, last, last, Lsn.ZERO, false, 5, 0, SUBJECTS));
+                new BatchHeader("main", "shop", SourcePosition.ORIGIN, last, last, Lsn.ZERO, false, 5, 0, SUBJECTS),
+                StreamNames.NONE,
+                0);
     }
 
     @Test
@@ -67,7 +70,9 @@ class GroupFilterTest {
                         Stream.of(prefixes).map(EventSubject::message))
                 .toList();
         return filter.subjects(
-                new BatchHeader("main", "shop", SourcePosition.ORIGIN, last, last, Lsn.ZERO, false, 5, 0, subjects));
+                new BatchHeader("main", "shop", SourcePosition.ORIGIN, last, last, Lsn.ZERO, false, 5, 0, subjects),
+                StreamNames.NONE,
+                0);
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.penstock.broker.engine.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.broker.expressions.lineage.StreamNames;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.GroupConfig;
@@ -40,7 +41,7 @@ class SubjectIndexTest {
 
     private Set<String> matching(EventSubject... subjects) {
         Set<String> found = new TreeSet<>();
-        index.forEachMatching(batch(subjects), found::add);
+        index.forEachMatching(batch(subjects), StreamNames.NONE, found::add);
         return found;
     }
 

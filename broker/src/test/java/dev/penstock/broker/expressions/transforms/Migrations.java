@@ -133,12 +133,15 @@ public final class Migrations {
         return tables.get(table);
     }
 
+    public StreamTables stored() {
+        return new StreamTables(stored.size(), stored);
+    }
+
     public int newest() {
         return stored.size();
     }
 
     public StreamRules rules(String transform, int since) {
-        return new StreamRules(
-                Transforms.of(transform).columns(), new Lineage(new StreamTables(stored.size(), stored)), since);
+        return new StreamRules(Transforms.of(transform).columns(), new Lineage(stored()), since);
     }
 }

@@ -132,7 +132,7 @@ final class LogScan {
     }
 
     private void scan(MachineView view, GroupState group, LogBatch batch, @Nullable RowVersions versions) {
-        boolean[] subjects = filter.subjects(batch.header());
+        boolean[] subjects = filter.subjects(batch);
         for (long end = Math.min(batch.endOffset(), course.stop()); scanned < end; scanned++) {
             int i = (int) (scanned - batch.baseOffset());
             if (open != null && !open.has(batch, i)) {

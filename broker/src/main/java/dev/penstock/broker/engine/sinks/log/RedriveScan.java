@@ -100,7 +100,7 @@ final class RedriveScan {
     }
 
     private void search(LogBatch batch) {
-        boolean[] wanted = filter.subjects(batch.header());
+        boolean[] wanted = filter.subjects(batch);
         long[] subjects = EventOrders.subjects(batch);
         EventBatch.Columns columns = batch.columns();
         for (; scanned < batch.endOffset(); scanned++) {

@@ -9,7 +9,6 @@ import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
-import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Optional;
@@ -61,15 +60,17 @@ public record GroupBackfill(
     /**
      * Returns the tables that the filter selects, without those that its expression excludes by their names.
      *
-     * @param kind "group" or "webhook", for the error message
+     * @param kind "group", "webhook" or "sink"
      */
     public static List<String> tables(BackfillService backfills, String stream, EventFilter filter, String kind) {
         if (!filter.actions().isEmpty() && !filter.actions().contains(Action.READ.word())) {
             throw HttpFailure.invalid("expected \"read\" in 'filter.actions', by which existing rows come: without it"
                     + " 'backfill' gives the " + kind + " nothing");
         }
-        GroupFilter compiled = FilterMembers.compiled(filter);
-        return backfills.tables(stream, new TableFilter(filter.tables())).stream()
+        GroupFilter compiled = backfills
+                .filterCheck()
+                .today(FilterMembers.compiled(filter).followingTables(!kind.equals("sink")), stream);
+        return backfills.tables(stream, compiled.tables()).stream()
                 .filter(table -> compiled.mayMatch(EventShape.of(Optional.of(TableName.parse(table)), Action.READ)))
                 .toList();
     }

@@ -23,7 +23,7 @@ final class GroupVerdicts {
         static final Verdict SELECTED = new Verdict(Optional.empty(), Optional.empty());
     }
 
-    private record Key(EventFilter filter, GroupConfig.Mode mode) {}
+    private record Key(EventFilter filter, GroupConfig.Mode mode, boolean followsTables) {}
 
     private final GroupEvent event;
     private final CompiledFilters filters;
@@ -40,12 +40,14 @@ final class GroupVerdicts {
     Optional<Verdict> of(GroupState group) {
         EventFilter filter = group.config().filter();
         GroupConfig.Mode mode = group.config().mode();
+        boolean follows = GroupFilter.followsTablesOf(group);
         // These verdicts depend on the group's name or id.
         if (group.config().queue().isPresent() || event.batch().header().groupId() == group.id()) {
             return Optional.of(own(group));
         }
         Verdict byIndex = known.computeIfAbsent(
-                new Key(new EventFilter(filter.tables(), filter.actions(), ""), mode), key -> byIndex(group, key));
+                new Key(new EventFilter(filter.tables(), filter.actions(), ""), mode, follows),
+                key -> byIndex(group, key));
         if (byIndex.mismatch().isPresent() || filter.where().isEmpty()) {
             return Optional.of(byIndex);
         }
@@ -53,8 +55,8 @@ final class GroupVerdicts {
             return time.isOver() ? Optional.empty() : Optional.of(own(group));
         }
         return time.isOver()
-                ? Optional.ofNullable(known.get(new Key(filter, mode)))
-                : Optional.of(known.computeIfAbsent(new Key(filter, mode), key -> own(group)));
+                ? Optional.ofNullable(known.get(new Key(filter, mode, follows)))
+                : Optional.of(known.computeIfAbsent(new Key(filter, mode, follows), key -> own(group)));
     }
 
     /** A filter that a newer version has made, and that this node cannot read, lets everything through. */
@@ -66,9 +68,10 @@ final class GroupVerdicts {
         GroupFilter filter;
         try {
             filter = GroupFilter.compile(new GroupConfig.Builder()
-                    .filter(key.filter())
-                    .mode(key.mode())
-                    .build());
+                            .filter(key.filter())
+                            .mode(key.mode())
+                            .build())
+                    .followingTables(key.followsTables());
         } catch (IllegalArgumentException unreadable) {
             return Verdict.SELECTED;
         }

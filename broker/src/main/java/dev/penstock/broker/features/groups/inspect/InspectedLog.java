@@ -82,7 +82,7 @@ final class InspectedLog {
                 return;
             }
             LogBatch batch = found.get();
-            boolean[] wanted = filter.subjects(batch.header());
+            boolean[] wanted = filter.subjects(batch);
             for (; at < Math.min(end, batch.endOffset()) && !time.isHalfOver(); at++) {
                 int i = Math.toIntExact(at - batch.baseOffset());
                 if (filter.matches(wanted, batch, i)) {

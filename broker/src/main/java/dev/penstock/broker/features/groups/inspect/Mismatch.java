@@ -2,7 +2,6 @@ package dev.penstock.broker.features.groups.inspect;
 
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.planning.LogBatch;
-import dev.penstock.broker.expressions.EventAt;
 import dev.penstock.broker.expressions.FilterResult;
 import dev.penstock.broker.expressions.Where;
 import dev.penstock.storage.model.Action;
@@ -40,7 +39,7 @@ public record Mismatch(Kind kind, String detail, Optional<String> condition) {
     /** Empty if the filter selects the event. The filter decides, and this class only names the rule. */
     static Optional<Mismatch> of(GroupState group, GroupFilter filter, LogBatch batch, int i) {
         int subject = batch.columns().subject(i);
-        if (!filter.subjects(batch.header())[subject]) {
+        if (!filter.subjects(batch)[subject]) {
             return Optional.of(
                     ofSubject(group, batch.header(), batch.header().subjects().get(subject)));
         }
@@ -55,9 +54,8 @@ public record Mismatch(Kind kind, String detail, Optional<String> condition) {
         if (filter.evaluate(batch, i).verdict() != FilterResult.Verdict.DOES_NOT_MATCH) {
             return Optional.empty();
         }
-        EventAt event = new EventAt(
-                batch.header(), batch.columns(), i, () -> batch.decoded().bodies());
-        return filter.where().map(where -> ofValues(where.unmet(event), action));
+
+        return filter.where().map(where -> ofValues(where.unmet(batch.valuesAt(i)), action));
     }
 
     private static Mismatch ofSubject(GroupState group, BatchHeader header, EventSubject subject) {

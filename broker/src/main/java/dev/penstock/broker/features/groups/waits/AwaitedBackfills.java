@@ -41,10 +41,11 @@ final class AwaitedBackfills {
         if (RemovalField.of(group.config()).refillAfter().isPresent()) {
             return Optional.of("the backfills for its new filter have not started yet");
         }
+        GroupFilter today = filter.today(view.tables(group.streamId()));
         List<BackfillState> wanted = view.backfills(group.streamId()).stream()
                 .filter(one -> !one.isExclusive() || one.groupId() == group.id())
                 .filter(one -> !AwaitedDocuments.areUnread(view, group, table(one)))
-                .filter(one -> filter.mayMatch(EventShape.of(Optional.of(table(one)), Action.READ)))
+                .filter(one -> today.mayMatch(EventShape.of(Optional.of(table(one)), Action.READ)))
                 .toList();
         long sinceMillis = MigrationField.of(group.config())
                 .map(MigrationField::acceptedWallMillis)

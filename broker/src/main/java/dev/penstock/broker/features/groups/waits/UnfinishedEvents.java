@@ -87,7 +87,7 @@ final class UnfinishedEvents {
                 return described(view, group, searchedTo, "has not been read yet");
             }
             LogBatch batch = batches.at(view, group.streamId(), searchedTo).orElseThrow();
-            boolean[] subjects = filter.subjects(batch.header());
+            boolean[] subjects = filter.subjects(batch);
             for (; searchedTo < Math.min(end, batch.endOffset()); searchedTo++) {
                 if (filter.matches(subjects, batch, Math.toIntExact(searchedTo - batch.baseOffset()))) {
                     return described(view, group, searchedTo, undelivered(view, group));

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.sources.warnings;
 
+import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.expressions.ValueExpression;
 import dev.penstock.broker.expressions.Where;
 import dev.penstock.broker.expressions.lineage.Lineage;
@@ -18,23 +19,25 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Finds the tables and columns that a group names, and that a migration has taken away since the group was created. Unlike the
- * rules of a transform, expressions and {@code key_columns} go by names alone. Immutable.
+ * Finds the tables and columns that a group names, and that a migration has taken away since the group was created. Unlike
+ * filters and the rules of a transform, other expressions and {@code key_columns} go by names alone. Immutable.
  */
 public final class GoneNames {
 
     private final GroupConfig config;
     private final TableFilter selected;
     private final Optional<Where> where;
+    private final GroupFilter today;
     private final List<ValueExpression> expressions;
     private final StreamRules rules;
     private final Lineage lineage;
 
     /** @param expressions all that read the transformed event */
-    public GoneNames(GroupConfig config, Optional<Where> where, List<ValueExpression> expressions, StreamRules rules) {
+    public GoneNames(GroupConfig config, GroupFilter today, List<ValueExpression> expressions, StreamRules rules) {
         this.config = config;
-        this.selected = new TableFilter(config.filter().tables());
-        this.where = where;
+        this.selected = today.tables();
+        this.today = today;
+        this.where = today.where();
         this.expressions = expressions;
         this.rules = rules;
         this.lineage = rules.lineage();
@@ -72,7 +75,11 @@ public final class GoneNames {
 
     private Stream<String> ofStoredEvents(TableLineage table) {
         return Stream.concat(
-                        where.map(one -> one.columnsOf(table.name())).stream(),
+                        where
+                                .map(one -> one.columnsOf(table.name()).stream()
+                                        .map(name -> today.columnIn(table.name(), name))
+                                        .toList())
+                                .stream(),
                         KeyColumns.of(config.keyColumns(), table.name()).stream())
                 .flatMap(List::stream)
                 .filter(column -> hasGone(column, table, version -> version));

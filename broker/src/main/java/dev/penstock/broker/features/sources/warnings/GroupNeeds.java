@@ -1,7 +1,7 @@
 package dev.penstock.broker.features.sources.warnings;
 
 import dev.penstock.broker.base.ports.SourceView.Published;
-import dev.penstock.broker.engine.planning.CompiledFilters;
+import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KeyColumns;
 import dev.penstock.storage.model.TableFilter;
@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +24,9 @@ public record GroupNeeds(List<String> tables, List<String> columns) {
 
     /** Where the expression reads it. */
     private static final String OLD_VALUE = "changes.";
+
+    /** From a table and a name to the column. Unlike a filter, {@code key_columns} follow no rename. */
+    private static final BinaryOperator<String> AS_WRITTEN = (table, name) -> name;
 
     public GroupNeeds {
         tables = List.copyOf(tables);
@@ -45,20 +49,17 @@ public record GroupNeeds(List<String> tables, List<String> columns) {
     }
 
     /** Missing tables and columns; none while it is unknown what is published. */
-    public static GroupNeeds missing(GroupState group, CompiledFilters filters, Published ofSource) {
+    public static GroupNeeds missing(GroupState group, GroupFilter today, Published ofSource) {
         if (!ofSource.known() || group.config().queue().isPresent()) {
             return MET;
         }
-        TableFilter filter = new TableFilter(group.config().filter().tables());
+        TableFilter filter = today.tables();
         Published published = ofSource.seenBy(filter);
         Set<String> columns = new TreeSet<>();
         addMissingKeyColumns(group.config().keyColumns(), published, columns);
-        if (!group.config().filter().where().isEmpty()) {
-            filters.of(group).ifPresent(found -> {
-                addMissing(filter, found.columns(), published, columns);
-                addMissingOldValues(filter, found.oldValues(), published, columns);
-            });
-        }
+        BinaryOperator<String> columnIn = (table, name) -> today.columnIn(TableName.parse(table), name);
+        addMissing(filter, today.columns(), columnIn, published, columns);
+        addMissingOldValues(filter, today.oldValues(), columnIn, published, columns);
         return new GroupNeeds(unpublished(filter, published), List.copyOf(columns));
     }
 
@@ -97,21 +98,30 @@ public record GroupNeeds(List<String> tables, List<String> columns) {
         keyColumns.forEach((key, names) -> KeyColumns.pattern(key)
                 .ifPresentOrElse(
                         pattern -> addMissing(
-                                new TableFilter(List.of(pattern.text())), Set.copyOf(names), published, missing),
-                        () -> addMissing(key, names, published, missing)));
+                                new TableFilter(List.of(pattern.text())),
+                                Set.copyOf(names),
+                                AS_WRITTEN,
+                                published,
+                                missing),
+                        () -> addMissing(key, names, AS_WRITTEN, published, missing)));
     }
 
     /** A table that the group names must have all columns. Of the others one is enough: they may differ. */
-    private static void addMissing(TableFilter filter, Set<String> asked, Published published, Set<String> missing) {
-        filter.named().forEach(table -> addMissing(table.text(), asked, published, missing));
+    private static void addMissing(
+            TableFilter filter,
+            Set<String> asked,
+            BinaryOperator<String> columnIn,
+            Published published,
+            Set<String> missing) {
+        filter.named().forEach(table -> addMissing(table.text(), asked, columnIn, published, missing));
         if (!filter.isOpen()) {
             return;
         }
         for (String column : asked) {
             boolean there = published.columns().entrySet().stream()
                     .filter(table -> wants(filter, table.getKey()))
-                    .anyMatch(table ->
-                            table.getValue().isEmpty() || table.getValue().contains(column));
+                    .anyMatch(table -> table.getValue().isEmpty()
+                            || table.getValue().contains(columnIn.apply(table.getKey(), column)));
             if (!there) {
                 missing.add(column);
             }
@@ -120,18 +130,22 @@ public record GroupNeeds(List<String> tables, List<String> columns) {
 
     /** Old values of published columns that no update has, because the table's replica identity is not FULL. */
     private static void addMissingOldValues(
-            TableFilter filter, Set<String> asked, Published published, Set<String> missing) {
+            TableFilter filter,
+            Set<String> asked,
+            BinaryOperator<String> columnIn,
+            Published published,
+            Set<String> missing) {
         for (String column : asked) {
             List<String> having = published.columns().entrySet().stream()
-                    .filter(table ->
-                            wants(filter, table.getKey()) && table.getValue().contains(column))
+                    .filter(table -> wants(filter, table.getKey())
+                            && table.getValue().contains(columnIn.apply(table.getKey(), column)))
                     .map(Map.Entry::getKey)
                     .toList();
             List<String> without = having.stream()
                     .filter(table -> !published
                             .oldValues()
-                            .getOrDefault(table, List.of(column))
-                            .contains(column))
+                            .getOrDefault(table, List.of(columnIn.apply(table, column)))
+                            .contains(columnIn.apply(table, column)))
                     .toList();
             if (filter.isOpen() && !having.isEmpty() && without.size() == having.size()) {
                 missing.add(OLD_VALUE + column);
@@ -141,10 +155,15 @@ public record GroupNeeds(List<String> tables, List<String> columns) {
         }
     }
 
-    private static void addMissing(String table, Iterable<String> asked, Published published, Set<String> missing) {
+    private static void addMissing(
+            String table,
+            Iterable<String> asked,
+            BinaryOperator<String> columnIn,
+            Published published,
+            Set<String> missing) {
         List<String> there = published.columns().getOrDefault(table, List.of());
         for (String column : asked) {
-            if (!there.isEmpty() && !there.contains(column)) {
+            if (!there.isEmpty() && !there.contains(columnIn.apply(table, column))) {
                 missing.add(table + "." + column);
             }
         }

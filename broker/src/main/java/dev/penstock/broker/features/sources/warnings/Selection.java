@@ -46,7 +46,7 @@ final class Selection {
 
     Selection(EventFilter written, GroupFilter filter, Published ofSource, boolean removesRows) {
         this.removesRows = removesRows;
-        TableFilter selecting = new TableFilter(written.tables());
+        TableFilter selecting = filter.tables();
         this.filter = filter;
         this.tableFilter = selecting;
         this.published = ofSource.seenBy(selecting);
@@ -91,7 +91,9 @@ final class Selection {
     /** True also if the table's columns are not known. */
     boolean has(TableName table, RowMember member) {
         List<String> columns = member.part() == RowMember.Part.KEY ? key(table) : columns(table);
-        return member.column().isEmpty() || columns.isEmpty() || columns.contains(member.column());
+        return member.column().isEmpty()
+                || columns.isEmpty()
+                || columns.contains(filter.columnIn(table, member.column()));
     }
 
     /** Empty if it is not known. */
@@ -106,7 +108,9 @@ final class Selection {
     }
 
     boolean hasOldValue(TableName table, String column) {
-        return identity(table).map(columns -> columns.contains(column)).orElse(true);
+        return identity(table)
+                .map(columns -> columns.contains(filter.columnIn(table, column)))
+                .orElse(true);
     }
 
     /** Whether the filter could match if the table had all columns that it reads, and their old values. */

@@ -5,7 +5,6 @@ import dev.penstock.broker.expressions.lineage.TableLineage;
 import dev.penstock.broker.expressions.transforms.StreamRules;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillState;
-import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.StreamTables;
@@ -31,8 +30,7 @@ public final class Withholdings {
     private final List<WithheldColumn> present = new ArrayList<>();
     private final List<Past> past = new ArrayList<>();
 
-    public Withholdings(EventFilter filter, StreamRules rules) {
-        TableFilter selected = new TableFilter(filter.tables());
+    public Withholdings(TableFilter selected, StreamRules rules) {
         for (TableLineage table : rules.lineage().tables()) {
             if (rules.written().hides()
                     && table.isInStream()

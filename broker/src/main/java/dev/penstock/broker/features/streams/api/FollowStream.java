@@ -13,6 +13,7 @@ import dev.penstock.broker.engine.settings.PatternLevel;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Request;
 import dev.penstock.broker.http.Response;
+import dev.penstock.broker.http.auth.StreamToken;
 import dev.penstock.broker.http.bind.As;
 import dev.penstock.broker.http.bind.Doc;
 import dev.penstock.broker.http.bind.Range;
@@ -109,11 +110,13 @@ public final class FollowStream {
      * What a request asks for.
      *
      * @param filters the client's and, if it has a token, the token's
+     * @param followsTables that of the token
      */
     record Reader(
             String stream,
             EventFraming framing,
             List<EventFilter> filters,
+            boolean followsTables,
             ReaderTransforms transforms,
             StreamCursor cursor) {}
 
@@ -144,6 +147,7 @@ public final class FollowStream {
                 stream,
                 framing,
                 filters(exchange, query.selection().filter()),
+                exchange.token().filter(StreamToken::followsTables).isPresent(),
                 query.transform().withToken(exchange),
                 StreamCursor.after(query.cursor(), Instant.now()));
         PatternLevel.require(state, reader.filters().get(0));
@@ -234,7 +238,7 @@ public final class FollowStream {
         try {
             EventSelector selector = filters.size() == 1
                     ? EventSelector.of(filters.get(0))
-                    : EventSelector.of(filters.get(0), filters.get(1));
+                    : EventSelector.of(filters.get(0), filters.get(1), reader.followsTables());
             return selector.with(reader.transforms());
         } catch (IllegalArgumentException wrong) {
             throw HttpFailure.invalid(String.valueOf(wrong.getMessage()));

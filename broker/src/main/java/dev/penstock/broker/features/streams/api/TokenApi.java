@@ -92,7 +92,8 @@ record TokenApi(StreamTokens tokens, AppliedState state, LeaderWarnings warnings
                 .thenCompose(ownVersion -> warnings.of(stream, filter, transform)
                         .thenApply(found -> {
                             int version = namesColumns ? Math.max(ownVersion, found.tableVersion()) : TableVersion.NONE;
-                            String text = issue(maker, new StreamToken(stream, filter, transform, expires, version));
+                            String text =
+                                    issue(maker, new StreamToken(stream, filter, transform, expires, version, true));
                             return Reply.of(201, new IssuedToken(text, expires, found.warnings()))
                                     .with("Cache-Control", "no-store");
                         }));
@@ -111,7 +112,7 @@ record TokenApi(StreamTokens tokens, AppliedState state, LeaderWarnings warnings
 
     private static EventFilter checked(EventFilter filter) {
         try {
-            EventSelector.of(EventFilter.ALL, filter);
+            EventSelector.of(EventFilter.ALL, filter, true);
             return filter;
         } catch (IllegalArgumentException wrong) {
             throw HttpFailure.invalid(String.valueOf(wrong.getMessage()));

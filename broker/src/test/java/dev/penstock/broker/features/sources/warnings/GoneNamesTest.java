@@ -2,13 +2,13 @@ package dev.penstock.broker.features.sources.warnings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.expressions.ValueExpression;
-import dev.penstock.broker.expressions.Where;
 import dev.penstock.broker.expressions.transforms.Migrations;
+import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,7 +18,9 @@ class GoneNamesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             add t x; rename t other y |
-            rename t state status | s.t.state
+            rename t state status |
+            doubt t state status | s.t.state
+            rename t tenant org | s.t.tenant
             drop u state |
             drop t tenant | s.t.tenant
             rename u total sum | s.u.total
@@ -38,7 +40,9 @@ class GoneNamesTest {
 
         GoneNames gone = new GoneNames(
                 config,
-                Optional.of(Where.compile("metadata.table == 'u' || record.state == 'new'")),
+                GroupFilter.compile(
+                                new EventFilter(List.of(), List.of(), "metadata.table == 'u' || record.state == 'new'"))
+                        .today(history.stored()),
                 List.of(ValueExpression.compile("[record.login, record.total]")),
                 history.rules("{'rename':{'s.*':{'name':'login'}}}", 2));
 

@@ -154,7 +154,8 @@ class DurableStreamsTest extends OnTestNode {
         List<EventFilter> none = List.of(new EventFilter(List.of(), List.of(), "record.id > 3"));
         Response.Feed feed = follow
         .new Following(
-                new FollowStream.Reader("main", EventFraming.SSE, none, ReaderTransforms.NONE, new StreamCursor(0)),
+                new FollowStream.Reader(
+                        "main", EventFraming.SSE, none, false, ReaderTransforms.NONE, new StreamCursor(0)),
                 0,
                 false,
                 Runnable::run);

@@ -308,7 +308,7 @@ class FollowStreamTest extends OnTestNode {
 
     private static FollowStream.Reader reader(EventFilter filter) {
         return new FollowStream.Reader(
-                "main", EventFraming.SSE, List.of(filter), ReaderTransforms.NONE, new StreamCursor(0));
+                "main", EventFraming.SSE, List.of(filter), false, ReaderTransforms.NONE, new StreamCursor(0));
     }
 
     /** The cursor depends on the time. */

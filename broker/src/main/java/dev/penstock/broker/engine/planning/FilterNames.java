@@ -1,0 +1,41 @@
+package dev.penstock.broker.engine.planning;
+
+import dev.penstock.broker.expressions.lineage.StreamNames;
+import dev.penstock.storage.model.EventSubject;
+import dev.penstock.storage.model.TableFilter;
+import dev.penstock.storage.model.TableName;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The tables of a filter, and how its names are read.
+ *
+ * @param followsTables whether a name also selects the partitions of its table, and the table after a rename
+ * @param narrows true if the filter only chooses among events that another one has selected, and so need not name a derived table
+ * @param today what the names of columns mean in the present tables
+ */
+record FilterNames(TableFilter tables, boolean followsTables, boolean narrows, StreamNames today) {
+
+    FilterNames(List<String> tables) {
+        this(new TableFilter(tables), true, false, StreamNames.NONE);
+    }
+
+    /** @param to exclusive */
+    boolean wants(EventSubject table, StreamNames names, long from, long to) {
+        return tables.wants(new TableName(table.schema(), table.name()), table.derived() && !narrows)
+                || (followsTables && names.selects(tables, table.version(), from, to));
+    }
+
+    FilterNames following(boolean follows) {
+        return new FilterNames(tables, followsTables && follows, narrows, today);
+    }
+
+    FilterNames narrowing() {
+        return new FilterNames(tables, followsTables, true, today);
+    }
+
+    FilterNames in(StreamNames names, Predicate<TableName> isPublished) {
+        return new FilterNames(
+                followsTables ? names.present(tables, isPublished) : tables, followsTables, narrows, names);
+    }
+}

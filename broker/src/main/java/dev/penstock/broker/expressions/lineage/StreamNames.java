@@ -1,0 +1,126 @@
+package dev.penstock.broker.expressions.lineage;
+
+import dev.penstock.storage.model.StreamTables;
+import dev.penstock.storage.model.TableFilter;
+import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TablePattern;
+import dev.penstock.storage.model.TableVersion;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says what the names in a filter mean in a stream. A name means the table or column that last had it, and in older events the first one that
+ * will have it. Everything is worked out when it is first needed, once for each revision of the stream's tables. Thread-safe.
+ */
+public final class StreamNames {
+    public static final StreamNames NONE = of(StreamTables.EMPTY);
+
+    private final StreamTables stored;
+    private final Map<Integer, ColumnNames> columns = new ConcurrentHashMap<>();
+    private volatile @Nullable TableNames tables;
+    private @Nullable Lineage lineage;
+    private @Nullable List<TableVersion> withOtherNames;
+
+    private StreamNames(StreamTables stored) {
+        this.stored = stored;
+    }
+
+    public static StreamNames of(StreamTables stored) {
+        return stored.derived(StreamNames.class, StreamNames::new);
+    }
+
+    public long revision() {
+        return stored.revision();
+    }
+
+    public synchronized Lineage lineage() {
+        if (lineage == null) {
+            lineage = new Lineage(stored);
+        }
+        return lineage;
+    }
+
+    private TableNames tables() {
+        TableNames known = tables;
+        if (known == null) {
+            known = new TableNames(stored);
+            tables = known;
+        }
+        return known;
+    }
+
+    /** Returns the names of the columns in the version with this number. */
+    public ColumnNames columns(int version) {
+        return columns.computeIfAbsent(
+                version,
+                number -> stored.version(number)
+                        .map(found -> ColumnNames.of(found, this::lineage))
+                        .orElse(ColumnNames.AS_WRITTEN));
+    }
+
+    /** Returns the names of the columns in the table that has this name today. */
+    public ColumnNames columns(TableName table) {
+        return lineage().named(table).stream()
+                .filter(one -> !one.isDropped() && one.name().equals(table))
+                .max(Comparator.comparingInt(one -> one.last().from()))
+                .map(one -> columns(one.last().version().number()))
+                .orElse(ColumnNames.AS_WRITTEN);
+    }
+
+    /**
+     * Returns whether the filter means the table of this version by another name than its own, at some of these offsets.
+     *
+     * @param to exclusive
+     */
+    public boolean selects(TableFilter filter, int version, long from, long to) {
+        return tables().selects(filter, version, from, to);
+    }
+
+    /** Returns the filter with the names that the events of its tables have today. An entry that means no table stays as it is. */
+    public TableFilter present(TableFilter filter, Predicate<TableName> isPublished) {
+        List<TableVersion> found = filter.isEmpty()
+                ? List.of()
+                : withOtherNames().stream()
+                        .filter(table -> isPublished.test(table.name()) && selectsToday(filter, table))
+                        .toList();
+        if (found.isEmpty()) {
+            return filter;
+        }
+        Stream<String> kept = Stream.concat(
+                        filter.named().stream().map(TableName::exactText),
+                        filter.patterns().stream().map(TablePattern::text))
+                .filter(entry -> !isReplaced(new TableFilter(List.of(entry)), found, isPublished));
+        Stream<String> added = found.stream()
+                .map(TableVersion::name)
+                .filter(name -> !filter.wants(name))
+                .map(TableName::exactText);
+        return new TableFilter(Stream.concat(kept, added).distinct().toList());
+    }
+
+    private boolean isReplaced(TableFilter entry, List<TableVersion> found, Predicate<TableName> isPublished) {
+        return found.stream().anyMatch(table -> selectsToday(entry, table))
+                && live().map(TableVersion::name).noneMatch(name -> entry.wants(name) && isPublished.test(name));
+    }
+
+    private boolean selectsToday(TableFilter filter, TableVersion table) {
+        return selects(filter, table.number(), Long.MAX_VALUE - 1, Long.MAX_VALUE);
+    }
+
+    private synchronized List<TableVersion> withOtherNames() {
+        if (withOtherNames == null) {
+            withOtherNames = live().filter(tables()::hasOtherNames).toList();
+        }
+        return withOtherNames;
+    }
+
+    private Stream<TableVersion> live() {
+        return lineage().tables().stream()
+                .filter(table -> !table.isDropped())
+                .map(table -> table.last().version());
+    }
+}

@@ -1,0 +1,147 @@
+package dev.penstock.cluster.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.penstock.client.GroupSpec;
+import dev.penstock.client.PenstockClient;
+import dev.penstock.client.ReceiveOptions;
+import dev.penstock.client.StartAt;
+import dev.penstock.client.Transform;
+import dev.penstock.testkit.OnSharedCluster;
+import dev.penstock.testkit.TestCluster;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/** Filters through renames and over partitions. Postgres says which rows the same condition selects. */
+@Tag("slow")
+@OnSharedCluster(SampleTables.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class FilterNamesClusterIT {
+    private static final String PARTITIONED = """
+            create table orders (id int primary key, status text) partition by range (id);
+            create table low partition of orders for values from (0) to (10)
+            """;
+
+    private TestCluster cluster;
+    private PenstockClient client;
+    private String schema;
+    private int schemas;
+
+    @BeforeEach
+    void haveSchema(TestCluster shared) throws SQLException {
+        cluster = shared;
+        client = cluster.client(0);
+        schema = "names" + ++schemas;
+        MigratedSchema.publish(cluster.postgres(), schema);
+    }
+
+    /** Runs each statement in a transaction of its own. */
+    private void sql(String statements) throws SQLException {
+        cluster.postgres().execute(("set search_path = " + schema + ";" + statements).split(";", -1));
+    }
+
+    private GroupSpec paid(String suffix, String table, String column) {
+        return GroupSpec.named(schema + suffix)
+                .on(TestCluster.STREAM)
+                .ofTables(List.of(schema + "." + table))
+                .ofActions(List.of("insert", "read"))
+                .matching("record." + column + " == 'paid'");
+    }
+
+    private List<String> paidIn(String table, String column) throws SQLException {
+        return cluster.postgres()
+                .query("select id from " + schema + "." + table + " where " + column + " = 'paid' order by id");
+    }
+
+    private static List<String> ids(String json) {
+        return Pattern.compile("\"record\":\\{\"id\":(\\d+)")
+                .matcher(json)
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+    }
+
+    /** Returns the messages as JSON. */
+    private String expect(String suffix, List<String> rows) {
+        StringBuilder got = new StringBuilder();
+        await().atMost(MigratedSchema.TIMEOUT).untilAsserted(() -> {
+            client.receive(schema + suffix, ReceiveOptions.upTo(100).visibleAfter(Duration.ofHours(1)))
+                    .messages()
+                    .forEach(message -> got.append(message.toJson()));
+            assertThat(ids(got.toString())).containsAll(rows);
+        });
+        assertThat(ids(got.toString())).containsExactlyInAnyOrderElementsOf(rows);
+        return got.toString();
+    }
+
+    @Test
+    void shouldFollowRenamesAndReplayWithTheNewNames() throws Exception {
+        sql("create table orders (id int primary key, status text)");
+        client.createGroup(paid("", "orders", "status"));
+        sql("insert into orders values (1, 'new'), (2, 'paid')");
+        expect("", List.of("2"));
+
+        sql("""
+                alter table orders rename status to state; insert into orders values (3, 'new'), (4, 'paid');
+                alter table orders rename to purchases; insert into purchases values (5, 'new'), (6, 'paid')
+                """);
+
+        assertThat(expect("", List.of("4", "6"))).doesNotContain("renamed or dropped");
+        assertThat(client.createGroup(paid("", "orders", "status")).warnings()).isEmpty();
+        client.createGroup(paid("-replay", "purchases", "state").from(StartAt.earliest()));
+        expect("-replay", paidIn("purchases", "state"));
+    }
+
+    @Test
+    void shouldSelectAndBackfillThePartitionsOfANamedTable() throws Exception {
+        sql(PARTITIONED + "; insert into orders values (1, 'new'), (2, 'paid')");
+        client.createGroup(paid("-low", "low", "status").from(StartAt.earliest()));
+        expect("-low", List.of("2"));
+
+        assertThat(client.createGroup(paid("", "orders", "status").withExistingRowsExclusively())
+                        .warnings())
+                .isEmpty();
+        expect("", List.of("2"));
+        sql("""
+                alter table orders rename status to state; alter table orders rename to purchases;
+                create table high partition of purchases for values from (10) to (20);
+                insert into purchases values (3, 'paid'), (11, 'new'), (12, 'paid')
+                """);
+
+        expect("", List.of("3", "12"));
+    }
+
+    @Test
+    void shouldGrantThePartitionsOfANamedTableThroughARename() throws Exception {
+        sql(PARTITIONED + "; create table other (like orders including all)");
+        String token = client.streamTokens()
+                .create(TestCluster.STREAM, paid("", "orders", "status"), Transform.none(), Duration.ofHours(1))
+                .token();
+        sql("""
+                insert into other values (9, 'paid'); insert into orders values (1, 'new'), (2, 'paid');
+                alter table orders rename status to state; insert into orders values (3, 'new'), (4, 'paid')
+                """);
+
+        HttpClient http = HttpClient.newHttpClient();
+        HttpRequest read = HttpRequest.newBuilder(
+                        URI.create(cluster.uri(0, "/v1/streams/").toString() + TestCluster.STREAM + "?token=" + token))
+                .build();
+        assertThat(await().atMost(MigratedSchema.TIMEOUT)
+                        .until(
+                                () -> ids(http.send(read, HttpResponse.BodyHandlers.ofString())
+                                        .body()),
+                                rows -> rows.contains("4")))
+                .isEqualTo(paidIn("orders", "state"));
+    }
+}
