@@ -117,6 +117,26 @@ class HiddenColumnsClusterIT {
     }
 
     @Test
+    void shouldUncoverNothingThroughTwinsRowValuesAndWorkTables() throws SQLException {
+        MigratedSchema.publish(postgres, "repack");
+        client.createGroup(GroupSpec.named(schema).on(TestCluster.STREAM).transformedBy(hiding()));
+        client.createGroup(GroupSpec.named("repack")
+                .on(TestCluster.STREAM)
+                .ofTables(List.of("repack.*"))
+                .transformedBy(hiding()));
+
+        sql(
+                "alter table users add _pgroll_new_pw text; create table repack.log_1 (note text, \"row\" users, rows users[])");
+        sql(
+                "insert into repack.log_1 select 'logged', u, array[u] from (select cast((1, 'ann', 's3cret', null) as users) as u) one");
+        sql("insert into users values (2, 'bob', 's3cret', 's3cret')");
+
+        assertThat(next(schema).toJson()).contains("bob").doesNotContain("s3cret");
+        assertThat(next("repack").toJson()).contains("logged").doesNotContain("s3cret");
+        assertThat(awaitAlerts("values_withheld").get(0).fix()).contains("_pgroll_new_pw");
+    }
+
+    @Test
     void shouldAlertWhileABodyReadsAColumnThatHasGone() throws SQLException {
         client.createGroup(group().transformedBy(hiding().body("record.name")));
 

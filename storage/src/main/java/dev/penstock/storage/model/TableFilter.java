@@ -4,9 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /** Selects tables by names and {@linkplain TablePattern patterns}. Immutable. */
 public final class TableFilter {
+    private static final Pattern OF_REPACK = Pattern.compile("(log|table)_\\d+");
+
     private final List<TablePattern> patterns = new ArrayList<>();
     private final Set<String> tables = new TreeSet<>();
     private final List<TableName> named = new ArrayList<>();
@@ -23,17 +26,25 @@ public final class TableFilter {
         named.forEach(name -> tables.add(name.text()));
     }
 
+    /** Returns whether pg_repack keeps the rows of another table in this one. Only an entry that names its schema selects it. */
+    public static boolean isWorkTable(String schema, String table) {
+        return schema.equals("repack") && OF_REPACK.matcher(table).matches();
+    }
+
     public boolean isEmpty() {
         return patterns.isEmpty() && tables.isEmpty();
     }
 
     /** Finds a schema with a dot also without its double quotes: an extra table is better than a missing one. */
     public boolean wants(String schema, String table) {
-        if (isEmpty() || tables.contains(TableName.text(schema, table)) || tables.contains(schema + "." + table)) {
+        boolean isWork = isWorkTable(schema, table);
+        if ((isEmpty() && !isWork)
+                || tables.contains(TableName.text(schema, table))
+                || tables.contains(schema + "." + table)) {
             return true;
         }
         for (TablePattern pattern : patterns) {
-            if (pattern.matches(schema, table)) {
+            if (pattern.matches(schema, table) && (!isWork || pattern.schema().isPresent())) {
                 return true;
             }
         }

@@ -12,6 +12,7 @@ import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.StoredBatch;
+import dev.penstock.storage.model.TableFilter;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -25,7 +26,7 @@ import java.util.function.Predicate;
  * @param granted empty = all
  * @param queues whether the messages to the queue of this name may be seen
  * @param exclusiveRows whether the rows of backfills for one group are selected
- * @param derivedTables whether documents may be seen. Beyond that, a filter must name their table
+ * @param derivedTables whether documents and work tables may be seen. Beyond that, a filter must name their table
  * @param transforms what the reader gets of the selected events
  */
 public record EventSelector(
@@ -149,6 +150,7 @@ public record EventSelector(
                 visibleSubjects[i] = visibleSubjects[i]
                         && isVisible
                         && !isHiddenQueue(subject)
+                        && (derivedTables || !TableFilter.isWorkTable(subject.schema(), subject.name()))
                         && (!subject.derived() || mayShowDocuments())
                         && condition
                                 .filter(where -> rules.misreads(where, subject.version()))
@@ -183,8 +185,12 @@ public record EventSelector(
         }
 
         boolean has(int i) {
-            // Only a filter can name the action, or a derived table.
-            boolean isUnasked = !hasFilter() && (batch.columns().action(i) == Action.SCHEMA || batch.isDerived(i));
+            EventSubject subject = batch.header().subjects().get(batch.columns().subject(i));
+            // Only a filter can name the action, a derived table or a work table.
+            boolean isUnasked = !hasFilter()
+                    && (batch.columns().action(i) == Action.SCHEMA
+                            || subject.derived()
+                            || TableFilter.isWorkTable(subject.schema(), subject.name()));
             return !isUnasked && mayShow(i);
         }
 

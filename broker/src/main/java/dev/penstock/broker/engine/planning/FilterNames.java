@@ -23,6 +23,7 @@ record FilterNames(TableFilter tables, boolean followsTables, boolean narrows, S
     /** @param to exclusive */
     boolean wants(EventSubject table, StreamNames names, long from, long to) {
         return tables.wants(new TableName(table.schema(), table.name()), table.derived() && !narrows)
+                || (narrows && tables.isEmpty())
                 || (followsTables && names.selects(tables, table.version(), from, to));
     }
 

@@ -27,6 +27,20 @@ public record TableOutline(String name, Set<String> columns) {
                 version.columns().stream().map(TableColumn::name).collect(Collectors.toUnmodifiableSet()));
     }
 
+    /** Returns whether a name is another one with words such as {@code new} or {@code v2}. */
+    public static boolean isCopyName(String name, String original) {
+        String lower = name.toLowerCase(Locale.ROOT);
+        return COPY_WORDS
+                .matcher(without(original.toLowerCase(Locale.ROOT), lower))
+                .matches();
+    }
+
+    /** Empty if the name lacks the part. */
+    private static String without(String part, String name) {
+        int at = name.indexOf(part);
+        return at < 0 ? "" : name.substring(0, at) + name.substring(at + part.length());
+    }
+
     public boolean hasColumnsOf(TableOutline original) {
         int added = columns.size() - original.columns.size();
         return added >= 0 && added <= MAX_ADDED_COLUMNS && columns.containsAll(original.columns);
@@ -34,8 +48,7 @@ public record TableOutline(String name, Set<String> columns) {
 
     /** A name such as {@code users_new} counts with one shared column, and one such as {@code users2} with most of them. */
     public boolean isNamedAfter(TableOutline original) {
-        int at = name.indexOf(original.name);
-        String rest = at < 0 ? "" : name.substring(0, at) + name.substring(at + original.name.length());
+        String rest = without(original.name, name);
         if (!COPY_WORDS.matcher(rest).matches()) {
             return false;
         }

@@ -2,6 +2,7 @@ package dev.penstock.broker.expressions.transforms;
 
 import dev.penstock.broker.expressions.lineage.ColumnLineage;
 import dev.penstock.broker.expressions.lineage.Family;
+import dev.penstock.broker.expressions.lineage.TableOutline;
 import dev.penstock.broker.expressions.transforms.ColumnRules.Kind;
 import dev.penstock.broker.expressions.transforms.ColumnRules.Rule;
 import dev.penstock.broker.expressions.transforms.TableRules.Value;
@@ -30,6 +31,9 @@ final class HiddenColumns {
             Set<ColumnLineage> named,
             Set<ColumnLineage> suspects,
             Map<ColumnLineage, Set<ColumnLineage>> sources) {}
+
+    /** pgroll keeps its twin until the migration is completed, so a reader can be younger than the twin. */
+    private static final String PGROLL_TWIN = "_pgroll_new_";
 
     private final List<Target> targets = new ArrayList<>();
 
@@ -76,6 +80,9 @@ final class HiddenColumns {
         if (target.suspects.contains(column.lineage())) {
             return inDoubt(column, target, "it has taken the place of the hidden column " + target.name);
         }
+        if (isTwin(column, target)) {
+            return inDoubt(column, target, "it is new and looks like a copy of the hidden column " + target.name);
+        }
         return mayBeSuspect(column, target)
                 ? inDoubt(column, target, "it may be the hidden column " + target.name + " under another name")
                 : Verdict.SHOWN;
@@ -89,6 +96,17 @@ final class HiddenColumns {
         List<ColumnLineage> known = column.family().namedFrom(name, column.start());
         return (known.isEmpty() || known.contains(column.lineage()))
                 && !column.lineage().swappedNamesAfter(column.start());
+    }
+
+    /** An online migration fills a second column long before that takes the name of the first. */
+    private static boolean isTwin(ColumnAt column, Target target) {
+        String first = column.lineage().names().iterator().next();
+        int added = column.lineage().namedAt(first);
+        return target.named.stream()
+                .anyMatch(hidden -> hidden.names().stream()
+                        .anyMatch(name -> first.equals(PGROLL_TWIN + name)
+                                || (added > Math.max(column.start(), hidden.namedAt(name))
+                                        && TableOutline.isCopyName(first, name))));
     }
 
     private static boolean mayBeSuspect(ColumnAt column, Target target) {

@@ -104,7 +104,7 @@ public final class StreamRules {
     private Compiled compiled(TableVersion version) {
         return byVersion.computeIfAbsent(version.number(), number -> {
             CoveredTable table = covered(lineage.table(version));
-            return compile(version.name(), table, table.columns(version));
+            return compile(version.name(), table, version);
         });
     }
 
@@ -114,10 +114,7 @@ public final class StreamRules {
                 .findFirst()
                 .map(table -> byName.computeIfAbsent(
                         name,
-                        unknown -> compile(
-                                        name,
-                                        covered(table),
-                                        covered(table).columns(table.first().version()))
+                        unknown -> compile(name, covered(table), table.first().version())
                                 .rules()))
                 .orElseGet(() -> rules.of(name));
     }
@@ -126,7 +123,9 @@ public final class StreamRules {
         return tables.computeIfAbsent(table, unknown -> new CoveredTable(rules, table, lineage, start));
     }
 
-    private Compiled compile(TableName name, CoveredTable table, List<ColumnAt> columns) {
+    private Compiled compile(TableName name, CoveredTable table, TableVersion version) {
+        List<ColumnAt> columns = table.columns(version);
+        RowValues rowValues = new RowValues(rules, lineage, this::covered);
         boolean isNew = lineage.isNewer(table.table(), since);
         Function<ColumnAt, Verdict> asCopy = isNew && rules.hides() ? copies().of(table) : column -> Verdict.SHOWN;
         // The names in the rules also hold for columns that no version has.
@@ -135,8 +134,11 @@ public final class StreamRules {
         Set<String> excluded = ColumnRules.columns(table.rules(), Kind.EXCLUDE);
         Set<String> masked = ColumnRules.columns(table.rules(), Kind.MASK);
         Map<String, Doubt> doubts = new LinkedHashMap<>();
-        for (ColumnAt column : columns) {
-            Verdict verdict = table.of(column).and(asCopy.apply(column));
+        for (int i = 0; i < columns.size(); i++) {
+            ColumnAt column = columns.get(i);
+            Verdict verdict = table.of(column)
+                    .and(asCopy.apply(column))
+                    .and(rowValues.of(column, version.columns().get(i).type(), table));
             verdict.doubt().ifPresent(doubt -> doubts.put(column.name(), doubt));
             if (verdict.value() == Value.MASKED) {
                 masked.add(column.name());

@@ -24,7 +24,7 @@ public final class Migrations {
     /**
      * Runs statements that are separated by semicolons: {@code create T COLUMN…}, {@code child T PARENT COLUMN…},
      * {@code move T NAME}, {@code remove T}, {@code add T C}, {@code drop T C}, {@code rename T C NAME}, {@code swap T C C}, and
-     * {@code doubt T C NAME} for a rename that may be a drop with an add.
+     * {@code doubt T C NAME} for a rename that may be a drop with an add. A column {@code C:T} has a composite type.
      */
     public Migrations run(String statements) {
         for (String statement : statements.split(";", -1)) {
@@ -88,7 +88,20 @@ public final class Migrations {
     }
 
     private TableColumn column(String name, List<Long> mayBe) {
-        return new TableColumn(++lastColumnId, name, ColumnType.TEXT, false, mayBe, TableColumn.OldRows.NULL);
+        String[] parts = name.split(":", -1);
+        ColumnType type = parts.length == 1
+                ? ColumnType.TEXT
+                : new ColumnType(
+                        1,
+                        -1,
+                        "",
+                        "s." + parts[1],
+                        parts[1],
+                        -1,
+                        parts[1].endsWith("[]"),
+                        ColumnType.Kind.COMPOSITE,
+                        List.of());
+        return new TableColumn(++lastColumnId, parts[0], type, false, mayBe, TableColumn.OldRows.NULL);
     }
 
     private void alter(String table, UnaryOperator<Stream<TableColumn>> change) {

@@ -50,6 +50,11 @@ class StreamRulesTest {
             drop t name; rename t pw name | t | id | id ?name
             doubt t pw hash | t | id name ?hash | id name
             doubt t name login | t | id login | id ?login
+            add t _pgroll_new_pw | t | id name ?_pgroll_new_pw | id name
+            add t pw_v2; add t pw_changed_at | t | id name pw_changed_at ?pw_v2 | id name
+            add t pw_new; drop t pw; rename t pw_new pw | t | id name | id name
+            create log n row:t all:t[] at:address | log | n at ?row ?all | n at ?row ?all
+            move t u; create log n row:u; create outer m entry:log | outer | m ?entry | m ?entry
             child c t id name pw age | c | id name age | id name
             rename t pw hash; child c t id name hash | c | id name | id name
             child c t id name hash | c | id name ?hash | id name
@@ -98,6 +103,9 @@ class StreamRulesTest {
             create u id name pw | u | {'mask':{'s.t':['pw']},'include':{'s.u':['id','pw']}} | id pw
             add t x; drop t name; rename t x name | t | {'include':{'s.t':['id','name','x']}} | id name
             swap t name pw | t | {'exclude':{'s.t':['pw','name']}} | id
+            add t pw2 | t | {'exclude':{'s.t':['pw']},'include':{'s.t':['id','pw2']}} | id pw2
+            create log n row:t | log | {'include':{'s.t':['id'],'s.log':['row']}} | row
+            create log n row:t | log | {'mask':{'s.t':['pw']},'include':{'s.log':['n','row']}} | n ?row
             move t u | u | {'include':{'s.t':['id'],'s.u':['name']}} | id name
             move t u | u | {'include':{'*.*':[],'s.t':['id']}} | id
             """)
