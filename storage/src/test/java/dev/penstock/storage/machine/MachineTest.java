@@ -215,4 +215,21 @@ class MachineTest {
             assertThat(view.batchAt(1, 2).orElseThrow().baseOffset()).isZero();
         }
     }
+
+    @Test
+    void shouldLetOnlyTheGroupsFromAfterTheUpgradeFollowTables() {
+        MachineFixture upgraded = new MachineFixture();
+        upgraded.apply(new Command.RaiseFeatureLevel(GroupState.FOLLOWING_FEATURE_LEVEL - 1));
+        upgraded.create("before", GroupConfig.Ordering.NONE);
+        upgraded.apply(new Command.RaiseFeatureLevel(GroupState.FOLLOWING_FEATURE_LEVEL));
+        upgraded.create("after", GroupConfig.Ordering.NONE);
+        upgraded.append(100, 1);
+        upgraded.restart();
+
+        upgraded.grant("before", 1, 1_000);
+        upgraded.grant("after", 1, 1_000);
+
+        assertThat(upgraded.group("before").followsTables()).isFalse();
+        assertThat(upgraded.group("after").followsTables()).isTrue();
+    }
 }
