@@ -19,7 +19,7 @@ final class TableFinder {
     /** The placeholder is for {@link #LISTED_SCHEMAS}. */
     private static final String PUBLICATION = """
             select puballtables, pubinsert, pubupdate, pubdelete, pubtruncate, pubviaroot,
-              coalesce(to_jsonb(p) ->> 'pubgencols', ''), %s, listed.schemas, listed.tables, listed.restricted
+              coalesce(to_jsonb(p) ->> 'pubgencols', ''), {schemas}, listed.schemas, listed.tables, listed.restricted
             from pg_publication p cross join lateral (
               select array_agg(cast(n.nspname as text)) as schemas, array_agg(cast(c.relname as text)) as tables,
                 bool_or(coalesce(to_jsonb(r) ->> 'prattrs', to_jsonb(r) ->> 'prqual') is not null) as restricted
@@ -122,7 +122,7 @@ final class TableFinder {
     static Optional<Publication> publication(Connection connection, String name) throws SQLException {
         boolean hasSchemas = connection.getMetaData().getDatabaseMajorVersion() >= PUBLISHES_SCHEMAS;
         try (PreparedStatement statement =
-                connection.prepareStatement(String.format(PUBLICATION, hasSchemas ? LISTED_SCHEMAS : "null"))) {
+                connection.prepareStatement(PUBLICATION.replace("{schemas}", hasSchemas ? LISTED_SCHEMAS : "null"))) {
             statement.setString(1, name);
             try (ResultSet row = statement.executeQuery()) {
                 if (!row.next()) {

@@ -25,9 +25,6 @@ public record GroupNeeds(List<String> tables, List<String> columns) {
     /** Where the expression reads it. */
     private static final String OLD_VALUE = "changes.";
 
-    /** From a table and a name to the column. Unlike a filter, {@code key_columns} follow no rename. */
-    private static final BinaryOperator<String> AS_WRITTEN = (table, name) -> name;
-
     public GroupNeeds {
         tables = List.copyOf(tables);
         columns = List.copyOf(columns);
@@ -92,6 +89,11 @@ public record GroupNeeds(List<String> tables, List<String> columns) {
         return filter.wants(TableName.parse(table));
     }
 
+    /** Unlike a filter, {@code key_columns} follow no rename. */
+    private static String asWritten(String table, String name) {
+        return name;
+    }
+
     /** As in a filter, it is enough if one of the tables that a pattern matches has the column. */
     private static void addMissingKeyColumns(
             Map<String, List<String>> keyColumns, Published published, Set<String> missing) {
@@ -100,10 +102,10 @@ public record GroupNeeds(List<String> tables, List<String> columns) {
                         pattern -> addMissing(
                                 new TableFilter(List.of(pattern.text())),
                                 Set.copyOf(names),
-                                AS_WRITTEN,
+                                GroupNeeds::asWritten,
                                 published,
                                 missing),
-                        () -> addMissing(key, names, AS_WRITTEN, published, missing)));
+                        () -> addMissing(key, names, GroupNeeds::asWritten, published, missing)));
     }
 
     /** A table that the group names must have all columns. Of the others one is enough: they may differ. */
