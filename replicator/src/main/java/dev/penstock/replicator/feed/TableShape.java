@@ -70,6 +70,13 @@ public record TableShape(
                 .toList();
     }
 
+    /** Returns whether it is in the primary key, or without one in the index that is the replica identity. */
+    public boolean isKey(Attribute attribute) {
+        return key.primaryKey().isEmpty()
+                ? identity != Relation.Identity.FULL && attribute.column.identity()
+                : key.primaryKey().contains(attribute.column.name());
+    }
+
     /** Returns what the stream announces before the next row that is written. */
     public Relation relation() {
         return new Relation(

@@ -6,6 +6,7 @@ import dev.penstock.replicator.feed.CatalogTable.Column;
 import dev.penstock.replicator.feed.CatalogTable.Kind;
 import dev.penstock.replicator.feed.CatalogTable.Presence;
 import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.feed.TableShape;
 import dev.penstock.storage.model.TableName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -13,6 +14,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the tables of one name, with the types of their columns, from the catalog. Stateless. */
 public final class CatalogTableFinder {
@@ -22,7 +25,7 @@ public final class CatalogTableFinder {
             select n.nspname, cast(c.oid as bigint),
               case when c.relkind not in ('r', 'p') or c.relpersistence <> 'p' then 'NOT_LOGGED'
                 when c.relkind = 'p' then 'PARTITIONED' else 'TABLE' end,
-              p.tablename is not null, cast(pg_catalog.to_jsonb(p) -> 'attnames' as text)
+              p.tablename is not null
             from pg_catalog.pg_class c
             join pg_catalog.pg_namespace n on n.oid = c.relnamespace
             left join pg_catalog.pg_publication_tables p
@@ -33,20 +36,11 @@ public final class CatalogTableFinder {
             limit 8
             """;
 
-    /**
-     * The first parameter has the published columns, and is null before Postgres 15, which publishes all but generated
-     * ones. The provider of a database's collation has a column only from 15 on. Deletes of a partitioned table have what
-     * the replica identity of the partition has.
-     */
+    /** The provider of a database's collation has a column only from Postgres 15 on. */
     private static final String COLUMNS = """
             select a.attname, base.typname, base.in_array,
               array(select cast(enumlabel as text) from pg_catalog.pg_enum where enumtypid = base.oid order by enumsortorder),
-              case when not coalesce(pg_catalog.jsonb_exists(cast(? as jsonb), cast(a.attname as text)), a.attgenerated = '')
-                  then case when a.attgenerated = '' then 'NOT_LISTED' else 'GENERATED' end
-                when c.relreplident = 'f' or c.relkind = 'p' or exists (select from pg_catalog.pg_index i
-                  where i.indrelid = c.oid and a.attnum = any (cast(i.indkey as int2[]))
-                    and case c.relreplident when 'i' then i.indisreplident else i.indisprimary end) then 'ALL_EVENTS'
-                else 'NOT_IN_DELETES' end,
+              a.attnum,
               case when not coalesce(o.collisdeterministic, true) then 'NONDETERMINISTIC'
                 when rule.provider = 'b' then 'CODE_POINTS'
                 when rule.provider <> 'c' then 'LANGUAGE'
@@ -89,6 +83,7 @@ public final class CatalogTableFinder {
             statement.setString(1, settings.publication());
             statement.setString(2, table);
             statement.setString(3, schema);
+            PgTableShapes shapes = new PgTableShapes(admin, settings.publication());
             List<CatalogTable> tables = new ArrayList<>();
             try (ResultSet row = statement.executeQuery()) {
                 while (row.next()) {
@@ -96,7 +91,7 @@ public final class CatalogTableFinder {
                             new TableName(row.getString(1), table),
                             Kind.valueOf(row.getString(3)),
                             row.getBoolean(4),
-                            columns(admin, row)));
+                            columns(admin, shapes, row.getLong(2))));
                 }
             }
             return tables;
@@ -105,10 +100,11 @@ public final class CatalogTableFinder {
         }
     }
 
-    private static List<Column> columns(Connection admin, ResultSet table) throws SQLException {
+    private static List<Column> columns(Connection admin, PgTableShapes shapes, long oid) throws SQLException {
+        TableShape shape =
+                shapes.describe(Set.of((int) oid), List.of()).tables().get((int) oid);
         try (PreparedStatement statement = admin.prepareStatement(COLUMNS)) {
-            statement.setString(1, table.getString(5));
-            statement.setLong(2, table.getLong(2));
+            statement.setLong(1, oid);
             List<Column> columns = new ArrayList<>();
             try (ResultSet row = statement.executeQuery()) {
                 while (row.next()) {
@@ -117,12 +113,28 @@ public final class CatalogTableFinder {
                             row.getString(2),
                             row.getBoolean(3),
                             FactFinder.texts(row, 4),
-                            Presence.valueOf(row.getString(5)),
+                            presence(shape, row.getInt(5)),
                             Collation.valueOf(row.getString(6)),
                             row.getInt(7)));
                 }
             }
             return columns;
         }
+    }
+
+    /** A view has no shape. Deletes of a partitioned table have what the replica identity of the partition has. */
+    private static Presence presence(@Nullable TableShape table, int number) {
+        if (table == null || number > table.attributes().size()) {
+            return Presence.NOT_IN_DELETES;
+        }
+        TableShape.Attribute attribute = table.attributes().get(number - 1);
+        return switch (attribute.presence()) {
+            case PUBLISHED ->
+                attribute.column().identity() || table.key().partitioned()
+                        ? Presence.ALL_EVENTS
+                        : Presence.NOT_IN_DELETES;
+            case GENERATED -> Presence.GENERATED;
+            case NOT_LISTED, DROPPED -> Presence.NOT_LISTED;
+        };
     }
 }

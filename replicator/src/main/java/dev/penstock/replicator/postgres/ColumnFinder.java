@@ -1,10 +1,11 @@
 package dev.penstock.replicator.postgres;
 
 import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.feed.TableShape;
+import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.pgoutput.TypeDefinition;
 import dev.penstock.replicator.render.JsonForm;
 import dev.penstock.replicator.render.NumberForms;
-import dev.penstock.storage.model.TableName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -13,27 +14,21 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.IntFunction;
 
 /** Reads which columns the events of published tables have. Stateless. */
 public final class ColumnFinder {
 
-    /** Before 15 the view has no columns, and all but generated ones are published. */
-    private static final String COLUMNS = """
-            select p.schemaname, p.tablename, a.attname, cast(a.atttypid as bigint), a.attnotnull, a.attndims, coalesce(k.has, false),
-                   a.attstorage in ('x', 'e') and not coalesce(k.has, false)
-                   and (c.relkind = 'p' or (c.reltoastrelid <> 0 and c.relreplident <> 'f'))
-            from pg_catalog.pg_publication_tables p
-            join pg_catalog.pg_namespace n on n.nspname = p.schemaname
-            join pg_catalog.pg_class c on c.relnamespace = n.oid and c.relname = p.tablename
-            join pg_catalog.pg_attribute a on a.attrelid = c.oid and a.attnum > 0 and not a.attisdropped
-            cross join lateral (select pg_catalog.to_jsonb(p) -> 'attnames' as names) published
-            left join lateral (select a.attnum = any ((cast(i.indkey as smallint[]))[0:i.indnkeyatts - 1]) as has
-                                   from pg_catalog.pg_index i
-                                  where i.indrelid = c.oid and (i.indisprimary or i.indisreplident)
-                                  order by i.indisprimary desc limit 1) k on true
-             where p.pubname = ?
-              and case when names is null then a.attgenerated = '' else pg_catalog.jsonb_exists(names, cast(a.attname as text)) end
-            order by 1, 2, a.attnum
+    /** For each attribute of a table its declared dimensions, and whether Postgres may store a value out of line. */
+    private static final String STORAGE = """
+            select cast(c.oid as bigint), array_agg(cast(a.attndims as int) order by a.attnum),
+                array_agg(a.attstorage in ('x', 'e') and (c.relkind = 'p' or c.reltoastrelid <> 0) order by a.attnum)
+            from pg_class c join pg_attribute a on a.attrelid = c.oid and a.attnum > 0
+            join pg_namespace n on n.oid = c.relnamespace
+            where c.oid = any (cast(? as oid[]))
+            group by c.oid, n.nspname, c.relname order by n.nspname, c.relname
             """;
 
     private static final String LABELS =
@@ -56,32 +51,29 @@ public final class ColumnFinder {
         }
     }
 
-    private record Found(
-            String table,
-            String name,
-            int type,
-            boolean nullable,
-            int dimensions,
-            boolean isKey,
-            boolean mayBeUnchanged) {}
-
     /** Columns by table, in their order; empty if the publication has no tables or does not exist. Blocks. */
     public static Map<String, List<Column>> find(PgSettings settings, NumberForms forms) throws SourceFault {
-        try (Connection admin = PgConnections.admin(settings)) {
-            List<Found> found = columns(admin, settings.publication());
+        try (Connection admin = PgConnections.admin(settings);
+                PreparedStatement storage = admin.prepareStatement(STORAGE)) {
+            Map<Integer, TableShape> shapes = new PgTableShapes(admin, settings.publication())
+                    .published(Set.of(), false)
+                    .orElseThrow()
+                    .tables();
             Map<Integer, TypeDefinition> types = new PgCatalog(settings, admin)
-                    .types(found.stream().map(Found::type).distinct().toList());
+                    .types(shapes.values().stream()
+                            .flatMap(table -> table.relation().columns().stream())
+                            .map(Relation.Column::type)
+                            .distinct()
+                            .toList());
             Map<Integer, List<String>> enums = enums(admin);
             Map<String, List<Column>> tables = new LinkedHashMap<>();
-            for (Found column : found) {
-                tables.computeIfAbsent(column.table(), table -> new ArrayList<>())
-                        .add(new Column(
-                                column.name(),
-                                column.nullable(),
-                                JsonForm.of(column.type(), types, enums, forms),
-                                column.dimensions(),
-                                column.isKey(),
-                                column.mayBeUnchanged()));
+            storage.setString(1, PgCatalog.array(shapes.keySet()));
+            try (ResultSet row = storage.executeQuery()) {
+                while (row.next()) {
+                    TableShape table = Objects.requireNonNull(shapes.get((int) row.getLong(1)));
+                    tables.put(
+                            table.name().text(), columns(table, row, type -> JsonForm.of(type, types, enums, forms)));
+                }
             }
             return tables;
         } catch (SQLException e) {
@@ -101,23 +93,20 @@ public final class ColumnFinder {
         return enums;
     }
 
-    private static List<Found> columns(Connection admin, String publication) throws SQLException {
-        List<Found> found = new ArrayList<>();
-        try (PreparedStatement statement = admin.prepareStatement(COLUMNS)) {
-            statement.setString(1, publication);
-            try (ResultSet row = statement.executeQuery()) {
-                while (row.next()) {
-                    found.add(new Found(
-                            TableName.text(row.getString(1), row.getString(2)),
-                            row.getString(3),
-                            (int) row.getLong(4),
-                            !row.getBoolean(5),
-                            row.getInt(6),
-                            row.getBoolean(7),
-                            row.getBoolean(8)));
-                }
-            }
-        }
-        return found;
+    private static List<Column> columns(TableShape table, ResultSet storage, IntFunction<JsonForm> forms)
+            throws SQLException {
+        Integer[] dimensions = (Integer[]) storage.getArray(2).getArray();
+        Boolean[] mayBeLarge = (Boolean[]) storage.getArray(3).getArray();
+        boolean hasOldRow =
+                table.identity() == Relation.Identity.FULL && !table.key().partitioned();
+        return table.publishedAttributes().stream()
+                .map(one -> new Column(
+                        one.column().name(),
+                        !one.notNull(),
+                        forms.apply(one.column().type()),
+                        dimensions[one.number() - 1],
+                        table.isKey(one),
+                        mayBeLarge[one.number() - 1] && !table.isKey(one) && !hasOldRow))
+                .toList();
     }
 }
