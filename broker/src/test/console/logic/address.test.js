@@ -23,7 +23,7 @@ it('should find the token in what people paste', () => {
 it('should read an offset, an LSN, a time and an age', () => {
     const read = (/** @type {string} */ typed) => positionOf(typed, true, Date.parse('2026-11-21T10:00:00Z'));
     assert.deepEqual(['4711', '0/16b3748', '2026-11-21 09:30', '2026-11-21T09:30+01:00', '15m', 'soon', '2026-13-01'].map(read), [
-        {offset: '4711'}, {lsn: '0/16B3748'}, {time: '2026-11-21T09:30:00.000Z'}, {time: '2026-11-21T08:30:00.000Z'},
+        {at: '4711'}, {lsn: '0/16B3748'}, {time: '2026-11-21T09:30:00.000Z'}, {time: '2026-11-21T08:30:00.000Z'},
         {time: '2026-11-21T09:45:00.000Z'}, undefined, undefined,
     ]);
 });
