@@ -3349,6 +3349,50 @@ paths:
           $ref: "#/components/responses/Problem.SOURCE_CONFLICT"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+  /v1/sources/{source}/exclude-columns:
+    post:
+      operationId: excludeColumns
+      tags:
+      - sources
+      summary: "Leave columns out of the publication, so that their values never reach Penstock."
+      security:
+      - bearer:
+        - admin
+      parameters:
+      - name: source
+        in: path
+        schema:
+          type: string
+          pattern: "^[A-Za-z0-9_-]{1,75}$"
+        required: true
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ExcludeColumnsRequest"
+      responses:
+        "200":
+          description: The statements and their cost.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ExcludedColumns"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.UNKNOWN_STREAM"
+        "409":
+          $ref: "#/components/responses/Problem.SOURCE_CONFLICT"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
   /v1/sources/{source}/backfills:
     post:
       operationId: startBackfill
@@ -8561,6 +8605,45 @@ components:
       type: array
       items:
         $ref: "#/components/schemas/EventOrMessage"
+    ExcludeColumnsRequest:
+      type: object
+      properties:
+        table:
+          type: string
+          description: As `schema.table`.
+        columns:
+          type: array
+          items:
+            type: string
+          minItems: 1
+          maxItems: 1600
+        as:
+          $ref: "#/components/schemas/OtherRole"
+        dry_run:
+          type: boolean
+          description: "Return the statements, and run none. The default is `false`."
+      required:
+      - table
+      - columns
+      additionalProperties: false
+    ExcludedColumns:
+      type: object
+      properties:
+        statements:
+          type: array
+          items:
+            type: string
+          description: There are none if the columns were not published.
+        applied:
+          type: boolean
+          description: False after a dry run.
+        cost:
+          type: string
+          description: Sentences for people.
+      required:
+      - statements
+      - applied
+      - cost
     ExtendLeasesRequest:
       type: object
       properties:

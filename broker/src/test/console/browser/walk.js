@@ -106,7 +106,8 @@ async function copyTable(tab, copy) {
 export const walk = {
     async 'should lead from a connection string to an acknowledged event'(tab, node) {
         await sql(node.postgres, 'create role walker login password \'hunter2\'', 'create database walk owner walker');
-        await sql(urlOf(node), 'create table invoices (id int primary key, amount int)', 'create table notes (id int primary key)',
+        await sql(urlOf(node), 'create table invoices (id int primary key, amount int)',
+            'create table notes (id int primary key, secret text)',
             'create table people (id int primary key, name text)', 'insert into people values (1, \'Ada\')');
         await sees(tab, 'Penstock is ready for a database');
         await connect(tab, urlOf(node));
@@ -156,6 +157,16 @@ export const walk = {
         await press(tab, 'Backfill public.notes');
         await press(tab, 'Start the backfill');
         await sees(tab.getByRole('row', {name: /public\.notes/}), 'Done');
+    },
+
+    async 'should leave a column out of the publication'(tab) {
+        await visit(tab, '#/sources/main?tab=tables');
+        await press(tab, 'Exclude a column of public.notes');
+        await tab.getByRole('dialog').getByRole('combobox').selectOption('secret');
+        await sees(tab.getByRole('dialog'), /ADD TABLE ONLY/);
+        await assertAccessible(tab);
+        await press(tab, 'Exclude the column');
+        await sees(tab, /no longer reaches Penstock/);
     },
 
     'should limit the retention, edit groups, rotate a key, resync after a gap and accept a loss':

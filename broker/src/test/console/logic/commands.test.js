@@ -29,6 +29,7 @@ const EXAMPLES = [
     actions.fixDatabase(database, [MOVE_SLOT], role), actions.checkDatabase(database), actions.listTables(database),
     actions.addSource(database), actions.checkSource('crm'), actions.addTable('crm', 'public.c', role),
     actions.fixSource('crm', ['GRANT SELECT ON "public"."c" TO "me"'], role), actions.setFullIdentity('crm', ['public.a'], role),
+    actions.excludeColumn('crm', 'public.c', 'pin', role),
     actions.createGroup({...consumer, exclusive_backfill: false, start: 'earliest', visibility_timeout: '1m'}),
     actions.controlSource('crm', 'pause'), actions.startBackfill('crm', 'public.a', 'billing'),
     .../** @type {const} */ (['pause', 'resume', 'cancel']).map((verb) => actions.controlBackfill(backfill, verb)),

@@ -76,6 +76,14 @@ export const setFullIdentity = (source, tables, as, dryRun) => ({
     shown: {tables, as: maskedRole(as), dry_run: dryRun},
 });
 
+/** @type {(source: string, table: string, column: string, as?: Api.Role, dryRun?: boolean) => Api.Action<Api.ExcludedColumns>} */
+export const excludeColumn = (source, table, column, as, dryRun) => ({
+    ...post(['sources', source, 'exclude-columns'],
+        words('sources exclude-column', [source], {table, column, 'as': as?.user, 'dry-run': dryRun}),
+        {table, columns: [column], as, dry_run: dryRun}),
+    shown: {table, columns: [column], as: maskedRole(as), dry_run: dryRun},
+});
+
 /** @type {(source: string, tables?: string[]) => Api.Action<Api.Report>} */
 export const checkSource = (source, tables) =>
     post(['sources', source, 'check'], words('sources check', [source], {table: tables}), {tables});

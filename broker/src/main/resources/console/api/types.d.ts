@@ -36,6 +36,7 @@ declare namespace Api {
     type Source = Edited<'Source', 'numeric' | 'bigint'>;
     type SourceChange = Partial<Form<'AddSourceRequest'>>;
     type FullIdentity = Schema<'FullIdentity'>;
+    type ExcludedColumns = Schema<'ExcludedColumns'>;
     type Database = Form<'Database'>;
     type Role = Schema<'OtherRole'>;
     type Finding = Schema<'DoctorFinding'>;

@@ -9,6 +9,7 @@ import {compact, count, listed, sentence} from '../logic/format.js';
 import {refusal} from '../logic/scopes.js';
 import {amend} from '../shell/router.js';
 import {actionForm, dialogButton} from '../ui/action.js';
+import {Code} from '../ui/code.js';
 import {closeDialog} from '../ui/dialog.js';
 import {Field, Select} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
@@ -16,7 +17,7 @@ import {card, empty, loaded, notice} from '../ui/layout.js';
 import {pager, table} from '../ui/table.js';
 import {isolated, mark, mono, muted, nameLink, prose} from '../ui/text.js';
 import {FullIdentity} from './old-values.js';
-import {useOtherRole} from './report.js';
+import {script, useOtherRole} from './report.js';
 
 const LISTED = 50;
 
@@ -49,6 +50,24 @@ const Publish = component(({source, name}) => {
         roleFields);
 });
 
+/** @type {Component<{source: string, name: string, columns: Api.Table['columns']}>} */
+const ExcludeColumn = component(({source, name, columns}) => {
+    const [column, setColumn] = useState('');
+    const [roleFields, role] = useOtherRole();
+    const preview = useQuery(column !== '' && actions.excludeColumn(source, name, column, undefined, true));
+    const action = column === '' ? undefined : actions.excludeColumn(source, name, column, role);
+    return actionForm({action, label: 'Exclude the column', done: () => `${column} of ${name} no longer reaches Penstock.`},
+        h('p', 'The column leaves the publication, so that its values never reach Penstock.'),
+        Select({
+            label: 'Column', value: column, onChange: setColumn,
+            options: [['', 'Choose one'], ...columns.map((one) => /** @type {[string, string]} */ ([one.name, one.name]))],
+        }),
+        action && loaded(preview, ({cost, statements}) => (statements.length === 0
+            ? notice('info', 'The publication leaves this column out already.')
+            : [h('p', prose(cost)), Code({label: 'SQL', text: script(statements)})])),
+        roleFields);
+});
+
 /** @type {Component<{source: Api.Source, name: string}>} */
 const Backfill = component(({source, name}) => {
     const [group, setGroup] = useState('');
@@ -78,9 +97,11 @@ export const Tables = component(({route, source}) => {
             ({name, published}) => (published ? nameLink(href(['events'], {stream: source.stream, tables: name}), name) : isolated(name)),
             {title: 'State', cell: (row) =>
                 mark(row.published ? {tone: 'good', word: 'Published'} : {tone: 'idle', word: 'Not published'})},
-            {title: 'Actions', kind: 'buttons', cell: ({name, published, replica_identity: identity}) => (published
+            {title: 'Actions', kind: 'buttons', cell: ({name, published, columns, replica_identity: identity}) => (published
                 ? [identity !== 'full' && dialogButton({label: 'Old values', about: `of ${name}`, small: true},
                     `Capture the old values of ${name}?`, FullIdentity({source: source.name, tables: [name], onClose: closeDialog})),
+                identity !== 'full' && dialogButton({label: 'Exclude', about: `a column of ${name}`, small: true},
+                    `Exclude a column of ${name}?`, ExcludeColumn({source: source.name, name, columns})),
                 dialogButton({label: 'Backfill', about: name, small: true}, `Copy the rows of ${name}?`, Backfill({source, name}))]
                 : dialogButton({label: 'Add', about: name, small: true, icon: 'plus'}, `Publish ${name}?`,
                     Publish({source: source.name, name})))}),

@@ -32,6 +32,14 @@ public final class Databases {
      */
     public record FullIdentity(List<String> statements, boolean applied, String cost) {}
 
+    /**
+     * Result of {@link #excludeColumns}.
+     *
+     * @param statements empty if the columns were not published
+     * @param cost sentences for people
+     */
+    public record ExcludedColumns(List<String> statements, boolean applied, String cost) {}
+
     private record Applied(List<String> applied) {}
 
     /** Runs the doctor's checks, and changes nothing. */
@@ -103,6 +111,22 @@ public final class Databases {
                 Json.object(Map.of("tables", tables, "dry_run", dryRun)).putPOJO("as", as),
                 false,
                 FullIdentity.class);
+    }
+
+    /**
+     * Leaves columns out of the publication of a source, if that does not harm the application. Their values then never reach Penstock.
+     *
+     * @param as null = the role of the source
+     * @param dryRun true to change nothing
+     */
+    public ExcludedColumns excludeColumns(
+            String source, String table, List<String> columns, @Nullable Account as, boolean dryRun) {
+        return post(
+                Sources.path(source) + "/exclude-columns",
+                Json.object(Map.of("table", table, "columns", columns, "dry_run", dryRun))
+                        .putPOJO("as", as),
+                false,
+                ExcludedColumns.class);
     }
 
     private <T> T post(String path, Object body, boolean repeatable, Class<T> type) {

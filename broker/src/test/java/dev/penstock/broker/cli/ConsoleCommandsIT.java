@@ -28,7 +28,7 @@ class ConsoleCommandsIT {
     private static final Path COMMANDS = Path.of("src/test/console/logic/commands.txt");
 
     private static final String TABLES = "create table a(id int primary key, n int, secret int);"
-            + " create table b(id int primary key, a int references a, x text, y text); create table c(id int primary key)";
+            + " create table b(id int primary key, a int references a, x text, y text); create table c(id int primary key, pin text)";
 
     /** The remedies for trouble that this cluster does not have, with what the node answers. */
     private static final Map<String, String> REFUSALS = Map.of(

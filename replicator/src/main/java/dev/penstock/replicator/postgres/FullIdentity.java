@@ -13,13 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * What it takes to give tables REPLICA IDENTITY FULL.
- *
- * @param statements one for each table and partition that lacks it
- * @param obstacles why the statements must not be run, a sentence each
- */
-public record FullIdentity(List<String> statements, List<String> obstacles) {
+/** What it takes to give tables and their partitions REPLICA IDENTITY FULL. Stateless. */
+public final class FullIdentity {
 
     /** Every publication counts, not only the source's. to_jsonb reads the columns that older versions lack. */
     private static final String FAMILY = """
@@ -47,8 +42,10 @@ public record FullIdentity(List<String> statements, List<String> obstacles) {
             order by c.relispartition, 1, 2
             """;
 
+    private FullIdentity() {}
+
     /** Reads the catalog, and changes nothing. Blocks. */
-    public static FullIdentity find(PgSettings settings, List<String> tables) throws SourceFault {
+    public static TableAlteration find(PgSettings settings, List<String> tables) throws SourceFault {
         Set<String> statements = new LinkedHashSet<>();
         Set<String> obstacles = new LinkedHashSet<>();
         try (Connection admin = PgConnections.admin(settings.forInspection());
@@ -77,7 +74,7 @@ public record FullIdentity(List<String> statements, List<String> obstacles) {
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "reading the replica identities");
         }
-        return new FullIdentity(List.copyOf(statements), List.copyOf(obstacles));
+        return new TableAlteration(List.copyOf(statements), List.copyOf(obstacles));
     }
 
     private static Optional<String> obstacle(TableName table, ResultSet row) throws SQLException {

@@ -7,9 +7,12 @@ import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.flow.NotAccepted;
 import dev.penstock.replicator.flow.Replicator;
 import dev.penstock.replicator.postgres.CatalogTableFinder;
+import dev.penstock.replicator.postgres.ColumnList;
 import dev.penstock.replicator.postgres.FullIdentity;
+import dev.penstock.replicator.postgres.TableAlteration;
 import dev.penstock.replicator.postgres.TableList;
 import dev.penstock.replicator.postgres.TableListFinder;
+import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Optional;
 
@@ -57,9 +60,22 @@ public final class CatalogTables {
      *
      * @throws NotAccepted with the reason, if the database cannot be asked
      */
-    public static FullIdentity fullIdentity(SourceConfig config) {
+    public static TableAlteration fullIdentity(SourceConfig config) {
         try {
             return FullIdentity.find(Replicator.settings(config, 0), config.tables());
+        } catch (SourceFault fault) {
+            throw new NotAccepted(String.valueOf(fault.getMessage()));
+        }
+    }
+
+    /**
+     * See {@link ColumnList#without}. Blocks.
+     *
+     * @throws NotAccepted with the reason, if the database cannot be asked
+     */
+    public static TableAlteration withoutColumns(SourceConfig config, TableName table, List<String> columns) {
+        try {
+            return ColumnList.without(Replicator.settings(config, 0), table, columns);
         } catch (SourceFault fault) {
             throw new NotAccepted(String.valueOf(fault.getMessage()));
         }

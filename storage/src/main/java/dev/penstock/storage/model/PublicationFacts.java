@@ -100,12 +100,18 @@ public record PublicationFacts(
      * @param columns empty for all columns
      */
     public String setColumnList(String table, List<String> columns) {
+        return "BEGIN; " + String.join("; ", columnListStatements(table, columns)) + "; COMMIT";
+    }
+
+    /** The statements of {@link #setColumnList}, which must run in one transaction. */
+    public List<String> columnListStatements(String table, List<String> columns) {
         String only = "ONLY " + TableName.parse(table).sql();
         Table known = tables.get(table);
         String list = columns.stream().map(TableName::quoted).collect(Collectors.joining(", "));
-        return "BEGIN; " + alter() + " DROP TABLE " + only + "; " + alter() + " ADD TABLE " + only
-                + (columns.isEmpty() ? "" : " (" + list + ")")
-                + (known == null || known.rowFilter().isEmpty() ? "" : " WHERE (" + known.rowFilter() + ")")
-                + "; COMMIT";
+        return List.of(
+                alter() + " DROP TABLE " + only,
+                alter() + " ADD TABLE " + only
+                        + (columns.isEmpty() ? "" : " (" + list + ")")
+                        + (known == null || known.rowFilter().isEmpty() ? "" : " WHERE (" + known.rowFilter() + ")"));
     }
 }

@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Commands {@code sources check|tables|add-table|replica-identity}, for which the leader connects to the database. Stateless. */
+/** Commands {@code sources check|tables|add-table|replica-identity|exclude-column}, for which the leader connects to the database. Stateless. */
 final class SourceTableCommands {
 
     private SourceTableCommands() {}
@@ -218,6 +218,49 @@ final class SourceTableCommands {
                 session.out().println(JsonNodeFactory.instance.pojoNode(result));
             } else if (result.statements().isEmpty()) {
                 session.out().println("these tables have REPLICA IDENTITY FULL already");
+            } else {
+                result.statements().forEach(sql -> session.out().println(DoctorOutput.shown(sql)));
+                session.err().println(result.cost() + (dryRun ? " Nothing was changed." : ""));
+            }
+        }
+    }
+
+    @Command(
+            name = "exclude-column",
+            description =
+                    "Leaves columns out of the publication of a source, so that their values never reach Penstock.",
+            footer = {"", "Example: penstock sources exclude-column --table public.users --column password_hash"})
+    static final class ExcludeColumn extends ClientCommand.OfDefaultSource implements Runnable {
+        @Option(
+                names = "--table",
+                required = true,
+                paramLabel = "SCHEMA.TABLE",
+                description = "Table that has the columns.")
+        private String table = "";
+
+        @Option(
+                names = "--column",
+                required = true,
+                paramLabel = "NAME",
+                description = "Column to leave out. May be repeated.")
+        private List<String> columns = List.of();
+
+        @Option(names = "--dry-run", description = "Print the statements and their cost, and change nothing.")
+        private boolean dryRun;
+
+        @Mixin
+        private final OtherRole as = new OtherRole();
+
+        @Override
+        public void run() {
+            Databases.ExcludedColumns result = session.client()
+                    .sources()
+                    .databases()
+                    .excludeColumns(source(), table, columns, as.account(session), dryRun);
+            if (session.isJson()) {
+                session.out().println(JsonNodeFactory.instance.pojoNode(result));
+            } else if (result.statements().isEmpty()) {
+                session.out().println("these columns are left out already");
             } else {
                 result.statements().forEach(sql -> session.out().println(DoctorOutput.shown(sql)));
                 session.err().println(result.cost() + (dryRun ? " Nothing was changed." : ""));

@@ -25,6 +25,7 @@ import picocli.CommandLine.Mixin;
             SourceTableCommands.Tables.class,
             SourceTableCommands.AddTable.class,
             SourceTableCommands.ReplicaIdentity.class,
+            SourceTableCommands.ExcludeColumn.class,
             SourceChangeCommands.Pause.class,
             SourceChangeCommands.Resume.class,
             SourceChangeCommands.TakeSlot.class,

@@ -3,12 +3,13 @@ package dev.penstock.broker.features.sources;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Report;
 import dev.penstock.replicator.postgres.ColumnFinder;
-import dev.penstock.replicator.postgres.FullIdentity;
 import dev.penstock.replicator.postgres.Removal;
 import dev.penstock.replicator.postgres.ServerIdentity;
+import dev.penstock.replicator.postgres.TableAlteration;
 import dev.penstock.replicator.postgres.TableList;
 import dev.penstock.replicator.setup.FixResult;
 import dev.penstock.replicator.setup.SourcePreflight;
+import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +31,10 @@ public interface Databases {
     Map<String, List<ColumnFinder.Column>> columns(SourceConfig source);
 
     /** Looks at the source's tables, and throws as {@link #tables} does. */
-    FullIdentity fullIdentity(SourceConfig source);
+    TableAlteration fullIdentity(SourceConfig source);
+
+    /** Throws as {@link #tables} does. */
+    TableAlteration withoutColumns(SourceConfig source, TableName table, List<String> columns);
 
     /** Empty if the source's server cannot be asked. */
     Optional<ServerIdentity> identify(SourceConfig source);

@@ -3,9 +3,9 @@ package dev.penstock.broker.features.sources;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Report;
 import dev.penstock.replicator.postgres.ColumnFinder;
-import dev.penstock.replicator.postgres.FullIdentity;
 import dev.penstock.replicator.postgres.Removal;
 import dev.penstock.replicator.postgres.ServerIdentity;
+import dev.penstock.replicator.postgres.TableAlteration;
 import dev.penstock.replicator.postgres.TableList;
 import dev.penstock.replicator.setup.CatalogTables;
 import dev.penstock.replicator.setup.Doctor;
@@ -13,6 +13,7 @@ import dev.penstock.replicator.setup.FixResult;
 import dev.penstock.replicator.setup.PublishedColumns;
 import dev.penstock.replicator.setup.SourcePreflight;
 import dev.penstock.replicator.setup.SourceRemoval;
+import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,8 +52,13 @@ public final class PostgresDatabases implements Databases {
     }
 
     @Override
-    public FullIdentity fullIdentity(SourceConfig source) {
+    public TableAlteration fullIdentity(SourceConfig source) {
         return CatalogTables.fullIdentity(source);
+    }
+
+    @Override
+    public TableAlteration withoutColumns(SourceConfig source, TableName table, List<String> columns) {
+        return CatalogTables.withoutColumns(source, table, columns);
     }
 
     @Override

@@ -9,14 +9,16 @@ import dev.penstock.replicator.doctor.Fix;
 import dev.penstock.replicator.doctor.Report;
 import dev.penstock.replicator.flow.NotAccepted;
 import dev.penstock.replicator.postgres.ColumnFinder;
-import dev.penstock.replicator.postgres.FullIdentity;
+import dev.penstock.replicator.postgres.TableAlteration;
 import dev.penstock.replicator.postgres.TableList;
 import dev.penstock.replicator.setup.FixResult;
+import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -143,11 +145,33 @@ public final class SourceDoctor {
      * @param dryRun true to run none of them
      */
     public CompletableFuture<List<String>> setFullIdentity(Existing target, Optional<Account> as, boolean dryRun) {
+        return alter(target, databases::fullIdentity, as, dryRun, "the owner of the tables", "replica-identity");
+    }
+
+    /** Leaves columns out of the source's publication, and completes as {@link #setFullIdentity} does. */
+    public CompletableFuture<List<String>> excludeColumns(
+            String source, TableName table, List<String> columns, Optional<Account> as, boolean dryRun) {
+        return alter(
+                new Existing(source, List.of()),
+                config -> databases.withoutColumns(config, table, columns),
+                as,
+                dryRun,
+                "the owner of the table and of the publication",
+                "exclude-column");
+    }
+
+    private CompletableFuture<List<String>> alter(
+            Existing target,
+            Function<SourceConfig, TableAlteration> planner,
+            Optional<Account> as,
+            boolean dryRun,
+            String owner,
+            String command) {
         return threads.run(() -> {
             SourceConfig source = configOf(target);
-            FullIdentity plan;
+            TableAlteration plan;
             try {
-                plan = databases.fullIdentity(source);
+                plan = planner.apply(source);
             } catch (NotAccepted unreachable) {
                 throw new Refused(ErrorCode.SOURCE_UNAVAILABLE, String.valueOf(unreachable.getMessage()));
             }
@@ -155,7 +179,7 @@ public final class SourceDoctor {
                 throw new Refused(ErrorCode.SOURCE_CONFLICT, String.join("\n", plan.obstacles()));
             }
             if (!dryRun) {
-                applyTogether(source, plan.statements(), as, false, "the owner of the tables", "replica-identity");
+                applyTogether(source, plan.statements(), as, false, owner, command);
             }
             return plan.statements();
         });

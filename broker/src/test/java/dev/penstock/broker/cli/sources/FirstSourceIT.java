@@ -121,6 +121,55 @@ class FirstSourceIT {
     }
 
     @Test
+    void shouldKeepAColumnOutOfTheLogAndNeverBreakWrites() throws SQLException {
+        sql(
+                "create table users(id int primary key, name text, pw text)",
+                "create table whole(id int primary key, pw text)",
+                "alter table whole replica identity full",
+                "create table base(id int primary key, pw text)",
+                "create table heir(primary key (id)) inherits (base)",
+                "create table split(id int primary key, pw text) partition by list (id)",
+                "create table piece partition of split default",
+                "alter publication pub add table users where (id > 0), whole, base, split");
+        Map.of(
+                        "users id",
+                        "replica identity",
+                        "users pww",
+                        "no column pww",
+                        "whole pw",
+                        "FULL",
+                        "base pw",
+                        "public.heir",
+                        "split pw",
+                        "publish_via_partition_root",
+                        "piece pw",
+                        "does not list",
+                        "other n",
+                        "no such table")
+                .forEach((asked, cause) -> assertThat(
+                                said(("sources exclude-column --table public." + asked.replace(" ", " --column "))
+                                        .split(" ", -1)))
+                        .contains(cause)
+                        .doesNotContain("exit 0"));
+
+        assertThat(said("sources", "exclude-column", "--table", "public.users", "--column", "pw"))
+                .contains("exit 0");
+        sql(
+                "insert into users values (0, 'filtered', ''), (1, 'ann', 's3cret')",
+                "update users set name = 'bob' where id = 1");
+
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(client.json("/v1/streams/neondb/events"))
+                        .contains("ann", "bob")
+                        .doesNotContain("s3cret", "filtered"));
+        assertThat(databases
+                        .excludeColumns("neondb", "public.users", List.of("pw"), null, false)
+                        .statements())
+                .isEmpty();
+        sql("drop table users, whole, heir, base, split");
+    }
+
+    @Test
     void shouldSetTheIdentityOfAllTablesOrNoneAndNeverBreakWrites() throws SQLException {
         sql(
                 "create table parts(id int primary key) partition by list (id)",

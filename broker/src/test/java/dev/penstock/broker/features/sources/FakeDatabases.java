@@ -3,14 +3,15 @@ package dev.penstock.broker.features.sources;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Report;
 import dev.penstock.replicator.postgres.ColumnFinder;
-import dev.penstock.replicator.postgres.FullIdentity;
 import dev.penstock.replicator.postgres.Removal;
 import dev.penstock.replicator.postgres.ServerIdentity;
+import dev.penstock.replicator.postgres.TableAlteration;
 import dev.penstock.replicator.postgres.TableList;
 import dev.penstock.replicator.render.JsonForm;
 import dev.penstock.replicator.setup.FixResult;
 import dev.penstock.replicator.setup.SetupProblem;
 import dev.penstock.replicator.setup.SourcePreflight;
+import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,8 +71,13 @@ public final class FakeDatabases implements Databases {
     }
 
     @Override
-    public FullIdentity fullIdentity(SourceConfig source) {
-        return new FullIdentity(List.of(), List.of());
+    public TableAlteration fullIdentity(SourceConfig source) {
+        return new TableAlteration(List.of(), List.of());
+    }
+
+    @Override
+    public TableAlteration withoutColumns(SourceConfig source, TableName table, List<String> columns) {
+        return new TableAlteration(List.of(), List.of());
     }
 
     @Override

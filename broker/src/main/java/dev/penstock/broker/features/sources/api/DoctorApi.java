@@ -44,6 +44,12 @@ final class DoctorApi {
     private static final String COST_OF_FULL_IDENTITY =
             "Postgres then writes the whole old row to the WAL for each update and delete, which costs most with wide rows. The statement locks the table for a moment. Earlier events stay without their old values.";
 
+    private static final String COST_OF_COLUMN_LIST =
+            "The publication then lists the table's other columns. A column that is added later is not published until you add it to that list. Postgres refuses to drop a listed column or to change its type, and DROP COLUMN with CASCADE takes the table out of the publication. Earlier events keep their values.";
+
+    /** The limit of Postgres. */
+    private static final int MAX_COLUMNS = 1_600;
+
     record Database(
             @Doc("The name of the future source. The default is `main`.") @As(SourceRequests.Name.class)
             Optional<String> name,
@@ -101,6 +107,21 @@ final class DoctorApi {
 
     record FullIdentity(
             @Doc("There are none if all tables had that identity.")
+            List<String> statements,
+
+            @Doc("False after a dry run.") boolean applied,
+            @Doc("Sentences for people.") String cost) {}
+
+    record ExcludeColumnsRequest(
+            @Doc("As `schema.table`.") String table,
+            @Range(min = 1, max = MAX_COLUMNS) List<String> columns,
+            Optional<OtherRole> as,
+
+            @Doc("Return the statements, and run none.") @Default("false")
+            boolean dryRun) {}
+
+    record ExcludedColumns(
+            @Doc("There are none if the columns were not published.")
             List<String> statements,
 
             @Doc("False after a dry run.") boolean applied,
@@ -181,6 +202,14 @@ final class DoctorApi {
                         .body(SetFullIdentityRequest.class)
                         .returns(200, FullIdentity.class, "The statements and their cost.")
                         .handle(this::setFullIdentity)
+                        .onLeader(Repeat.SAFE),
+                command("exclude-columns")
+                        .named(
+                                "excludeColumns",
+                                "Leave columns out of the publication, so that their values never reach Penstock.")
+                        .body(ExcludeColumnsRequest.class)
+                        .returns(200, ExcludedColumns.class, "The statements and their cost.")
+                        .handle(this::excludeColumns)
                         .onLeader(Repeat.SAFE));
     }
 
@@ -212,6 +241,18 @@ final class DoctorApi {
                 .thenApplyAsync(
                         statements -> Reply.ok(new FullIdentity(statements, !dryRun, COST_OF_FULL_IDENTITY)),
                         call.exchange().executor());
+    }
+
+    private CompletableFuture<Reply<ExcludedColumns>> excludeColumns(Call<SourcePath, ExcludeColumnsRequest> call) {
+        ExcludeColumnsRequest request = call.body();
+        return doctor.excludeColumns(
+                        call.parameters().source(),
+                        BackfillApi.checkedTable(request.table()),
+                        request.columns(),
+                        request.as().map(OtherRole::account),
+                        request.dryRun())
+                .thenApply(statements ->
+                        Reply.ok(new ExcludedColumns(statements, !request.dryRun(), COST_OF_COLUMN_LIST)));
     }
 
     private static Reply<DoctorReport> report(SourceDoctor.Examined examined) {
