@@ -5,7 +5,7 @@ interface Tables {
 }
 
 const client = new PenstockClient<Tables>();    // takes PENSTOCK_URL and PENSTOCK_TOKEN from the environment
-for await (const event of client.stream('main', {from: 'latest', tables: ['public.orders']})) {
+for await (const event of client.stream('main', {at: 'latest', tables: ['public.orders']})) {
     if (event.action === 'insert') {
         console.log(`order ${event.record.id} for ${event.record.amount}`);
     } else if (event.action === 'update') {

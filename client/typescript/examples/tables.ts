@@ -6,7 +6,7 @@ interface Tables {
 }
 
 const client = new PenstockClient<Tables>();
-for await (const event of client.stream('main', {from: 'latest'})) {
+for await (const event of client.stream('main', {at: 'latest'})) {
     if (isOfTable(event, 'public.orders') && event.action === 'update') {
         console.log(`order ${event.record.id} is ${event.record.status}`);
     } else if (isOfTable(event, 'public.customers') && event.action === 'insert') {
