@@ -1346,18 +1346,6 @@ paths:
           type: string
           pattern: "^[A-Za-z0-9_-]{1,75}$"
         required: true
-      - name: at
-        in: query
-        description: "Begins with the event at this offset. `earliest` is the oldest event, and `latest` the end of the stream."
-        schema:
-          type: string
-        required: false
-      - name: after
-        in: query
-        description: "Begins with the event after this offset, which is that of the last event that you have."
-        schema:
-          type: string
-        required: false
       - name: offset
         in: query
         description: "The name that Durable Streams has for `after`. The default `-1` is the start of the stream, and `now` is its end."
@@ -1413,6 +1401,18 @@ paths:
       - name: token
         in: query
         description: "A token of `createStreamToken`, in place of a key."
+        schema:
+          type: string
+        required: false
+      - name: at
+        in: query
+        description: "Begins with the event at this offset. `earliest` is the oldest event, and `latest` the end of the stream."
+        schema:
+          type: string
+        required: false
+      - name: after
+        in: query
+        description: "Begins with the event after this offset, which is that of the last event that you have."
         schema:
           type: string
         required: false

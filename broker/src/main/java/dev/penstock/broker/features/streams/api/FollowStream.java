@@ -56,8 +56,6 @@ public final class FollowStream {
     record Query(
             @As(GroupNames.OfStream.class) String stream,
 
-            @JsonUnwrapped StartMembers start,
-
             @Doc(
                     "The name that Durable Streams has for `after`. The default `-1` is the start of the stream, and `now` is its end.")
             Optional<String> offset,
@@ -78,7 +76,9 @@ public final class FollowStream {
             Optional<String> cursor,
 
             @Doc("A token of `createStreamToken`, in place of a key.")
-            Optional<String> token) {}
+            Optional<String> token,
+
+            @JsonUnwrapped StartMembers start) {}
 
     private final EventPages pages;
     private final AppliedState state;
