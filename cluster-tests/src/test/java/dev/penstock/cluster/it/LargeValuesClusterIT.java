@@ -99,7 +99,18 @@ class LargeValuesClusterIT {
                 .on(STREAM)
                 .ofTables(Stream.of(tables).map(table -> "public." + table).toList());
         client.sinks()
-                .create(group, "postgres", Map.of("database", copies.url(), "target_schema", name, "timeout", "2m"));
+                .create(
+                        group,
+                        "postgres",
+                        Map.of(
+                                "database",
+                                copies.url(),
+                                "target_schema",
+                                name,
+                                "timeout",
+                                "2m",
+                                "create_tables",
+                                name.equals("held")));
     }
 
     private static void until(Callable<Boolean> condition) {
@@ -171,7 +182,7 @@ class LargeValuesClusterIT {
         until(() -> client.sinks()
                 .show("held")
                 .json()
-                .path("held")
+                .path("failure")
                 .toString()
                 .contains("those of body are larger than the limit of 32 MiB"));
         until(() ->
@@ -236,6 +247,8 @@ class LargeValuesClusterIT {
                 copies.url(),
                 "target_schema",
                 "slim",
+                "create_tables",
+                true,
                 "transform",
                 Map.of("exclude", Map.of("*.*", List.of("body"))));
         client.sinks().create(GroupSpec.named("slim").on(STREAM), "postgres", withoutBodies);
@@ -251,7 +264,7 @@ class LargeValuesClusterIT {
         }
         copies.execute("update fitting.files set owner = 2 where id = 101");
         client.sinks().verify("fitting", true, OptionalInt.empty());
-        until(() -> !client.sinks().verification("fitting").json().toString().contains("\"running\""));
+        until(() -> client.sinks().verification("fitting").last().isPresent());
         assertThat(client.sinks().verification("fitting").json().toString())
                 .contains("a row is larger than the 16 MiB of an event");
         assertEqualCopy();
