@@ -26,6 +26,15 @@ final class SourceTableCommands {
 
     private SourceTableCommands() {}
 
+    private static void print(Session session, List<String> statements, String cost, boolean dryRun, String ifNone) {
+        if (statements.isEmpty()) {
+            session.out().println(ifNone);
+        } else {
+            statements.forEach(sql -> session.out().println(DoctorOutput.shown(sql)));
+            session.err().println(cost + (dryRun ? " Nothing was changed." : ""));
+        }
+    }
+
     /** Option {@code --as} of the commands that run SQL. */
     static final class OtherRole {
 
@@ -216,11 +225,13 @@ final class SourceTableCommands {
                     .setFullIdentity(source(), tables, as.account(session), dryRun);
             if (session.isJson()) {
                 session.out().println(JsonNodeFactory.instance.pojoNode(result));
-            } else if (result.statements().isEmpty()) {
-                session.out().println("these tables have REPLICA IDENTITY FULL already");
             } else {
-                result.statements().forEach(sql -> session.out().println(DoctorOutput.shown(sql)));
-                session.err().println(result.cost() + (dryRun ? " Nothing was changed." : ""));
+                print(
+                        session,
+                        result.statements(),
+                        result.cost(),
+                        dryRun,
+                        "these tables have REPLICA IDENTITY FULL already");
             }
         }
     }
@@ -259,11 +270,8 @@ final class SourceTableCommands {
                     .excludeColumns(source(), table, columns, as.account(session), dryRun);
             if (session.isJson()) {
                 session.out().println(JsonNodeFactory.instance.pojoNode(result));
-            } else if (result.statements().isEmpty()) {
-                session.out().println("these columns are left out already");
             } else {
-                result.statements().forEach(sql -> session.out().println(DoctorOutput.shown(sql)));
-                session.err().println(result.cost() + (dryRun ? " Nothing was changed." : ""));
+                print(session, result.statements(), result.cost(), dryRun, "these columns are left out already");
             }
         }
     }
