@@ -242,13 +242,14 @@ public final class SourceRules {
                 .toList();
         return recent.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Finding(
-                        AlertCode.VALUES_OMITTED,
-                        Subject.source(name),
-                        "Events of source " + name + " lack values that would make them larger than 16 MiB: "
-                                + String.join(", ", recent) + ".",
-                        "Let consumers read such a value from the database when `metadata.omitted` names it. If they do not need"
-                                + " the column, leave it out with `penstock sources exclude-column`."));
+                : Optional.of(
+                        new Finding(
+                                AlertCode.VALUES_OMITTED,
+                                Subject.source(name),
+                                "Events of source " + name + " lack values that would make them larger than 16 MiB: "
+                                        + String.join(", ", recent) + ".",
+                                "Let consumers read such a value from the database when `metadata.omitted` names it. If they do not need"
+                                        + " the column, leave it out with `penstock sources exclude-column SOURCE --table SCHEMA.TABLE --column NAME`."));
     }
 
     /** One finding for each source, which names its first table. */
