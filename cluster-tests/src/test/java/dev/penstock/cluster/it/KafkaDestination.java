@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -123,6 +124,9 @@ final class KafkaDestination implements SinkDestination {
                         .as("partition %d of %s at %s", partition, table, sink)
                         .isSorted());
             }
+            assertThat(LongStream.range(0, events).filter(offset -> !all.contains(offset)))
+                    .as("offsets that %s lacks", sink)
+                    .isEmpty();
             assertThat((long) all.size()).as("events at " + sink).isEqualTo(events);
         }
     }
