@@ -26,7 +26,7 @@ public final class ColumnNames {
         }
     }
 
-    /** Readers choose the names, so only so many are remembered. */
+    /** Readers choose the names, so the cache has a limit. */
     private static final int MAX_NAMES = 256;
 
     private final Function<String, Meaning> meanings;

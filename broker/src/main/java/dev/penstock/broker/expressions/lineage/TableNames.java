@@ -107,7 +107,7 @@ final class TableNames {
         return byVersion.containsKey(version.number());
     }
 
-    /** A pattern does not follow a rename, because people move a table out of a schema so that it is no longer meant. */
+    /** A pattern does not follow a rename, because people move a table out of a schema to deselect it. */
     boolean selects(TableFilter filter, int version, long from, long to) {
         Others others = byVersion.get(version);
         return others != null
