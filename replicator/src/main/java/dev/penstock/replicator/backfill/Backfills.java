@@ -90,8 +90,7 @@ public final class Backfills implements AutoCloseable {
     private static final int MOST_ROWS = 10_000;
 
     private final ReplicatedLog log;
-    private final SourceServer server;
-    private final Executor reading;
+    private final AsyncRowReader reader;
     private final BatchAssembler batches;
     private final PendingAppends pendingAppends;
     private final TableVersions versions;
@@ -101,7 +100,7 @@ public final class Backfills implements AutoCloseable {
     private final KeylessRuns keyless;
     private final DeliveredXids delivered = new DeliveredXids();
     private final List<ChunkWork> works = new ArrayList<>();
-    private @Nullable RowReader reader;
+
     private long notBeforeNanos;
     /** Time until which no chunk starts, after a fault of the server. */
     private long faultUntilNanos;
@@ -128,8 +127,7 @@ public final class Backfills implements AutoCloseable {
             Runnable wake,
             long nowNanos) {
         this.log = log;
-        this.server = server;
-        this.reading = reading;
+        this.reader = new AsyncRowReader(server, reading, wake);
         this.batches = batches;
         this.pendingAppends = pendingAppends;
         this.versions = versions;
@@ -300,7 +298,7 @@ public final class Backfills implements AutoCloseable {
         waits.keepOnly(ids);
         keyless.keepOnly(ids);
         if (running.isEmpty() && works.isEmpty()) {
-            closeReader();
+            reader.disconnect();
         }
         while (works.size() < MOST_WORKS) {
             List<BackfillState> free =
@@ -341,41 +339,7 @@ public final class Backfills implements AutoCloseable {
         ChunkWork begun = new ChunkWork(of, request, delivered.untilNow(), nowNanos);
         works.add(begun);
         begun.keyless = keyless.next(of);
-        begun.rows = onReader(rows -> begun.read(rows, forms, limit));
-    }
-
-    private interface Reading<T> {
-        T of(RowReader rows) throws SourceFault, BackfillRefused;
-    }
-
-    private <T> CompletableFuture<T> onReader(Reading<T> doing) {
-        CompletableFuture<T> done = CompletableFuture.supplyAsync(
-                () -> {
-                    try {
-                        return doing.of(reader());
-                    } catch (SourceFault | BackfillRefused e) {
-                        throw new CompletionException(e);
-                    }
-                },
-                reading);
-        Outcomes.wake(done, wake);
-        return done;
-    }
-
-    private synchronized RowReader reader() {
-        RowReader open = reader;
-        if (open == null) {
-            open = server.rows();
-            reader = open;
-        }
-        return open;
-    }
-
-    private synchronized void closeReader() {
-        if (reader != null) {
-            reader.close();
-            reader = null;
-        }
+        begun.rows = reader.submit(rows -> begun.read(rows, forms, limit));
     }
 
     private void afterRead(ChunkWork now, long nowNanos) {
@@ -406,7 +370,7 @@ public final class Backfills implements AutoCloseable {
             Outcomes.wake(now.stored, wake);
             return;
         }
-        now.marked = onReader(reader -> reader.mark(now.request, rows.of().shape(), now.marker()));
+        now.marked = reader.submit(open -> open.mark(now.request, rows.of().shape(), now.marker()));
         now.continueAfter(rows);
         beginSoon(nowNanos);
     }
@@ -496,7 +460,7 @@ public final class Backfills implements AutoCloseable {
         again(now, nowNanos, AFTER_FAULT_NANOS);
         if (!(cause instanceof SourceFault fault && fault.code().equals(RowReader.TABLE_LOCKED))) {
             // The fault does not concern this table only: the others have to wait too.
-            closeReader();
+            reader.disconnect();
             keyless.keepOnly(List.of());
             faultUntilNanos = nowNanos + AFTER_FAULT_NANOS;
             notBeforeNanos = faultUntilNanos;
@@ -521,6 +485,6 @@ public final class Backfills implements AutoCloseable {
     @Override
     public void close() {
         works.clear();
-        closeReader();
+        reader.disconnect();
     }
 }
