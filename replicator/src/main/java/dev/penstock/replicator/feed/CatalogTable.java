@@ -19,7 +19,11 @@ public record CatalogTable(TableName name, Kind kind, boolean published, List<Co
         TABLE,
         PARTITIONED,
         /** A view, a foreign table or an unlogged table, whose changes are not in the WAL. */
-        NOT_LOGGED
+        NOT_LOGGED;
+
+        public static Kind of(TableShape table) {
+            return !table.isTable() || table.unlogged() ? NOT_LOGGED : table.storesRows() ? TABLE : PARTITIONED;
+        }
     }
 
     /** Which events have a column. */

@@ -3,8 +3,11 @@ package dev.penstock.replicator.feed;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.storage.model.ColumnType;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.TableName;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Some tables as the catalog had them at one moment.
@@ -36,5 +39,39 @@ public record CatalogView(
     /** Returns nothing if the type has been dropped. */
     public Optional<ColumnType> typeOf(Relation.Column column) {
         return Optional.ofNullable(types.get(TypeUse.of(column)));
+    }
+
+    public Optional<TableShape> table(TableName name) {
+        return tables.values().stream()
+                .filter(table -> table.name().equals(name))
+                .findFirst();
+    }
+
+    /** Returns the tables whose changes are sent under their own names. */
+    public List<TableShape> published() {
+        return tables.values().stream().filter(TableShape::published).toList();
+    }
+
+    /** Returns a table and its partitions of all levels, as far as this view has them. */
+    public List<TableShape> family(TableShape table) {
+        return Stream.concat(Stream.of(table), table.partitions().stream().flatMap(one -> table(one.oid()).stream()))
+                .toList();
+    }
+
+    /** Returns those of the {@link #family} that are not partitioned. */
+    public List<TableShape> leaves(TableShape table) {
+        return family(table).stream().filter(one -> !one.key().partitioned()).toList();
+    }
+
+    /** Returns whether all changes of a table are sent: under its own name, that of its root, or those of its partitions. */
+    public boolean sends(TableShape table) {
+        List<TableShape> leaves = leaves(table);
+        return table.membership().terms() != 0
+                || (!leaves.isEmpty()
+                        && leaves.stream().allMatch(leaf -> leaf.membership().terms() != 0));
+    }
+
+    public ColumnType typeOrText(TableShape.Attribute attribute) {
+        return typeOf(attribute.column()).orElse(ColumnType.TEXT);
     }
 }

@@ -4,11 +4,16 @@ import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * A table as the catalog has it, which can be several migrations ahead of the slot.
  *
+ * @param kind {@code relkind}. Only {@code r} and {@code p} are tables.
+ * @param identityIndex the columns of the index that is the replica identity, in its order; empty if none is usable
+ * @param estimatedRows -1 if neither the table nor a partition was ever analyzed
  * @param files digest of the files of the table or its partitions; 0 while they have their first ones
  * @param partitions those of all levels, by rising oid
  * @param attributes all that the table ever had, by rising number
@@ -16,14 +21,22 @@ import java.util.List;
 public record TableShape(
         int oid,
         TableName name,
-        boolean published,
-        boolean hasColumnList,
+        char kind,
+        boolean unlogged,
+        boolean isPartition,
+        boolean hasChildren,
+        Membership membership,
         List<TableVersion.Ancestor> ancestors,
         Relation.Identity identity,
+        List<String> identityIndex,
         SourceSession.KeyFacts key,
+        long estimatedRows,
         long files,
         List<Partition> partitions,
         List<Attribute> attributes) {
+
+    public static final Comparator<TableShape> BY_NAME =
+            Comparator.comparing((TableShape table) -> table.name.schema()).thenComparing(table -> table.name.table());
 
     /**
      * @param mayHaveBroughtRows true if a later transaction than its first has attached it, or if its statistics count rows
@@ -31,6 +44,17 @@ public record TableShape(
      * @param newFileBy 0 while it has its first file; then the transaction that gave it the present one, or that altered it later
      */
     public record Partition(int oid, boolean mayHaveBroughtRows, boolean isLeaf, int newFileBy) {}
+
+    /**
+     * How the publication has a table.
+     *
+     * @param terms a positive digest of the entries by which its changes are sent, under any name; 0 if they are not sent. An entry that
+     *     is dropped and added again is another one.
+     * @param published whether changes are sent under the table's own name
+     * @param filtered the columns that the row filter reads
+     */
+    public record Membership(
+            long terms, boolean published, boolean hasColumnList, boolean hasRowFilter, List<String> filtered) {}
 
     public enum Presence {
         PUBLISHED,
@@ -49,9 +73,15 @@ public record TableShape(
             int number,
             Relation.Column column,
             Presence presence,
+            boolean generated,
+            boolean toastable,
             boolean notNull,
             int alteredBy,
             TableColumn.OldRows missing) {
+
+        public String name() {
+            return column.name();
+        }
 
         public boolean isDropped() {
             return presence == Presence.DROPPED;
@@ -64,17 +94,57 @@ public record TableShape(
         attributes = List.copyOf(attributes);
     }
 
+    public boolean isTable() {
+        return kind == 'r' || kind == 'p';
+    }
+
+    /** Returns whether it has a file of its own, whose updates and deletes Postgres checks against its replica identity. */
+    public boolean storesRows() {
+        return kind == 'r';
+    }
+
+    public boolean published() {
+        return membership.published;
+    }
+
+    public boolean hasColumnList() {
+        return membership.hasColumnList;
+    }
+
+    public boolean hasIdentity() {
+        return identity == Relation.Identity.FULL || !identityIndex.isEmpty();
+    }
+
+    /** Returns the names of the attributes that pass a test and are not dropped. */
+    public List<String> columns(Predicate<Attribute> test) {
+        return attributes.stream()
+                .filter(one -> !one.isDropped() && test.test(one))
+                .map(Attribute::name)
+                .toList();
+    }
+
+    public List<String> publishedColumns() {
+        return columns(one -> one.presence == Presence.PUBLISHED);
+    }
+
+    /** Returns the columns of the replica identity, whether they are published or not. */
+    public List<String> identityColumns() {
+        return identity == Relation.Identity.FULL ? columns(one -> true) : identityIndex;
+    }
+
     public List<Attribute> publishedAttributes() {
         return attributes.stream()
                 .filter(attribute -> attribute.presence == Presence.PUBLISHED)
                 .toList();
     }
 
-    /** Returns whether it is in the primary key, or without one in the index that is the replica identity. */
+    /** Returns the primary key, or without one the index that is the replica identity. */
+    public List<String> keyColumns() {
+        return key.primaryKey().isEmpty() ? identityIndex : key.primaryKey();
+    }
+
     public boolean isKey(Attribute attribute) {
-        return key.primaryKey().isEmpty()
-                ? identity != Relation.Identity.FULL && attribute.column.identity()
-                : key.primaryKey().contains(attribute.column.name());
+        return keyColumns().contains(attribute.name());
     }
 
     /** Returns what the stream announces before the next row that is written. */

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 
 /** Reads which columns the events of published tables have. Stateless. */
 public final class ColumnFinder {
@@ -56,9 +57,8 @@ public final class ColumnFinder {
         try (Connection admin = PgConnections.admin(settings);
                 PreparedStatement storage = admin.prepareStatement(STORAGE)) {
             Map<Integer, TableShape> shapes = new PgTableShapes(admin, settings.publication())
-                    .published(Set.of(), false)
-                    .orElseThrow()
-                    .tables();
+                    .published(Set.of()).published().stream()
+                            .collect(Collectors.toMap(TableShape::oid, table -> table));
             Map<Integer, TypeDefinition> types = new PgCatalog(settings, admin)
                     .types(shapes.values().stream()
                             .flatMap(table -> table.relation().columns().stream())
@@ -67,7 +67,7 @@ public final class ColumnFinder {
                             .toList());
             Map<Integer, List<String>> enums = enums(admin);
             Map<String, List<Column>> tables = new LinkedHashMap<>();
-            storage.setString(1, PgCatalog.array(shapes.keySet()));
+            storage.setString(1, Queries.array(shapes.keySet()));
             try (ResultSet row = storage.executeQuery()) {
                 while (row.next()) {
                     TableShape table = Objects.requireNonNull(shapes.get((int) row.getLong(1)));

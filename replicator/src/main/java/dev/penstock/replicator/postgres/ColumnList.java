@@ -1,14 +1,13 @@
 package dev.penstock.replicator.postgres;
 
 import dev.penstock.replicator.doctor.ColumnExclusion;
+import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.TableShape;
 import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.TableName;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,8 +22,10 @@ public final class ColumnList {
     public static TableAlteration without(PgSettings settings, TableName name, List<String> columns)
             throws SourceFault {
         try (Connection admin = PgConnections.admin(settings.forInspection())) {
+            PgTableShapes shapes = new PgTableShapes(admin, settings.publication());
+            CatalogView view = shapes.published(Set.of());
             ColumnExclusion exclusion =
-                    find(admin, settings.publication(), name).orElse(null);
+                    find(admin, settings.publication(), view, name).orElse(null);
             if (exclusion == null) {
                 return new TableAlteration(List.of(), List.of("no such table in the publication: " + name.text()));
             }
@@ -36,42 +37,22 @@ public final class ColumnList {
                 return new TableAlteration(List.of(), obstacles);
             }
             PublicationFacts facts = new PublicationFacts(
-                    settings.publication(),
-                    false,
-                    List.of(),
-                    PublishedTables.read(admin, settings.publication()).facts(),
-                    Map.of());
+                    settings.publication(), false, List.of(), new PublishedTables(shapes, view).facts(), Map.of());
             return new TableAlteration(facts.columnListStatements(name.text(), remaining), List.of());
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "reading the published columns");
         }
     }
 
-    private static Optional<ColumnExclusion> find(Connection admin, String publication, TableName name)
-            throws SQLException {
-        PgTableShapes shapes = new PgTableShapes(admin, publication);
-        Collection<TableShape> published =
-                shapes.published(Set.of(), false).orElseThrow().tables().values();
-        // A partitioned table and its partitions are never both published, and the decision needs both.
-        Set<Integer> relatives = new HashSet<>();
-        for (TableShape table : published) {
-            table.ancestors().stream().filter(one -> one.name().equals(name)).forEach(one -> relatives.add(one.oid()));
-            if (table.name().equals(name)) {
-                table.partitions().forEach(one -> relatives.add(one.oid()));
-            }
-        }
-        Collection<TableShape> all = relatives.isEmpty()
-                ? published
-                : shapes.published(relatives, false).orElseThrow().tables().values();
-        List<TableShape> descendants = all.stream()
+    private static Optional<ColumnExclusion> find(
+            Connection admin, String publication, CatalogView view, TableName name) throws SQLException {
+        List<TableShape> descendants = view.tables().values().stream()
                 .filter(table ->
                         table.ancestors().stream().anyMatch(one -> one.name().equals(name)))
                 .toList();
         int version = admin.getMetaData().getDatabaseMajorVersion();
         return TableFinder.publication(admin, publication)
-                .flatMap(found -> all.stream()
-                        .filter(table -> table.name().equals(name))
-                        .findFirst()
-                        .map(table -> new ColumnExclusion(version, found, table, descendants)));
+                .flatMap(found ->
+                        view.table(name).map(table -> new ColumnExclusion(version, found, table, descendants)));
     }
 }

@@ -23,7 +23,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -82,9 +81,13 @@ final class DocumentPlanner {
 
     private void add(DocumentTree tree, int parent) throws SQLException, BackfillRefused {
         Found found = find(tree.table());
-        CatalogView view = shapes.describe(Set.of(found.oid), List.of());
-        TableShape shape = view.table(found.oid).orElseThrow(() -> refused(tree, "is not a table"));
-        List<TableShape> leaves = leaves(tree, shape);
+        CatalogView view = shapes.withPartitions(shapes.describe(Set.of(found.oid), List.of()));
+        TableShape shape =
+                view.table(found.oid).filter(TableShape::isTable).orElseThrow(() -> refused(tree, "is not a table"));
+        List<TableShape> leaves = shape.storesRows() ? List.of() : view.leaves(shape);
+        if (!leaves.stream().allMatch(TableShape::storesRows)) {
+            throw refused(tree, "has a foreign table as a partition, whose changes Postgres does not publish");
+        }
         Published published = published(tree, shape, leaves);
         List<String> key = key(shape, published);
         List<String> own = parent < 0
@@ -175,18 +178,9 @@ final class DocumentPlanner {
     }
 
     private static List<String> key(TableShape shape, Published published) {
-        List<String> key = shape.key().primaryKey().isEmpty() && shape.identity() == Relation.Identity.INDEX
-                ? identity(shape)
-                : shape.key().primaryKey();
+        // The key of documents has the columns of an index in the order of the table.
+        List<String> key = shape.key().primaryKey().isEmpty() ? shape.columns(shape::isKey) : shape.keyColumns();
         return published.columns.containsAll(key) ? key : List.of();
-    }
-
-    private static List<String> identity(TableShape shape) {
-        return shape.attributes().stream()
-                .map(TableShape.Attribute::column)
-                .filter(Relation.Column::identity)
-                .map(Relation.Column::name)
-                .toList();
     }
 
     private static JoinedTable.OldRows oldRows(List<TableShape> senders, List<String> joinColumns, List<String> key) {
@@ -195,7 +189,7 @@ final class DocumentPlanner {
         }
         // Postgres refuses updates and deletes in a table without an identity.
         List<List<String>> identities = senders.stream()
-                .map(DocumentPlanner::identity)
+                .map(TableShape::identityColumns)
                 .filter(columns -> !columns.isEmpty())
                 .toList();
         if (identities.stream().allMatch(columns -> columns.containsAll(joinColumns))) {
@@ -204,18 +198,6 @@ final class DocumentPlanner {
         return identities.stream().allMatch(columns -> columns.containsAll(key))
                 ? JoinedTable.OldRows.LINKS
                 : JoinedTable.OldRows.UNKNOWN;
-    }
-
-    private List<TableShape> leaves(DocumentTree tree, TableShape shape) throws SQLException, BackfillRefused {
-        Set<Integer> oids =
-                shape.partitions().stream().map(TableShape.Partition::oid).collect(Collectors.toSet());
-        Collection<TableShape> all = oids.isEmpty()
-                ? List.of()
-                : shapes.describe(oids, List.of()).tables().values();
-        if (all.size() < oids.size()) {
-            throw refused(tree, "has a foreign table as a partition, whose changes Postgres does not publish");
-        }
-        return all.stream().filter(partition -> !partition.key().partitioned()).toList();
     }
 
     private static List<JoinedTable.Partition> partitions(TableShape shape, List<TableShape> leaves) {
@@ -235,18 +217,17 @@ final class DocumentPlanner {
     /** A partitioned table is published under its own name, or else each partition is, with columns and a filter of its own. */
     private Published published(DocumentTree tree, TableShape shape, List<TableShape> leaves)
             throws SQLException, BackfillRefused {
-        Set<String> columns = publishedColumns(shape);
-        Optional<String> own = lookup.rowFilter(shape.name());
-        if (own.isPresent() || leaves.isEmpty()) {
+        Set<String> columns = new HashSet<>(shape.publishedColumns());
+        if (shape.published() || leaves.isEmpty()) {
             return new Published(
                     columns,
-                    own.orElseThrow(() -> unpublished(tree)),
+                    rowFilter(tree, shape),
                     Stream.concat(Stream.of(shape), leaves.stream()).toList());
         }
         List<String> filters = new ArrayList<>();
         for (TableShape leaf : leaves) {
-            String filter = lookup.rowFilter(leaf.name()).orElseThrow(() -> unpublished(tree));
-            columns.retainAll(publishedColumns(leaf));
+            String filter = rowFilter(tree, leaf);
+            columns.retainAll(leaf.publishedColumns());
             if (!filter.isEmpty()) {
                 filters.add("(tableoid <> " + Integer.toUnsignedString(leaf.oid()) + " or (" + filter + "))");
             }
@@ -254,14 +235,11 @@ final class DocumentPlanner {
         return new Published(columns, String.join(" and ", filters), leaves);
     }
 
-    private static Set<String> publishedColumns(TableShape shape) {
-        return shape.relation().columns().stream()
-                .map(Relation.Column::name)
-                .collect(Collectors.toCollection(HashSet::new));
-    }
-
-    private BackfillRefused unpublished(DocumentTree tree) {
-        return refused(
+    private String rowFilter(DocumentTree tree, TableShape table) throws SQLException, BackfillRefused {
+        if (table.published()) {
+            return shapes.rowFilter(table);
+        }
+        throw refused(
                 tree,
                 "is not published: ALTER PUBLICATION " + TableName.quoted(settings.publication()) + " ADD TABLE "
                         + tree.table().sql());

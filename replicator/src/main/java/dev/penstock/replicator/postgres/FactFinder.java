@@ -11,7 +11,6 @@ import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession.ServerFacts;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -189,7 +188,7 @@ public final class FactFinder implements AutoCloseable {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(PROVIDER)) {
             row.next();
-            Set<String> roles = Set.copyOf(new HashSet<>(texts(row, 1)));
+            Set<String> roles = Set.copyOf(new HashSet<>(Queries.texts(row, 1)));
             return Vendor.of(target.host(), roles, roles.contains("rds_superuser") && isAurora(connection));
         }
     }
@@ -267,11 +266,6 @@ public final class FactFinder implements AutoCloseable {
             String text = row.next() ? row.getString(1) : null;
             return text == null ? "" : text;
         }
-    }
-
-    static List<String> texts(ResultSet row, int column) throws SQLException {
-        Array array = row.getArray(column);
-        return array == null ? List.of() : List.of((String[]) array.getArray());
     }
 
     static Refusal refusal(SourceFault fault) {

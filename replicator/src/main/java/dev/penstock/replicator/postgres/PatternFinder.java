@@ -49,12 +49,12 @@ final class PatternFinder {
                     .map(Publication::allTables)
                     .orElseGet(() -> isSuperuser
                             && patterns.stream().anyMatch(pattern -> pattern.hasAnySchema() && pattern.hasAnyTable()));
-            List<String> existing = FactFinder.texts(row, 2);
+            List<String> existing = Queries.texts(row, 2);
             List<String> listed =
                     allTables ? existing : publication.map(Publication::schemas).orElse(List.of());
             // Beside a schema Postgres refuses column lists, and it ignores the row filters of the schema's tables.
             boolean mayList = isSuperuser
-                    && admin.getMetaData().getDatabaseMajorVersion() >= TableFinder.PUBLISHES_SCHEMAS
+                    && admin.getMetaData().getDatabaseMajorVersion() >= TableShapeSql.PUBLISHES_SCHEMAS
                     && publication.filter(Publication::isRestricted).isEmpty();
             List<String> whole = new ArrayList<>(mayList ? existing : listed);
             whole.removeIf(schema -> patterns.stream().noneMatch(pattern -> selectsWhole(pattern, schema)));

@@ -5,6 +5,7 @@ import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession.KeyFacts;
 import dev.penstock.replicator.feed.SourceSession.NamedTable;
 import dev.penstock.replicator.feed.SourceSession.Shapes;
+import dev.penstock.replicator.feed.TableShape;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.pgoutput.TypeDefinition;
 import dev.penstock.storage.model.TableName;
@@ -22,21 +23,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
 
 /** Catalog queries about tables and types, on the plain connection. One thread. */
 final class PgCatalog {
-
-    /** One row per column of the primary key; one row of nulls if the table has none; no row if there is no table. */
-    private static final String KEYS = """
-            select not i.indimmediate, a.attname, c.relkind = 'p'
-            from pg_catalog.pg_class c
-            left join pg_catalog.pg_index i on i.indrelid = c.oid and i.indisprimary
-            left join lateral pg_catalog.unnest(i.indkey) with ordinality k(attnum, place) on k.place <= i.indnkeyatts
-            left join pg_catalog.pg_attribute a on a.attrelid = c.oid and a.attnum = k.attnum
-            where c.oid = cast(? as pg_catalog.oid)
-            order by k.place
-            """;
 
     /** Each alteration gives the row of its table, schema or attribute a new {@code xmin}. */
     private static final String SHAPES = """
@@ -57,13 +46,6 @@ final class PgCatalog {
               as text) as bigint)
             from pg_catalog.pg_class c join pg_catalog.pg_namespace n on n.oid = c.relnamespace
             where c.oid = any (cast(? as pg_catalog.oid[]))
-            """;
-
-    private static final String COLUMN_TYPES = """
-            select a.attname, cast(a.atttypid as bigint)
-            from pg_catalog.pg_attribute a
-            where a.attrelid = cast(? as pg_catalog.oid) and a.attnum > 0 and not a.attisdropped and a.attgenerated = ''
-            order by a.attnum
             """;
 
     /** The types and all their parts. Only base types have a name: an application's enum may be called vector too. */
@@ -100,11 +82,13 @@ final class PgCatalog {
 
     private final PgSettings settings;
     private final Connection admin;
+    private final PgTableShapes tables;
     private long lookedNanos = System.nanoTime() - LOOK_NANOS;
 
     PgCatalog(PgSettings settings, Connection admin) {
         this.settings = settings;
         this.admin = admin;
+        this.tables = new PgTableShapes(admin, settings.publication());
     }
 
     /** Waits until the catalog shows the effects of the transaction, or the time limit is over. */
@@ -128,62 +112,32 @@ final class PgCatalog {
         }
     }
 
-    Optional<KeyFacts> keys(int relation) throws SourceFault {
-        try (PreparedStatement statement = admin.prepareStatement(KEYS)) {
-            statement.setLong(1, Integer.toUnsignedLong(relation));
-            boolean found = false;
-            boolean deferrable = false;
-            boolean partitioned = false;
-            List<String> columns = new ArrayList<>();
-            try (ResultSet row = statement.executeQuery()) {
-                while (row.next()) {
-                    found = true;
-                    deferrable = row.getBoolean(1);
-                    partitioned = row.getBoolean(3);
-                    String column = row.getString(2);
-                    if (column != null) {
-                        columns.add(column);
-                    }
-                }
-            }
-            return found ? Optional.of(new KeyFacts(columns, deferrable, partitioned)) : Optional.empty();
+    /** Returns the key with the names that the relation has, because columns may have been renamed after the change. */
+    Optional<KeyFacts> keys(Relation relation) throws SourceFault {
+        try {
+            return tables.table(relation.oid()).map(table -> keyIn(relation, table));
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "looking up the key of a table");
         }
     }
 
-    /** As {@link #keys(int)}, but with the names that the relation has: columns may have been renamed after the change. */
-    Optional<KeyFacts> keys(Relation relation) throws SourceFault {
-        Optional<KeyFacts> found = keys(relation.oid());
-        if (found.isEmpty() || RenamedColumns.hasAll(relation, found.get().primaryKey())) {
-            return found;
+    private static KeyFacts keyIn(Relation relation, TableShape table) {
+        KeyFacts key = table.key();
+        if (RenamedColumns.hasAll(relation, key.primaryKey())) {
+            return key;
         }
-        RenamedColumns renamed = new RenamedColumns(relation, columnTypes(relation.oid()));
-        return found.map(key -> new KeyFacts(renamed.before(key.primaryKey()), key.deferrable(), key.partitioned()));
-    }
-
-    /** Type by name of the columns that can be published, in their order. */
-    private Map<String, Integer> columnTypes(int relation) throws SourceFault {
-        try (PreparedStatement statement = admin.prepareStatement(COLUMN_TYPES)) {
-            statement.setLong(1, Integer.toUnsignedLong(relation));
-            Map<String, Integer> columns = new LinkedHashMap<>();
-            try (ResultSet row = statement.executeQuery()) {
-                while (row.next()) {
-                    columns.put(row.getString(1), (int) row.getLong(2));
-                }
-            }
-            return columns;
-        } catch (SQLException e) {
-            throw SqlFaults.of(e, settings, "looking up the columns of a table");
-        }
+        Map<String, Integer> types = new LinkedHashMap<>();
+        table.relation().columns().forEach(column -> types.put(column.name(), column.type()));
+        return new KeyFacts(
+                new RenamedColumns(relation, types).before(key.primaryKey()), key.deferrable(), key.partitioned());
     }
 
     Shapes shapes(Collection<Integer> tables, Collection<Integer> types) throws SourceFault {
         LockSupport.parkNanos(lookedNanos + LOOK_NANOS - System.nanoTime());
         lookedNanos = System.nanoTime();
         try (PreparedStatement statement = admin.prepareStatement(SHAPES)) {
-            statement.setString(1, array(tables));
-            statement.setString(2, array(types));
+            statement.setString(1, Queries.array(tables));
+            statement.setString(2, Queries.array(types));
             try (ResultSet row = statement.executeQuery()) {
                 row.next();
                 return new Shapes(Snapshot.parse(row.getString(1)), row.getString(2) + row.getString(3));
@@ -195,7 +149,7 @@ final class PgCatalog {
 
     Map<Integer, NamedTable> names(Collection<Integer> oids) throws SourceFault {
         try (PreparedStatement statement = admin.prepareStatement(NAMES)) {
-            statement.setString(1, array(oids));
+            statement.setString(1, Queries.array(oids));
             Map<Integer, NamedTable> names = new HashMap<>();
             try (ResultSet row = statement.executeQuery()) {
                 while (row.next()) {
@@ -207,10 +161,6 @@ final class PgCatalog {
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "looking up names of tables");
         }
-    }
-
-    static String array(Collection<Integer> oids) {
-        return oids.stream().map(Integer::toUnsignedString).collect(Collectors.joining(",", "{", "}"));
     }
 
     private static List<TypeDefinition.Attribute> attributes(ResultSet row) throws SQLException {
@@ -226,7 +176,7 @@ final class PgCatalog {
 
     Map<Integer, TypeDefinition> types(Collection<Integer> oids) throws SourceFault {
         try (PreparedStatement statement = admin.prepareStatement(TYPES)) {
-            statement.setString(1, array(oids));
+            statement.setString(1, Queries.array(oids));
             Map<Integer, TypeDefinition> types = new HashMap<>();
             try (ResultSet row = statement.executeQuery()) {
                 while (row.next()) {

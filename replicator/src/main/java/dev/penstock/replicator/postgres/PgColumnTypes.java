@@ -57,8 +57,7 @@ final class PgColumnTypes {
         try (PreparedStatement statement = connection.prepareStatement(TYPES)) {
             statement.setString(
                     1,
-                    PgCatalog.array(
-                            unknown.stream().map(CatalogView.TypeUse::oid).toList()));
+                    Queries.array(unknown.stream().map(CatalogView.TypeUse::oid).toList()));
             statement.setObject(
                     2, unknown.stream().mapToInt(CatalogView.TypeUse::modifier).toArray());
             try (ResultSet row = statement.executeQuery()) {

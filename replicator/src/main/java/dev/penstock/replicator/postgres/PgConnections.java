@@ -96,7 +96,7 @@ final class PgConnections {
                 PIN_RENDERING
                         + "; SET plan_cache_mode=force_generic_plan; SET statement_timeout='60s'; SET idle_session_timeout=0;"
                         // Backfills of other tables wait during that time.
-                        + " SET lock_timeout='200ms';"
+                        + " SET lock_timeout='200ms'; SET jit=off;"
                         + " SET idle_in_transaction_session_timeout='60s'; SET default_transaction_isolation='repeatable read';"
                         // Otherwise rows hidden by a policy would silently be missing.
                         + " SET row_security=off;"

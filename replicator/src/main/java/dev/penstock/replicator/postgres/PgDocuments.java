@@ -123,7 +123,7 @@ final class PgDocuments implements DocumentSource {
                 statement.setObject(1, names.toArray(String[]::new));
                 statement.setString(
                         2,
-                        PgCatalog.array(
+                        Queries.array(
                                 prepared == null ? Set.of() : plan().types().keySet()));
                 try (ResultSet row = statement.executeQuery()) {
                     row.next();

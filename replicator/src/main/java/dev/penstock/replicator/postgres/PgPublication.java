@@ -1,7 +1,9 @@
 package dev.penstock.replicator.postgres;
 
 import dev.penstock.replicator.doctor.DatabaseState.Publication;
+import dev.penstock.replicator.doctor.RefusedWrites;
 import dev.penstock.replicator.doctor.WantedTables;
+import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession.Coverage;
 import dev.penstock.storage.model.PublicationFacts;
@@ -12,15 +14,15 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** What the publication covers, and its creation, on the plain connection. One thread. */
 final class PgPublication {
@@ -46,32 +48,16 @@ final class PgPublication {
             limit 1000
             """;
 
-    /**
-     * Those of the tables that exist, and whose changes are not sent under other names: a partition's under that of a
-     * published table above it, a partitioned table's under those of its partitions.
-     */
-    private static final String EXISTING = """
-            select n.nspname, c.relname
-            from unnest(cast(? as text[]), cast(? as text[])) as t(s, r)
-            join pg_catalog.pg_namespace n on n.nspname = t.s
-            join pg_catalog.pg_class c on c.relnamespace = n.oid and c.relname = t.r
-            cross join (select cast(? as bigint[]) as sent) p
-            where c.relkind in ('r', 'p')
-              and not exists (
-                select from pg_catalog.pg_partition_ancestors(c.oid) a where cast(a.relid as bigint) = any (p.sent))
-              and not coalesce((
-                select pg_catalog.bool_and(cast(l.relid as bigint) = any (p.sent))
-                from pg_catalog.pg_partition_tree(c.oid) l where l.isleaf), false)
-            order by 1, 2
-            """;
-
     private final PgSettings settings;
     private final Connection admin;
+    private final PgTableShapes shapes;
+    private @Nullable PublishedTables published;
     private Coverage publishedTables = new Coverage(List.of(), List.of());
 
     PgPublication(PgSettings settings, Connection admin) {
         this.settings = settings;
         this.admin = admin;
+        this.shapes = new PgTableShapes(admin, settings.publication());
     }
 
     OptionalLong publicationOid() throws SourceFault {
@@ -88,40 +74,19 @@ final class PgPublication {
 
     List<String> publishedTables() throws SourceFault {
         try {
-            return published();
+            return shapes.published(Set.of()).published().stream()
+                    .map(table -> table.name().text())
+                    .sorted()
+                    .toList();
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "looking up what publication '" + settings.publication() + "' covers");
         }
     }
 
-    private List<String> published() throws SQLException {
-        String sql =
-                "select schemaname, tablename from pg_catalog.pg_publication_tables where pubname = ? order by 1, 2";
-        try (PreparedStatement statement = admin.prepareStatement(sql)) {
-            statement.setString(1, settings.publication());
-            return names(statement);
-        }
-    }
-
-    private static List<String> names(PreparedStatement ofSchemaAndTable) throws SQLException {
-        List<String> names = new ArrayList<>();
-        try (ResultSet row = ofSchemaAndTable.executeQuery()) {
-            while (row.next()) {
-                names.add(TableName.text(row.getString(1), row.getString(2)));
-            }
-        }
-        return names;
-    }
-
-    /**
-     * Published tables. Postgres opens each table of the list, and waits for a locked one, up to hours; the stream
-     * waits for this query. So the previous result stays valid while a table is locked.
-     */
+    /** Postgres locks a table to write its row filter, so the previous result stays valid while such a table is locked. */
     Coverage coverage(Set<String> known, List<TablePattern> patterns) throws SourceFault {
         try (Statement statement = admin.createStatement()) {
-            // With the planner's estimates Postgres would compile the queries, which takes far longer than running
-            // them.
-            statement.execute("set lock_timeout = '50ms'; set jit = off");
+            statement.execute("set lock_timeout = '50ms'");
             try {
                 Coverage now = covers(known, patterns);
                 // What was derived from an earlier result stays valid as long as it is the same object.
@@ -138,8 +103,16 @@ final class PgPublication {
         }
     }
 
+    private PublishedTables published() throws SQLException {
+        PublishedTables last = published;
+        published = null;
+        Optional<CatalogView> altered = shapes.published(Set.of(), last != null);
+        published = altered.isPresent() ? new PublishedTables(shapes, altered.get()) : Objects.requireNonNull(last);
+        return published;
+    }
+
     private Coverage covers(Set<String> known, List<TablePattern> patterns) throws SQLException {
-        PublishedTables published = PublishedTables.read(admin, settings.publication());
+        PublishedTables published = published();
         Map<String, List<String>> columns = published.columns();
         Map<String, Long> oids = published.oids();
         Map<String, String> children = children();
@@ -148,7 +121,7 @@ final class PgPublication {
         Set<String> left = new TreeSet<>(known);
         left.removeAll(columns.keySet());
         if (!left.isEmpty()) {
-            uncovered.addAll(existing(left, oids.values()));
+            uncovered.addAll(unsent(left));
         }
         uncovered.addAll(PatternFinder.lacking(admin, settings.publication(), oids.values(), patterns));
         PublicationFacts facts = facts(published.facts(), UnpublishedTables.read(admin, oids.values()));
@@ -161,7 +134,8 @@ final class PgPublication {
                 oids,
                 children,
                 facts,
-                published.refusedWrites(facts));
+                published.refusedWrites(
+                        new RefusedWrites(facts, admin.getMetaData().getDatabaseMajorVersion())));
     }
 
     private PublicationFacts facts(
@@ -192,20 +166,18 @@ final class PgPublication {
         return children;
     }
 
-    private List<String> existing(Set<String> left, Collection<Long> published) throws SQLException {
-        List<TableName> names = left.stream().map(TableName::parse).toList();
-        try (PreparedStatement statement = admin.prepareStatement(EXISTING)) {
-            statement.setArray(
-                    1,
-                    admin.createArrayOf(
-                            "text", names.stream().map(TableName::schema).toArray()));
-            statement.setArray(
-                    2,
-                    admin.createArrayOf(
-                            "text", names.stream().map(TableName::table).toArray()));
-            statement.setArray(3, admin.createArrayOf("bigint", published.toArray()));
-            return names(statement);
+    /** Returns those of the tables that exist, and whose changes are not sent under other names. */
+    private List<String> unsent(Set<String> names) throws SQLException {
+        Set<Integer> oids = shapes.oids(names.stream().map(TableName::parse).toList());
+        if (oids.isEmpty()) {
+            return List.of();
         }
+        CatalogView view = shapes.withPartitions(shapes.describe(oids, List.of()));
+        return oids.stream()
+                .flatMap(oid -> view.table(oid).stream())
+                .filter(table -> table.isTable() && !view.sends(table))
+                .map(table -> table.name().text())
+                .toList();
     }
 
     private WantedTables wanted(List<String> tables) throws SourceFault {

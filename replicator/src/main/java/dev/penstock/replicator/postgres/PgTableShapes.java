@@ -15,17 +15,33 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the shapes of tables from the catalog, for which a role needs no privilege. One thread. */
+/** Describes tables for all who need their keys, replica identities or place in the publication. A role needs no privilege for it. One thread. */
 final class PgTableShapes {
+
+    private static final String OIDS = """
+            select cast(c.oid as bigint) from unnest(cast(? as text[]), cast(? as text[])) named(s, t)
+            join pg_namespace n on n.nspname = named.s join pg_class c on c.relnamespace = n.oid and c.relname = named.t
+            """;
+
+    private static final String ROW_FILTER = """
+            select pg_get_expr(prqual, prrelid) from pg_publication_rel r join pg_publication p on p.oid = prpubid
+            where pubname = ? and prrelid = cast(? as oid) and prqual is not null
+            """;
+
+    private static final Pattern FILTERED_ATTRIBUTE = Pattern.compile(":varattno (\\d+)");
 
     private final Connection connection;
     private final String publication;
@@ -44,10 +60,52 @@ final class PgTableShapes {
         return read(sql().asked, oids, announced);
     }
 
+    Optional<TableShape> table(int oid) throws SQLException {
+        return describe(Set.of(oid), List.of()).table(oid);
+    }
+
+    /** Leaves out the names that nothing has. */
+    Set<Integer> oids(Collection<TableName> names) throws SQLException {
+        return Set.copyOf(Queries.list(
+                connection,
+                OIDS,
+                row -> (int) row.getLong(1),
+                names.stream().map(TableName::schema).toArray(String[]::new),
+                names.stream().map(TableName::table).toArray(String[]::new)));
+    }
+
+    CatalogView named(TableName name) throws SQLException {
+        return describe(oids(List.of(name)), List.of());
+    }
+
+    /** Returns a view that also has the partitions of all tables in this one. */
+    CatalogView withPartitions(CatalogView view) throws SQLException {
+        Set<Integer> all = new HashSet<>(view.tables().keySet());
+        view.tables().values().forEach(table -> table.partitions().forEach(one -> all.add(one.oid())));
+        return all.size() == view.tables().size() ? view : describe(all, List.of());
+    }
+
+    /** Returns the row filter in SQL, or an empty text. Postgres locks the table to write it, so a shape does not have it. */
+    String rowFilter(TableShape table) throws SQLException {
+        return table.membership().hasRowFilter()
+                ? String.join(
+                        "",
+                        Queries.list(
+                                connection,
+                                ROW_FILTER,
+                                row -> row.getString(1),
+                                publication,
+                                Integer.toUnsignedLong(table.oid())))
+                : "";
+    }
+
+    /** Returns the tables that the publication lists, their partitions, and these others. */
+    CatalogView published(Set<Integer> others) throws SQLException {
+        return read(sql().publishedOrAsked, others, List.of());
+    }
+
     Optional<CatalogView> published(Set<Integer> others, boolean onlyIfAltered) throws SQLException {
-        return wasAltered() || !onlyIfAltered
-                ? Optional.of(read(sql().publishedOrAsked, others, List.of()))
-                : Optional.empty();
+        return wasAltered() || !onlyIfAltered ? Optional.of(published(others)) : Optional.empty();
     }
 
     /** In an idle database this costs next to nothing, because no transaction has ended. */
@@ -83,31 +141,63 @@ final class PgTableShapes {
                     tables.put(table.oid(), table);
                 }
             } while (row.next());
-            Stream<Relation.Column> columns =
-                    tables.values().stream().flatMap(table -> table.relation().columns().stream());
+            Stream<Relation.Column> columns = tables.values().stream()
+                    .flatMap(table -> table.attributes().stream())
+                    .filter(one -> !one.isDropped())
+                    .map(TableShape.Attribute::column);
             return new CatalogView(
                     snapshot, walEnd, micros, database, tables, types.of(Stream.concat(announced.stream(), columns)));
         }
     }
 
     private static TableShape table(ResultSet row) throws SQLException {
-        Relation.Identity identity =
-                TableLookup.identity(row.getString("relreplident").charAt(0));
+        Relation.Identity identity = switch (row.getString("relreplident")) {
+            case "f" -> Relation.Identity.FULL;
+            case "i" -> Relation.Identity.INDEX;
+            case "n" -> Relation.Identity.NOTHING;
+            default -> Relation.Identity.DEFAULT;
+        };
         List<TableShape.Attribute> attributes = row.getArray("names") == null ? List.of() : attributes(row, identity);
-        List<String> key = numbers(row, "primary_key").stream()
-                .map(number -> attributes.get(number - 1).column().name())
-                .toList();
+        char kind = row.getString("relkind").charAt(0);
         return new TableShape(
                 (int) row.getLong("oid"),
                 new TableName(CatalogText.text(row, "schema"), CatalogText.text(row, "name")),
-                row.getBoolean("published"),
-                row.getBoolean("has_list"),
+                kind,
+                row.getBoolean("unlogged"),
+                row.getBoolean("relispartition"),
+                row.getBoolean("has_children"),
+                membership(row, attributes),
                 row.getArray("ancestor_oids") == null ? List.of() : ancestors(row),
                 identity,
-                new SourceSession.KeyFacts(key, row.getBoolean("is_deferrable"), row.getBoolean("partitioned")),
+                names(numbers(row, "identity"), attributes),
+                new SourceSession.KeyFacts(
+                        names(numbers(row, "primary_key"), attributes), row.getBoolean("is_deferrable"), kind == 'p'),
+                row.getLong("tuples"),
                 row.getLong("files"),
                 partitions(row),
                 attributes);
+    }
+
+    private static TableShape.Membership membership(ResultSet row, List<TableShape.Attribute> attributes)
+            throws SQLException {
+        String filter = Objects.toString(row.getString("qual"), "");
+        List<Integer> filtered = FILTERED_ATTRIBUTE
+                .matcher(filter)
+                .results()
+                .map(found -> Integer.valueOf(found.group(1)))
+                .filter(number -> number > 0)
+                .distinct()
+                .toList();
+        return new TableShape.Membership(
+                row.getLong("terms"),
+                row.getBoolean("published"),
+                row.getBoolean("has_list"),
+                !filter.isEmpty(),
+                names(filtered, attributes));
+    }
+
+    private static List<String> names(List<Integer> numbers, List<TableShape.Attribute> attributes) {
+        return numbers.stream().map(number -> attributes.get(number - 1).name()).toList();
     }
 
     private static List<TableShape.Partition> partitions(ResultSet row) throws SQLException {
@@ -140,6 +230,8 @@ final class PgTableShapes {
         List<Integer> modifiers = numbers(row, "modifiers");
         List<Integer> xids = numbers(row, "xids");
         Boolean[] notNulls = (Boolean[]) row.getArray("not_nulls").getArray();
+        Boolean[] generated = (Boolean[]) row.getArray("generated").getArray();
+        Boolean[] toastable = (Boolean[]) row.getArray("toastable").getArray();
         String[] presences = (String[]) row.getArray("presences").getArray();
         String[] missingKinds = (String[]) row.getArray("missing_kinds").getArray();
         List<String> missingValues = CatalogText.texts(row, "missing_values");
@@ -150,6 +242,8 @@ final class PgTableShapes {
                     i + 1,
                     new Relation.Column(names.get(i), inIdentity, types.get(i), modifiers.get(i)),
                     TableShape.Presence.valueOf(presences[i]),
+                    generated[i],
+                    toastable[i],
                     notNulls[i],
                     xids.get(i),
                     oldRows(TableColumn.OldRows.Kind.valueOf(missingKinds[i]), missingValues.get(i))));
@@ -174,7 +268,7 @@ final class PgTableShapes {
     private PreparedStatement prepare(String query, Set<Integer> oids) throws SQLException {
         PreparedStatement statement = connection.prepareStatement(query);
         statement.setString(1, publication);
-        statement.setString(2, PgCatalog.array(oids));
+        statement.setString(2, Queries.array(oids));
         return statement;
     }
 

@@ -1,7 +1,9 @@
 package dev.penstock.replicator.postgres;
 
+import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.feed.TableShape;
 import dev.penstock.storage.model.TableName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -17,7 +19,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -77,46 +78,6 @@ public final class SourceTableReader implements AutoCloseable {
             from pg_catalog.pg_attribute, t where attrelid = t.oid and attnum > 0 and attnotnull
             """;
 
-    private static final String NAMES = """
-        select n.nspname, c.relname, a.attnum, a.attname
-        from pg_catalog.pg_class c
-        join pg_catalog.pg_namespace n on n.oid = c.relnamespace
-        join pg_catalog.pg_attribute a on a.attrelid = c.oid and a.attnum > 0 and not a.attisdropped
-        where c.oid = cast(? as oid)
-        """;
-
-    /** Before Postgres 15 a publication has no lists of columns, and sends all but the generated ones. */
-    private static final String COLUMNS = """
-            select a.attname, base.type, base.substitute,
-              (select pg_catalog.array_position((cast(i.indkey as int2[]))[0 : i.indnkeyatts - 1], a.attnum)
-                from pg_catalog.pg_index i where i.indrelid = c.oid and i.indisprimary),
-              exists (select from pg_catalog.pg_index i where i.indrelid = c.oid and i.indisreplident
-                and not i.indisprimary and a.attnum = any ((cast(i.indkey as int2[]))[0 : i.indnkeyatts - 1]))
-            from pg_catalog.pg_class c
-            join pg_catalog.pg_namespace n on n.oid = c.relnamespace
-            join pg_catalog.pg_attribute a on a.attrelid = c.oid and a.attnum > 0 and not a.attisdropped
-            left join pg_catalog.pg_publication_tables p
-              on p.pubname = ? and p.schemaname = n.nspname and p.tablename = c.relname
-            cross join lateral (
-              with recursive step(oid, typmod, suffix, depth) as (
-                select a.atttypid, a.atttypmod, '', 0
-                union all
-                select coalesce(e.oid, t.typbasetype), case when e.oid is null then t.typtypmod else typmod end,
-                  case when e.oid is null then suffix else '[]' end, depth + 1
-                from step join pg_catalog.pg_type t on t.oid = step.oid
-                left join pg_catalog.pg_type e on e.oid = t.typelem and e.typarray = t.oid
-                where t.typtype = 'd' or e.oid is not null)
-              select pg_catalog.format_type(t.oid, typmod) || suffix as type,
-                case when t.typtype = 'c' or t.typname in ('hstore', 'vector', 'halfvec') then 'jsonb' else 'text' end
-                  || suffix as substitute
-              from step join pg_catalog.pg_type t on t.oid = step.oid
-              order by depth desc limit 1) base
-            where n.nspname = ? and c.relname = ? and c.relkind in ('r', 'p')
-              and coalesce(pg_catalog.jsonb_exists(pg_catalog.to_jsonb(p) -> 'attnames', cast(a.attname as text)),
-                a.attgenerated = '')
-            order by a.attnum
-            """;
-
     /** A commit is sent a moment before other sessions see it. */
     private static final int MOST_SNAPSHOTS = 50;
 
@@ -124,33 +85,40 @@ public final class SourceTableReader implements AutoCloseable {
 
     private final PgSettings settings;
     private final Connection connection;
+    private final PgTableShapes shapes;
     private @Nullable Snapshot seen;
 
     public SourceTableReader(PgSettings settings) throws SourceFault {
         this.settings = settings;
         this.connection = PgConnections.rows(settings);
+        this.shapes = new PgTableShapes(connection, settings.publication());
     }
 
     /** Returns nothing if there is no such table. */
     public Optional<Table> table(TableName name) throws SourceFault {
-        try (PreparedStatement statement = connection.prepareStatement(COLUMNS)) {
-            statement.setString(1, settings.publication());
-            statement.setString(2, name.schema());
-            statement.setString(3, name.table());
-            List<Column> columns = new ArrayList<>();
-            Map<Integer, String> key = new TreeMap<>();
-            try (ResultSet row = statement.executeQuery()) {
-                while (row.next()) {
-                    columns.add(new Column(row.getString(1), row.getString(2), row.getString(3), row.getBoolean(5)));
-                    if (row.getObject(4) != null) {
-                        key.put(row.getInt(4), row.getString(1));
-                    }
-                }
-            }
-            return columns.isEmpty() ? Optional.empty() : Optional.of(new Table(columns, List.copyOf(key.values())));
+        try {
+            CatalogView view = shapes.named(name);
+            return view.table(name)
+                    .filter(table ->
+                            table.isTable() && !table.publishedAttributes().isEmpty())
+                    .map(table -> table(table, view));
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "looking up the columns of a table");
         }
+    }
+
+    private static Table table(TableShape table, CatalogView view) {
+        List<String> primaryKey = table.key().primaryKey();
+        List<String> index = table.identityIndex().equals(primaryKey) ? List.of() : table.identityIndex();
+        return new Table(
+                table.publishedAttributes().stream()
+                        .map(one -> new Column(
+                                one.name(),
+                                view.typeOrText(one).sql(),
+                                view.typeOrText(one).substitute(),
+                                index.contains(one.name())))
+                        .toList(),
+                primaryKey.stream().filter(table.publishedColumns()::contains).toList());
     }
 
     /** Returns the definitions of a table's constraints, or none if the role may not use its schema. */
@@ -173,27 +141,24 @@ public final class SourceTableReader implements AutoCloseable {
     }
 
     public boolean hasDeferrableKey(int oid) throws SourceFault {
-        return new PgCatalog(settings, connection)
-                .keys(oid)
-                .filter(key -> key.deferrable())
-                .isPresent();
+        return shape(oid).filter(table -> table.key().deferrable()).isPresent();
     }
 
     /** Returns the names that a table and its columns have now, or nothing if it is gone. */
     public Optional<Names> names(int oid) throws SourceFault {
-        try (PreparedStatement statement = connection.prepareStatement(NAMES)) {
-            statement.setLong(1, Integer.toUnsignedLong(oid));
-            TableName table = null;
-            Map<Integer, String> columns = new TreeMap<>();
-            try (ResultSet row = statement.executeQuery()) {
-                while (row.next()) {
-                    table = new TableName(row.getString(1), row.getString(2));
-                    columns.put(row.getInt(3), row.getString(4));
-                }
-            }
-            return Optional.ofNullable(table).map(name -> new Names(name, columns));
+        return shape(oid)
+                .map(table -> new Names(
+                        table.name(),
+                        table.attributes().stream()
+                                .filter(one -> !one.isDropped())
+                                .collect(Collectors.toMap(TableShape.Attribute::number, TableShape.Attribute::name))));
+    }
+
+    private Optional<TableShape> shape(int oid) throws SourceFault {
+        try {
+            return shapes.table(oid);
         } catch (SQLException e) {
-            throw SqlFaults.of(e, settings, "looking up the names of a table");
+            throw SqlFaults.of(e, settings, "looking up a table");
         }
     }
 

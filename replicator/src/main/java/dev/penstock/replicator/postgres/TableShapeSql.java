@@ -9,18 +9,26 @@ final class TableShapeSql {
     /** Columns that not all versions of Postgres have are read through JSON. */
     private static final String PUBLICATION = """
             with recursive publication as (
-                select oid, puballtables, pubviaroot, to_jsonb(p) ->> 'pubgencols' = 's' as sends_generated
+                select oid, puballtables, pubviaroot, to_jsonb(p) ->> 'pubgencols' = 's' as sends_generated,
+                    concat(pubinsert, pubupdate, pubdelete, pubtruncate) as actions
                 from pg_publication p where pubname = ?),
-            schemas(oid) as (%s),
+            schemas(oid, entry) as (%s),
             asked(oid) as (select unnest(cast(? as oid[]))),
             """;
 
     private static final String SCHEMAS =
-            "select pnnspid from pg_publication_namespace where pnpubid = (select oid from publication)";
-    private static final String NO_SCHEMAS = "select cast(0 as oid)";
-    private static final int PUBLISHES_SCHEMAS = 15;
+            "select pnnspid, oid from pg_publication_namespace where pnpubid = (select oid from publication)";
+    private static final String NO_SCHEMAS = "select cast(0 as oid), cast(0 as oid)";
 
-    private static final String ASKED = "wanted(oid, published) as (select oid, true from asked)\n";
+    /** The first version of Postgres that has {@code FOR TABLES IN SCHEMA}. */
+    static final int PUBLISHES_SCHEMAS = 15;
+
+    /** Selects from the index that is the replica identity of the table {@code c}, if Postgres can use it. */
+    static final String FROM_IDENTITY_INDEX = """
+            from pg_index where indrelid = c.oid and indimmediate and indisvalid
+                and (c.relreplident = 'd' and indisprimary or c.relreplident = 'i' and indisreplident)""";
+
+    private static final String ASKED = "wanted(oid) as (select oid from asked)\n";
 
     /** In a publication of all tables the listed ones are exceptions. */
     private static final String PUBLISHED_OR_ASKED = """
@@ -30,28 +38,22 @@ final class TableShapeSql {
                 where c.relkind in ('r', 'p') and c.oid >= 16384
                   and case when p.puballtables then not c.relispartition and c.oid not in (select oid from listed)
                            else c.oid in (select oid from listed) or c.relnamespace in (select oid from schemas) end),
-            covered(oid, by_parent) as (
-                select oid, false from named
+            covered(oid) as (
+                select oid from named
                 union
-                select i.inhrelid, true from covered join pg_inherits i on i.inhparent = covered.oid
+                select i.inhrelid from covered join pg_inherits i on i.inhparent = covered.oid
                 where (select relispartition from pg_class where oid = i.inhrelid)),
-            wanted(oid, published) as (
-                select oid, bool_or(published) from (
-                    select oid, false as published from asked
-                    union all
-                    select t.oid, true from (select oid, bool_or(by_parent) as by_parent from covered group by oid) t, publication p
-                    where (select relpersistence = 'p' and case when p.pubviaroot then not by_parent else relkind = 'r' end
-                           from pg_class where oid = t.oid)) either
-                group by oid)
+            wanted(oid) as (select oid from asked union select oid from covered)
             """;
 
     /** Each alteration gives a row of the catalog a new {@code xmin}, or removes one. */
     private static final String DIGEST = """
-            select concat(count(*), ':', sum(hashtext(cast(xid as text)))) from (
+            select concat(count(*), ':', sum(hashtext(cast(xid as text))), array(select entry from schemas)) from (
                 select unnest(array(select xmin from pg_attribute where attrelid = wanted.oid and attnum > 0
                                     union all select xmin from pg_index where indrelid = wanted.oid)) from wanted
                 union all select xmin from pg_class where relkind in ('r', 'p') and relpersistence = 'p' and oid >= 16384
                 union all select xmin from pg_type where typtype in ('d', 'e') and oid >= 16384
+                union all select unnest(array(select xmin from pg_attribute where attrelid = c.oid)) from pg_class c where relkind = 'c'
                 union all select xmin from pg_namespace
                 union all select xmin from pg_inherits
                 union all select xmin from pg_enum
@@ -69,27 +71,42 @@ final class TableShapeSql {
                    cast(extract(epoch from statement_timestamp()) * 1000000 as bigint) as micros,
                    (select cast(oid as bigint) from pg_database where datname = current_database()) as database, shape.*
             from (select) once left join wanted on true left join lateral (
-                select cast(c.oid as bigint) as oid, wanted.published, c.relreplident, c.relkind = 'p' as partitioned,
+                select cast(c.oid as bigint) as oid, c.relreplident, c.relkind, c.relpersistence = 'u' as unlogged, c.relispartition,
+                    sent.terms, sent.published, list.qual, coalesce(leaves.tuples, -1) as tuples,
+                    c.relkind = 'r' and exists (select from pg_inherits where inhparent = c.oid) as has_children,
                        leaves.files, leaves.partitions, leaves.attached, leaves.new_file_xids,
                        (select bytes{nspname} from pg_namespace where oid = c.relnamespace) as schema, bytes{c.relname} as name,
                        array(select cast(unnest((cast(indkey as int2[]))[0 : indnkeyatts - 1]) as bigint)
                              from pg_index where indrelid = c.oid and indisprimary) as primary_key,
                        (select not indimmediate from pg_index where indrelid = c.oid and indisprimary) as is_deferrable,
-                       array(select cast(unnest((cast(indkey as int2[]))[0 : indnkeyatts - 1]) as bigint) from pg_index
-                             where indrelid = c.oid and indimmediate and indisvalid
-                               and (c.relreplident = 'd' and indisprimary or c.relreplident = 'i' and indisreplident)) as identity,
+                       array(select cast(unnest((cast(indkey as int2[]))[0 : indnkeyatts - 1]) as bigint) %s) as identity,
                        list.numbers is not null as has_list, ancestors.*, attributes.*
                 from pg_class c
-                cross join lateral (
-                    select (select nullif(to_jsonb(r) -> 'prattrs', 'null') from pg_publication_rel r
-                            where r.prrelid = c.oid and r.prpubid = (select oid from publication)
-                              and c.relnamespace not in (select oid from schemas)) as numbers offset 0) list
+                left join lateral (
+                    select r.oid, nullif(to_jsonb(r) -> 'prattrs', 'null') as numbers, to_jsonb(r) ->> 'prqual' as qual
+                    from pg_publication_rel r where r.prrelid = c.oid and r.prpubid = (select oid from publication)
+                        and c.relnamespace not in (select oid from schemas) offset 0) list on true
+                left join lateral (
+                    select 1 + abs(cast(hashtext(concat(p.actions, coalesce(entries.oldest, p.oid), ':',
+                            case when list.qual is not null then list.oid end)) as bigint)) as terms,
+                        case when not p.pubviaroot then c.relkind = 'r'
+                            when p.puballtables then not c.relispartition else not entries.of_ancestor end as published
+                    from publication p, lateral (
+                        select min(entry) as oldest, bool_or(line.oid <> c.oid) as of_ancestor
+                        from (select c.oid union select relid from pg_partition_ancestors(c.oid) where c.relispartition) line(oid),
+                            lateral (select oid from pg_publication_rel where prrelid = line.oid and prpubid = p.oid
+                                union all
+                                select entry from schemas where oid = (select relnamespace from pg_class where oid = line.oid)
+                                offset 0) e(entry)) entries
+                    where c.relkind in ('r', 'p') and c.relpersistence = 'p' and c.oid >= 16384
+                        and p.puballtables = (entries.oldest is null)) sent on true
                 cross join lateral (
                     with recursive down(oid) as (
                         select c.oid
                         union all
                         select unnest(array(select inhrelid from pg_inherits where inhparent = down.oid)) from down where c.relkind = 'p')
                     select array_agg(oid) as oids, cast(sum(cast(file as bigint) - cast(oid as bigint)) as bigint) as files,
+                        cast(sum((select reltuples from pg_class where oid = leaf.oid and reltuples >= 0)) as bigint) as tuples,
                            array(select cast(oid as bigint) from down where oid <> c.oid order by 1) as partitions,
                            array(select (select case when relfilenode = oid then 0
                                                      when relfilenode <> 0 then cast(cast(xmin as text) as bigint) end
@@ -114,7 +131,8 @@ final class TableShapeSql {
                 cross join lateral (
                     select array_agg(bytes{attname}) as names, array_agg(cast(atttypid as bigint)) as types,
                            array_agg(cast(atttypmod as bigint)) as modifiers, array_agg(attnotnull) as not_nulls,
-                           array_agg(cast(cast(xmin as text) as bigint)) as xids,
+                           array_agg(cast(cast(xmin as text) as bigint)) as xids, array_agg(attgenerated <> '') as generated,
+                        array_agg(attstorage <> 'p') as toastable,
                            array_agg(case when attisdropped then 'DROPPED'
                                           when list.numbers @> to_jsonb(attnum) then 'PUBLISHED'
                                           when list.numbers is not null then 'NOT_LISTED'
@@ -125,13 +143,13 @@ final class TableShapeSql {
                                                and atttypid not in (cast('money' as regtype), cast('money[]' as regtype))
                                           then 'VALUE' else 'UNKNOWN' end) as missing_kinds,
                            array_agg(bytes{coalesce(left(missing[1], 1024), '')}) as missing_values
-                    from (select a.xmin, attnum, attname, atttypid, atttypmod, attnotnull, attisdropped, attgenerated,
+                    from (select a.xmin, attnum, attname, atttypid, atttypmod, attnotnull, attisdropped, attgenerated, attstorage,
                                  array(select distinct array_to_string(m.attmissingval, '') from pg_attribute m
                                        where (a.atthasmissing or c.relkind = 'p') and m.attrelid = any (leaves.oids)
                                          and m.attname = a.attname and m.atthasmissing) as missing
                           from pg_attribute a where a.attrelid = c.oid and a.attnum > 0 order by a.attnum) ordered) attributes
-                where c.oid = wanted.oid and c.relkind in ('r', 'p') offset 0) shape on true
-            """;
+                where c.oid = wanted.oid and c.relkind not in ('i', 'I', 't', 'c') offset 0) shape on true
+            """.formatted(FROM_IDENTITY_INDEX);
 
     final String asked;
     final String publishedOrAsked;

@@ -5,13 +5,12 @@ import dev.penstock.storage.model.PublicationFacts.Unpublished;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TablePattern;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Reads the relations that a filter may name although they have no events. It locks none of them. Stateless. */
 final class UnpublishedTables {
@@ -26,10 +25,7 @@ final class UnpublishedTables {
                 when c.relkind = 'p' and c.oid in (
                   select cast(a.relid as oid) from sent cross join lateral pg_partition_ancestors(sent.oid) a)
                   then 'BY_PARTITIONS'
-                when c.relreplident = 'f' or exists (
-                  select from pg_index i where i.indrelid = c.oid and i.indimmediate and i.indisvalid
-                    and (c.relreplident = 'd' and i.indisprimary or c.relreplident = 'i' and i.indisreplident))
-                  then 'TABLE'
+                when c.relreplident = 'f' or exists (select %s) then 'TABLE'
                 else 'WITHOUT_IDENTITY' end
             from pg_class c
             join pg_namespace n on n.oid = c.relnamespace
@@ -37,7 +33,7 @@ final class UnpublishedTables {
             left join pg_namespace rn on rn.oid = root.relnamespace
             where c.relkind in ('r', 'p', 'v', 'm', 'f') and n.nspname !~ '^pg_' and n.nspname <> 'information_schema'
               and c.oid not in (select oid from sent)
-            """;
+            """.formatted(TableShapeSql.FROM_IDENTITY_INDEX);
 
     /** The limit keeps the query cheap in a database with a great many tables of which few are published. */
     private static final String SOME = RELATIONS + "limit 5000";
@@ -51,9 +47,7 @@ final class UnpublishedTables {
 
     /** @param published oids of the published tables */
     static Map<String, Unpublished> read(Connection admin, Collection<Long> published) throws SQLException {
-        try (PreparedStatement statement = admin.prepareStatement(SOME)) {
-            return read(statement, published);
-        }
+        return query(admin, SOME, (Object) published.toArray(Long[]::new));
     }
 
     /** Reads all tables that these patterns select, unless they are unlogged. */
@@ -62,33 +56,24 @@ final class UnpublishedTables {
         if (patterns.isEmpty()) {
             return Map.of();
         }
-        try (PreparedStatement statement = admin.prepareStatement(MATCHING)) {
-            statement.setArray(
-                    2,
-                    admin.createArrayOf(
-                            "text",
-                            patterns.stream().map(TablePattern::schemaLike).toArray()));
-            statement.setArray(
-                    3,
-                    admin.createArrayOf(
-                            "text",
-                            patterns.stream().map(TablePattern::tableLike).toArray()));
-            return read(statement, published);
-        }
+        return query(
+                admin,
+                MATCHING,
+                published.toArray(Long[]::new),
+                patterns.stream().map(TablePattern::schemaLike).toArray(String[]::new),
+                patterns.stream().map(TablePattern::tableLike).toArray(String[]::new));
     }
 
-    private static Map<String, Unpublished> read(PreparedStatement statement, Collection<Long> published)
+    private static Map<String, Unpublished> query(Connection admin, String sql, Object... parameters)
             throws SQLException {
-        Map<String, Unpublished> relations = new HashMap<>();
-        statement.setArray(1, statement.getConnection().createArrayOf("bigint", published.toArray()));
-        try (ResultSet row = statement.executeQuery()) {
-            while (row.next()) {
-                String root = row.getString(4) == null ? "" : TableName.text(row.getString(3), row.getString(4));
-                relations.put(
-                        TableName.text(row.getString(1), row.getString(2)),
-                        new Unpublished(Kind.valueOf(row.getString(5)), root));
-            }
-        }
-        return relations;
+        return Queries.list(admin, sql, UnpublishedTables::entry, parameters).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (first, second) -> first));
+    }
+
+    private static Map.Entry<String, Unpublished> entry(ResultSet row) throws SQLException {
+        String root = row.getString(4) == null ? "" : TableName.text(row.getString(3), row.getString(4));
+        return Map.entry(
+                TableName.text(row.getString(1), row.getString(2)),
+                new Unpublished(Kind.valueOf(row.getString(5)), root));
     }
 }

@@ -1,12 +1,13 @@
 package dev.penstock.replicator.postgres;
 
 import dev.penstock.replicator.doctor.DatabaseState.Values;
+import dev.penstock.replicator.feed.TableShape;
 import dev.penstock.storage.model.TableName;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds columns whose values need care. Stateless. */
 final class ValueFinder {
@@ -20,10 +21,7 @@ final class ValueFinder {
             with chosen as (
               select c.oid, n.nspname, c.relname
               from pg_class c join pg_namespace n on n.oid = c.relnamespace
-              where (n.nspname, c.relname) in (
-                select schemaname, tablename from pg_publication_tables where pubname = ?
-                union all
-                select * from unnest(cast(? as name[]), cast(? as name[])))
+              where c.oid = any (cast(? as oid[]))
             ), typed as (
               select chosen.*, a.attname, a.attnum, a.attcollation, a.atttypid,
                 case when t.typbasetype <> 0 then t.typbasetype else t.oid end as base
@@ -32,8 +30,7 @@ final class ValueFinder {
             )
             select
               array(select nspname || '.' || relname || '.' || attname from typed join pg_type t on t.oid = base
-                where exists (select from pg_index i where i.indrelid = typed.oid and (i.indisprimary or i.indisreplident)
-                    and typed.attnum = any ((cast(i.indkey as int2[]))[0 : i.indnkeyatts - 1]))
+                where concat(typed.oid, '.', attname) in (select unnest(cast(? as text[])))
                   and (t.typname in ('interval', 'jsonb', 'numrange', 'nummultirange', '_numeric', '_float4', '_float8',
                       '_bpchar', '_citext', '_interval', '_jsonb')
                     or exists (select from pg_collation l where l.oid = attcollation and not l.collisdeterministic))
@@ -50,21 +47,21 @@ final class ValueFinder {
     private ValueFinder() {}
 
     static Values values(Connection connection, String publication, List<String> wanted) throws SQLException {
-        List<TableName> names = wanted.stream().map(TableName::parse).toList();
-        try (PreparedStatement statement = connection.prepareStatement(COLUMNS)) {
-            statement.setString(1, publication);
-            statement.setArray(
-                    2,
-                    connection.createArrayOf(
-                            "name", names.stream().map(TableName::schema).toArray()));
-            statement.setArray(
-                    3,
-                    connection.createArrayOf(
-                            "name", names.stream().map(TableName::table).toArray()));
-            try (ResultSet row = statement.executeQuery()) {
-                row.next();
-                return new Values(FactFinder.texts(row, 1), FactFinder.texts(row, 2));
-            }
-        }
+        PgTableShapes shapes = new PgTableShapes(connection, publication);
+        Set<Integer> named = shapes.oids(wanted.stream().map(TableName::parse).toList());
+        List<TableShape> tables = shapes.published(named).tables().values().stream()
+                .filter(table -> table.published() || named.contains(table.oid()))
+                .toList();
+        String[] keys = tables.stream()
+                .flatMap(table -> Stream.concat(table.keyColumns().stream(), table.identityIndex().stream())
+                        .map(column -> Integer.toUnsignedString(table.oid()) + "." + column))
+                .toArray(String[]::new);
+        return Queries.list(
+                        connection,
+                        COLUMNS,
+                        row -> new Values(Queries.texts(row, 1), Queries.texts(row, 2)),
+                        Queries.array(tables.stream().map(TableShape::oid).toList()),
+                        keys)
+                .get(0);
     }
 }

@@ -101,7 +101,9 @@ public final class TableVersions {
         Set<Integer> relatives = migration.needsVersion() ? known.relativesOf(migration.after()) : Set.of();
         if (!relatives.isEmpty()) {
             CatalogView view = session.describe(relatives, List.of());
-            tablesOf(view).forEach(table -> preview(table, view).ifPresent(this::add));
+            view.tables().values().stream()
+                    .filter(table -> !known.isAheadOf(view, table.oid()))
+                    .forEach(table -> preview(table, view).ifPresent(this::add));
         }
     }
 

@@ -3,7 +3,9 @@ package dev.penstock.replicator.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.replicator.doctor.DatabaseState.Table;
+import dev.penstock.replicator.feed.TableShape;
 import dev.penstock.replicator.flow.SharedPostgres;
+import dev.penstock.storage.model.TableName;
 import dev.penstock.testkit.TestPostgres;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -13,6 +15,7 @@ import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -69,6 +72,7 @@ class PublishedTablesIT {
         try (Connection connection = postgres.connect();
                 Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
+            statement.execute("set jit = off; set plan_cache_mode = force_generic_plan");
             for (String sql : TABLES) {
                 statement.execute(sql);
             }
@@ -92,7 +96,7 @@ class PublishedTablesIT {
             for (int i = 0; i < publications.size(); i++) {
                 for (String table : tables) {
                     String expected = respond(connection, VIEW, "p" + i, table);
-                    assertThat(respond(connection, TableLookup.PUBLISHED, "p" + i, table))
+                    assertThat(described(new PgTableShapes(connection, "p" + i), TableName.parse(table)))
                             .as(table + " " + publications.get(i))
                             .isEqualTo(expected);
                     published += expected.isEmpty() ? 0 : 1;
@@ -155,6 +159,18 @@ class PublishedTablesIT {
                         || !table.filteredOutsideIdentity().isEmpty())
                 .map(Table::name)
                 .toList();
+    }
+
+    private static String described(PgTableShapes shapes, TableName name) throws SQLException {
+        TableShape table = shapes.named(name).table(name).orElseThrow();
+        assertThat(shapes.published(Set.of())
+                        .table(name)
+                        .filter(TableShape::published)
+                        .isPresent())
+                .isEqualTo(table.published());
+        return table.published()
+                ? "{" + String.join(",", table.publishedColumns()) + "} " + shapes.rowFilter(table)
+                : "";
     }
 
     private static String respond(Connection connection, String sql, String publication, String table)

@@ -179,6 +179,8 @@ class ColumnSimulationTest {
                 new Relation.Column(name, false, ColumnType.TEXT.oid()),
                 name.isEmpty() ? Presence.DROPPED : Presence.PUBLISHED,
                 false,
+                false,
+                false,
                 xid,
                 TableColumn.OldRows.NULL);
     }
@@ -187,11 +189,16 @@ class ColumnSimulationTest {
         return new TableShape(
                 OID,
                 new TableName("public", "t"),
-                true,
+                'r',
                 false,
+                false,
+                false,
+                new TableShape.Membership(1, true, false, false, List.of()),
                 List.of(),
                 Relation.Identity.NOTHING,
+                List.of(),
                 new SourceSession.KeyFacts(List.of(), false),
+                0,
                 0,
                 List.of(),
                 attributes);

@@ -65,10 +65,6 @@ public record PublicationFacts(
             unlisted = List.copyOf(unlisted);
             generated = List.copyOf(generated);
         }
-
-        public Table withKey(List<String> columns) {
-            return new Table(columns, unlisted, generated, hasColumnList, rowFilter, partitioned);
-        }
     }
 
     /** @param root name of the topmost partitioned table of a partition; else empty */
