@@ -3,7 +3,7 @@ package dev.penstock.replicator.flow;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.replicator.postgres.PgServer;
-import dev.penstock.replicator.postgres.PgSettings;
+import dev.penstock.replicator.postgres.connection.PgSettings;
 import dev.penstock.storage.model.ClusterHistory;
 import java.time.Clock;
 import java.util.Map;

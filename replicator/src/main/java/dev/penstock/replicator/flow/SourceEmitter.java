@@ -3,7 +3,7 @@ package dev.penstock.replicator.flow;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.emit.MessageEmitter;
 import dev.penstock.replicator.postgres.PgEmitServer;
-import dev.penstock.replicator.postgres.PgSettings;
+import dev.penstock.replicator.postgres.connection.PgSettings;
 
 /** Creates the emitter of messages into a configured source. Stateless. */
 public final class SourceEmitter {

@@ -7,11 +7,19 @@ import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.pgoutput.TypeDefinition;
+import dev.penstock.replicator.postgres.catalog.PgCatalog;
+import dev.penstock.replicator.postgres.catalog.PgTableShapes;
+import dev.penstock.replicator.postgres.connection.PgConnections;
+import dev.penstock.replicator.postgres.connection.PgSettings;
+import dev.penstock.replicator.postgres.connection.ServerIdentity;
+import dev.penstock.replicator.postgres.connection.SqlFaults;
+import dev.penstock.replicator.postgres.publication.PgPublication;
+import dev.penstock.replicator.postgres.slot.CreationLimit;
+import dev.penstock.replicator.postgres.slot.SlotAdmin;
+import dev.penstock.replicator.postgres.slot.SlotReader;
 import dev.penstock.storage.model.Lsn;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -51,41 +59,13 @@ final class PgSession implements SourceSession {
         this.slots = new SlotAdmin(settings, admin, replication, creationLimit);
     }
 
-    static ServerFacts identify(PgSettings settings, Connection replication) throws SourceFault {
-        return identify(settings, replication, isStandby(settings, replication));
-    }
-
-    private static ServerFacts identify(PgSettings settings, Connection replication, boolean standby)
-            throws SourceFault {
-        try (Statement statement = replication.createStatement();
-                ResultSet row = statement.executeQuery("IDENTIFY_SYSTEM")) {
-            row.next();
-            return new ServerFacts(
-                    row.getString("dbname"),
-                    replication.getMetaData().getDatabaseMajorVersion(),
-                    row.getString("systemid"),
-                    row.getInt("timeline"),
-                    Lsn.parse(row.getString("xlogpos")),
-                    standby);
-        } catch (SQLException e) {
-            throw SqlFaults.of(e, settings, "identifying the server");
-        }
-    }
-
-    private static boolean isStandby(PgSettings settings, Connection connection) throws SourceFault {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("select pg_catalog.pg_is_in_recovery()")) {
-            row.next();
-            return row.getBoolean(1);
-        } catch (SQLException e) {
-            throw SqlFaults.of(e, settings, "asking whether the server is a standby");
-        }
-    }
-
     /** Compares both connections: during a fail-over one address may lead to two servers. */
     @Override
     public ServerFacts identify() throws SourceFault {
-        return identify(settings, replication, isStandby(settings, admin) || isStandby(settings, replication));
+        return ServerIdentity.identify(
+                settings,
+                replication,
+                ServerIdentity.isStandby(settings, admin) || ServerIdentity.isStandby(settings, replication));
     }
 
     @Override

@@ -1,4 +1,4 @@
-/** The source's database through PgJDBC: connections, catalog, slot, stream. The only package that knows the driver. */
+/** The source's database through PgJDBC. Only this package and those below it know the driver. */
 @NullMarked
 package dev.penstock.replicator.postgres;
 

@@ -4,8 +4,8 @@ import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.flow.NotAccepted;
 import dev.penstock.replicator.flow.Replicator;
-import dev.penstock.replicator.postgres.ColumnFinder;
-import dev.penstock.replicator.postgres.ColumnFinder.Column;
+import dev.penstock.replicator.postgres.inspection.ColumnFinder;
+import dev.penstock.replicator.postgres.inspection.ColumnFinder.Column;
 import java.util.List;
 import java.util.Map;
 

@@ -5,7 +5,7 @@ import dev.penstock.replicator.feed.RelatedTable;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.flow.NotAccepted;
 import dev.penstock.replicator.flow.Replicator;
-import dev.penstock.replicator.postgres.RelatedTableFinder;
+import dev.penstock.replicator.postgres.inspection.RelatedTableFinder;
 import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.TableName;
 import java.util.HashMap;

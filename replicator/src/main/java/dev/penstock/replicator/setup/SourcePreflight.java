@@ -9,9 +9,9 @@ import dev.penstock.replicator.doctor.Refusal;
 import dev.penstock.replicator.doctor.Target;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.flow.Replicator;
-import dev.penstock.replicator.postgres.FactFinder;
-import dev.penstock.replicator.postgres.PgSettings;
-import dev.penstock.replicator.postgres.UnpublishedChanges;
+import dev.penstock.replicator.postgres.connection.PgSettings;
+import dev.penstock.replicator.postgres.inspection.FactFinder;
+import dev.penstock.replicator.postgres.publication.UnpublishedChanges;
 import java.util.List;
 import java.util.Optional;
 

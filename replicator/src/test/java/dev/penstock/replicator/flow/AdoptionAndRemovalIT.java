@@ -3,7 +3,7 @@ package dev.penstock.replicator.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.replicator.SourceConfig;
-import dev.penstock.replicator.postgres.Removal.Kept;
+import dev.penstock.replicator.postgres.slot.Removal.Kept;
 import dev.penstock.replicator.setup.Doctor;
 import dev.penstock.replicator.setup.SetupProblem;
 import dev.penstock.replicator.setup.SourcePreflight;

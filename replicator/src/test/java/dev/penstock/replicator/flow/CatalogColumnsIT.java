@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.penstock.replicator.feed.CatalogTable;
 import dev.penstock.replicator.feed.CatalogTable.Presence;
-import dev.penstock.replicator.postgres.ColumnFinder;
+import dev.penstock.replicator.postgres.inspection.ColumnFinder;
 import dev.penstock.replicator.setup.CatalogTables;
 import dev.penstock.replicator.setup.PublishedColumns;
 import java.sql.Connection;

@@ -8,6 +8,7 @@ import dev.penstock.replicator.feed.ChangeFeed.Arrival;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession;
 import dev.penstock.replicator.flow.SharedPostgres;
+import dev.penstock.replicator.postgres.connection.PgSettings;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.testkit.TestPostgres;
 import java.sql.Connection;

@@ -9,7 +9,7 @@ import dev.penstock.broker.features.tables.RowTypes;
 import dev.penstock.client.TableVersions;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.flow.NotAccepted;
-import dev.penstock.replicator.postgres.ColumnFinder.Column;
+import dev.penstock.replicator.postgres.inspection.ColumnFinder.Column;
 import dev.penstock.replicator.render.NumberForm;
 import dev.penstock.replicator.render.NumberForms;
 import dev.penstock.replicator.setup.PublishedColumns;

@@ -4,7 +4,7 @@ import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.replicator.SourceConfig;
-import dev.penstock.replicator.postgres.ClusterPaused;
+import dev.penstock.replicator.postgres.connection.ClusterPaused;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.AddedSource;

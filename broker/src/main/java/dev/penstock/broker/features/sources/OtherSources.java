@@ -1,7 +1,7 @@
 package dev.penstock.broker.features.sources;
 
 import dev.penstock.replicator.SourceConfig;
-import dev.penstock.replicator.postgres.ServerIdentity;
+import dev.penstock.replicator.postgres.connection.ServerIdentity;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;

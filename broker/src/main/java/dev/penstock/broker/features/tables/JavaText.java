@@ -2,7 +2,7 @@ package dev.penstock.broker.features.tables;
 
 import static java.util.Map.entry;
 
-import dev.penstock.replicator.postgres.ColumnFinder.Column;
+import dev.penstock.replicator.postgres.inspection.ColumnFinder.Column;
 import dev.penstock.replicator.render.JsonForm;
 import dev.penstock.storage.model.TableName;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.penstock.broker.features.tables;
 
 import dev.penstock.broker.base.text.Excerpt;
-import dev.penstock.replicator.postgres.ColumnFinder;
+import dev.penstock.replicator.postgres.inspection.ColumnFinder;
 import java.util.List;
 import java.util.Map;
 

@@ -1,6 +1,6 @@
 package dev.penstock.broker.features.tables;
 
-import dev.penstock.replicator.postgres.ColumnFinder.Column;
+import dev.penstock.replicator.postgres.inspection.ColumnFinder.Column;
 import dev.penstock.replicator.render.JsonForm;
 import java.util.List;
 import java.util.Map;

@@ -2,11 +2,11 @@ package dev.penstock.broker.features.sources;
 
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Report;
-import dev.penstock.replicator.postgres.ColumnFinder;
-import dev.penstock.replicator.postgres.Removal;
-import dev.penstock.replicator.postgres.ServerIdentity;
-import dev.penstock.replicator.postgres.TableAlteration;
-import dev.penstock.replicator.postgres.TableList;
+import dev.penstock.replicator.postgres.connection.ServerIdentity;
+import dev.penstock.replicator.postgres.inspection.ColumnFinder;
+import dev.penstock.replicator.postgres.inspection.TableList;
+import dev.penstock.replicator.postgres.publication.TableAlteration;
+import dev.penstock.replicator.postgres.slot.Removal;
 import dev.penstock.replicator.render.JsonForm;
 import dev.penstock.replicator.setup.FixResult;
 import dev.penstock.replicator.setup.SetupProblem;

@@ -2,7 +2,7 @@ package dev.penstock.broker.features.tables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.replicator.postgres.ColumnFinder.Column;
+import dev.penstock.replicator.postgres.inspection.ColumnFinder.Column;
 import dev.penstock.replicator.render.JsonForm;
 import dev.penstock.replicator.render.JsonForm.Scalar;
 import java.util.List;

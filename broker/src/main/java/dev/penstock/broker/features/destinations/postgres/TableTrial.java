@@ -12,7 +12,7 @@ import dev.penstock.broker.features.destinations.postgres.tables.Feedback;
 import dev.penstock.broker.features.destinations.postgres.tables.Tables;
 import dev.penstock.broker.features.destinations.postgres.tables.TargetTable;
 import dev.penstock.broker.features.destinations.postgres.tables.Warnings;
-import dev.penstock.replicator.postgres.SourceTableReader;
+import dev.penstock.replicator.postgres.rows.SourceTableReader;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SinkEvent;

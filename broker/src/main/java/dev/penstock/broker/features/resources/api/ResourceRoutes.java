@@ -37,7 +37,7 @@ import dev.penstock.broker.http.route.OwnRequests;
 import dev.penstock.broker.http.route.Reply;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
-import dev.penstock.replicator.postgres.ClusterPaused;
+import dev.penstock.replicator.postgres.connection.ClusterPaused;
 import dev.penstock.storage.machine.MachineView;
 import java.net.InetAddress;
 import java.util.List;

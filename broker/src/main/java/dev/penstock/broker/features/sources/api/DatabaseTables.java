@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.penstock.broker.http.bind.Doc;
 import dev.penstock.broker.http.bind.Safe;
 import dev.penstock.broker.http.bind.Words;
-import dev.penstock.replicator.postgres.TableList;
+import dev.penstock.replicator.postgres.inspection.TableList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -20,7 +20,7 @@ import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
 import dev.penstock.replicator.flow.AcceptedGap;
 import dev.penstock.replicator.flow.NotAccepted;
-import dev.penstock.replicator.postgres.ClusterPaused;
+import dev.penstock.replicator.postgres.connection.ClusterPaused;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.Lsn;

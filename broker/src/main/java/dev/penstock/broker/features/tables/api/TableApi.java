@@ -26,7 +26,7 @@ import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.broker.http.route.Reply;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
-import dev.penstock.replicator.postgres.ColumnFinder;
+import dev.penstock.replicator.postgres.inspection.ColumnFinder;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TableVersion;

@@ -9,7 +9,7 @@ import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.flow.DocumentPages;
 import dev.penstock.replicator.flow.Replicator;
-import dev.penstock.replicator.postgres.TableScan;
+import dev.penstock.replicator.postgres.rows.TableScan;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.json.Omissions;
 import dev.penstock.storage.machine.MachineView;

@@ -7,7 +7,7 @@ import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
-import dev.penstock.replicator.postgres.ServerIdentity;
+import dev.penstock.replicator.postgres.connection.ServerIdentity;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.SourceSetup;

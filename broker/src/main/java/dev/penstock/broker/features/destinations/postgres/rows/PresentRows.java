@@ -5,7 +5,7 @@ import dev.penstock.broker.features.destinations.postgres.connection.NotWritten;
 import dev.penstock.broker.features.destinations.postgres.migrations.Route;
 import dev.penstock.broker.features.destinations.postgres.source.Source;
 import dev.penstock.broker.features.destinations.postgres.values.SqlType;
-import dev.penstock.replicator.postgres.SourceTableReader;
+import dev.penstock.replicator.postgres.rows.SourceTableReader;
 import dev.penstock.sinks.BatchMemory;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.Outcome;

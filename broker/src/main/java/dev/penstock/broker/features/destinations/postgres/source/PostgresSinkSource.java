@@ -5,7 +5,7 @@ import dev.penstock.broker.features.destinations.postgres.connection.NotWritten;
 import dev.penstock.broker.features.sources.ClusterSources;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.flow.Replicator;
-import dev.penstock.replicator.postgres.SourceTableReader;
+import dev.penstock.replicator.postgres.rows.SourceTableReader;
 import dev.penstock.sinks.BatchMemory;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.storage.machine.MachineView;

@@ -1,7 +1,7 @@
 package dev.penstock.broker.features.destinations.postgres.source;
 
 import dev.penstock.broker.features.destinations.postgres.connection.NotWritten;
-import dev.penstock.replicator.postgres.SourceTableReader;
+import dev.penstock.replicator.postgres.rows.SourceTableReader;
 import dev.penstock.sinks.BatchMemory;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;

@@ -1,0 +1,282 @@
+package dev.penstock.replicator.postgres.catalog;
+
+import dev.penstock.replicator.feed.CatalogView;
+import dev.penstock.replicator.feed.Snapshot;
+import dev.penstock.replicator.feed.SourceSession;
+import dev.penstock.replicator.feed.TableShape;
+import dev.penstock.replicator.pgoutput.Relation;
+import dev.penstock.replicator.postgres.connection.Queries;
+import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.TableColumn;
+import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Describes tables for all who need their keys, replica identities or place in the publication. A role needs no privilege for it. One thread. */
+public final class PgTableShapes {
+
+    private static final String OIDS = """
+            select cast(c.oid as bigint) from unnest(cast(? as text[]), cast(? as text[])) named(s, t)
+            join pg_namespace n on n.nspname = named.s join pg_class c on c.relnamespace = n.oid and c.relname = named.t
+            """;
+
+    private static final String ROW_FILTER = """
+            select pg_get_expr(prqual, prrelid) from pg_publication_rel r join pg_publication p on p.oid = prpubid
+            where pubname = ? and prrelid = cast(? as oid) and prqual is not null
+            """;
+
+    private static final Pattern FILTERED_ATTRIBUTE = Pattern.compile(":varattno (\\d+)");
+
+    private final Connection connection;
+    private final String publication;
+    private final PgColumnTypes types;
+    private @Nullable TableShapeSql sql;
+    private String lastSnapshot = "";
+    private String lastDigest = "";
+
+    public PgTableShapes(Connection connection, String publication) {
+        this.connection = connection;
+        this.publication = publication;
+        this.types = new PgColumnTypes(connection);
+    }
+
+    public CatalogView describe(Set<Integer> oids, List<Relation.Column> announced) throws SQLException {
+        return read(sql().asked, oids, announced);
+    }
+
+    public Optional<TableShape> table(int oid) throws SQLException {
+        return describe(Set.of(oid), List.of()).table(oid);
+    }
+
+    /** Leaves out the names that nothing has. */
+    public Set<Integer> oids(Collection<TableName> names) throws SQLException {
+        return Set.copyOf(Queries.list(
+                connection,
+                OIDS,
+                row -> (int) row.getLong(1),
+                names.stream().map(TableName::schema).toArray(String[]::new),
+                names.stream().map(TableName::table).toArray(String[]::new)));
+    }
+
+    public CatalogView named(TableName name) throws SQLException {
+        return describe(oids(List.of(name)), List.of());
+    }
+
+    /** Returns a view that also has the partitions of all tables in this one. */
+    public CatalogView withPartitions(CatalogView view) throws SQLException {
+        Set<Integer> all = new HashSet<>(view.tables().keySet());
+        view.tables().values().forEach(table -> table.partitions().forEach(one -> all.add(one.oid())));
+        return all.size() == view.tables().size() ? view : describe(all, List.of());
+    }
+
+    /** Returns the row filter in SQL, or an empty text. Postgres locks the table to write it, so a shape does not have it. */
+    public String rowFilter(TableShape table) throws SQLException {
+        return table.membership().hasRowFilter()
+                ? String.join(
+                        "",
+                        Queries.list(
+                                connection,
+                                ROW_FILTER,
+                                row -> row.getString(1),
+                                publication,
+                                Integer.toUnsignedLong(table.oid())))
+                : "";
+    }
+
+    /** Returns the tables that the publication lists, their partitions, and these others. */
+    public CatalogView published(Set<Integer> others) throws SQLException {
+        return read(sql().publishedOrAsked, others, List.of());
+    }
+
+    public Optional<CatalogView> published(Set<Integer> others, boolean onlyIfAltered) throws SQLException {
+        return wasAltered() || !onlyIfAltered ? Optional.of(published(others)) : Optional.empty();
+    }
+
+    /** In an idle database this costs next to nothing, because no transaction has ended. */
+    private boolean wasAltered() throws SQLException {
+        String snapshot = text(connection.prepareStatement("select cast(pg_current_snapshot() as text)"));
+        String digest = snapshot.equals(lastSnapshot) ? lastDigest : text(prepare(sql().digest, Set.of()));
+        boolean altered = !digest.equals(lastDigest);
+        lastSnapshot = snapshot;
+        lastDigest = digest;
+        return altered;
+    }
+
+    private static String text(PreparedStatement statement) throws SQLException {
+        try (statement;
+                ResultSet row = statement.executeQuery()) {
+            row.next();
+            return row.getString(1);
+        }
+    }
+
+    private CatalogView read(String query, Set<Integer> oids, List<Relation.Column> announced) throws SQLException {
+        try (PreparedStatement statement = prepare(query, oids);
+                ResultSet row = statement.executeQuery()) {
+            row.next();
+            Snapshot snapshot = Snapshot.parse(row.getString("snapshot"));
+            Lsn walEnd = Lsn.parse(row.getString("wal_end"));
+            long micros = row.getLong("micros");
+            int database = (int) row.getLong("database");
+            Map<Integer, TableShape> tables = new TreeMap<>();
+            do {
+                if (row.getObject("oid") != null) {
+                    TableShape table = table(row);
+                    tables.put(table.oid(), table);
+                }
+            } while (row.next());
+            Stream<Relation.Column> columns = tables.values().stream()
+                    .flatMap(table -> table.attributes().stream())
+                    .filter(one -> !one.isDropped())
+                    .map(TableShape.Attribute::column);
+            return new CatalogView(
+                    snapshot, walEnd, micros, database, tables, types.of(Stream.concat(announced.stream(), columns)));
+        }
+    }
+
+    private static TableShape table(ResultSet row) throws SQLException {
+        Relation.Identity identity = switch (row.getString("relreplident")) {
+            case "f" -> Relation.Identity.FULL;
+            case "i" -> Relation.Identity.INDEX;
+            case "n" -> Relation.Identity.NOTHING;
+            default -> Relation.Identity.DEFAULT;
+        };
+        List<TableShape.Attribute> attributes = row.getArray("names") == null ? List.of() : attributes(row, identity);
+        char kind = row.getString("relkind").charAt(0);
+        return new TableShape(
+                (int) row.getLong("oid"),
+                new TableName(CatalogText.text(row, "schema"), CatalogText.text(row, "name")),
+                kind,
+                row.getBoolean("unlogged"),
+                row.getBoolean("relispartition"),
+                row.getBoolean("has_children"),
+                membership(row, attributes),
+                row.getArray("ancestor_oids") == null ? List.of() : ancestors(row),
+                identity,
+                names(numbers(row, "identity"), attributes),
+                new SourceSession.KeyFacts(
+                        names(numbers(row, "primary_key"), attributes), row.getBoolean("is_deferrable"), kind == 'p'),
+                row.getLong("tuples"),
+                row.getLong("files"),
+                partitions(row),
+                attributes);
+    }
+
+    private static TableShape.Membership membership(ResultSet row, List<TableShape.Attribute> attributes)
+            throws SQLException {
+        String filter = Objects.toString(row.getString("qual"), "");
+        List<Integer> filtered = FILTERED_ATTRIBUTE
+                .matcher(filter)
+                .results()
+                .map(found -> Integer.valueOf(found.group(1)))
+                .filter(number -> number > 0)
+                .distinct()
+                .toList();
+        return new TableShape.Membership(
+                row.getLong("terms"),
+                row.getBoolean("published"),
+                row.getBoolean("has_list"),
+                !filter.isEmpty(),
+                names(filtered, attributes));
+    }
+
+    private static List<String> names(List<Integer> numbers, List<TableShape.Attribute> attributes) {
+        return numbers.stream().map(number -> attributes.get(number - 1).name()).toList();
+    }
+
+    private static List<TableShape.Partition> partitions(ResultSet row) throws SQLException {
+        Set<Integer> attached = Set.copyOf(numbers(row, "attached"));
+        List<Integer> oids = numbers(row, "partitions");
+        Long[] xids = (Long[]) row.getArray("new_file_xids").getArray();
+        List<TableShape.Partition> partitions = new ArrayList<>();
+        for (int i = 0; i < oids.size(); i++) {
+            boolean isLeaf = xids[i] != null;
+            partitions.add(new TableShape.Partition(
+                    oids.get(i), attached.contains(oids.get(i)), isLeaf, isLeaf ? xids[i].intValue() : 0));
+        }
+        return partitions;
+    }
+
+    private static List<TableVersion.Ancestor> ancestors(ResultSet row) throws SQLException {
+        List<Integer> oids = numbers(row, "ancestor_oids");
+        List<String> schemas = CatalogText.texts(row, "ancestor_schemas");
+        List<String> names = CatalogText.texts(row, "ancestor_names");
+        return IntStream.range(0, oids.size())
+                .mapToObj(i -> new TableVersion.Ancestor(oids.get(i), new TableName(schemas.get(i), names.get(i))))
+                .toList();
+    }
+
+    private static List<TableShape.Attribute> attributes(ResultSet row, Relation.Identity identity)
+            throws SQLException {
+        List<Integer> identityKey = numbers(row, "identity");
+        List<String> names = CatalogText.texts(row, "names");
+        List<Integer> types = numbers(row, "types");
+        List<Integer> modifiers = numbers(row, "modifiers");
+        List<Integer> xids = numbers(row, "xids");
+        Boolean[] notNulls = (Boolean[]) row.getArray("not_nulls").getArray();
+        Boolean[] generated = (Boolean[]) row.getArray("generated").getArray();
+        Boolean[] toastable = (Boolean[]) row.getArray("toastable").getArray();
+        String[] presences = (String[]) row.getArray("presences").getArray();
+        String[] missingKinds = (String[]) row.getArray("missing_kinds").getArray();
+        List<String> missingValues = CatalogText.texts(row, "missing_values");
+        List<TableShape.Attribute> attributes = new ArrayList<>();
+        for (int i = 0; i < names.size(); i++) {
+            boolean inIdentity = identity == Relation.Identity.FULL || identityKey.contains(i + 1);
+            attributes.add(new TableShape.Attribute(
+                    i + 1,
+                    new Relation.Column(names.get(i), inIdentity, types.get(i), modifiers.get(i)),
+                    TableShape.Presence.valueOf(presences[i]),
+                    generated[i],
+                    toastable[i],
+                    notNulls[i],
+                    xids.get(i),
+                    oldRows(TableColumn.OldRows.Kind.valueOf(missingKinds[i]), missingValues.get(i))));
+        }
+        return attributes;
+    }
+
+    private static TableColumn.OldRows oldRows(TableColumn.OldRows.Kind kind, String value) {
+        return switch (kind) {
+            case NULL -> TableColumn.OldRows.NULL;
+            case VALUE -> new TableColumn.OldRows(kind, value);
+            case UNKNOWN -> TableColumn.OldRows.UNKNOWN;
+        };
+    }
+
+    private static List<Integer> numbers(ResultSet row, String column) throws SQLException {
+        return Arrays.stream((Long[]) row.getArray(column).getArray())
+                .map(Long::intValue)
+                .toList();
+    }
+
+    private PreparedStatement prepare(String query, Set<Integer> oids) throws SQLException {
+        PreparedStatement statement = connection.prepareStatement(query);
+        statement.setString(1, publication);
+        statement.setString(2, Queries.array(oids));
+        return statement;
+    }
+
+    private TableShapeSql sql() throws SQLException {
+        if (sql == null) {
+            sql = new TableShapeSql(connection.getMetaData().getDatabaseMajorVersion());
+        }
+        return sql;
+    }
+}

@@ -1,0 +1,384 @@
+package dev.penstock.replicator.postgres.documents;
+
+import dev.penstock.replicator.feed.BackfillRefused;
+import dev.penstock.replicator.feed.DocumentPlan;
+import dev.penstock.replicator.feed.DocumentSource;
+import dev.penstock.replicator.feed.JoinedTable;
+import dev.penstock.replicator.feed.Snapshot;
+import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.postgres.connection.PendingFrame;
+import dev.penstock.replicator.postgres.connection.PgConnections;
+import dev.penstock.replicator.postgres.connection.PgSettings;
+import dev.penstock.replicator.postgres.connection.Queries;
+import dev.penstock.replicator.postgres.connection.SqlFaults;
+import dev.penstock.replicator.postgres.rows.CopyText;
+import dev.penstock.replicator.postgres.rows.PgRowReader;
+import dev.penstock.replicator.render.NumberForms;
+import dev.penstock.storage.json.EventTooLargeException;
+import dev.penstock.storage.model.DocumentDefinition;
+import dev.penstock.storage.model.TableColumn;
+import dev.penstock.storage.model.TableName;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
+import org.postgresql.copy.CopyOut;
+
+/** Reads documents with COPY in text form, which writes values as the stream does. One thread, but for {@link #close()}. */
+public final class PgDocuments implements DocumentSource {
+
+    /** The connection is cut to discard the documents beyond this size, as {@link PgRowReader} does. */
+    private static final int MAX_BYTES = 4 << 20;
+
+    /** A marker only has to reach the slot, so it waits for no standby. */
+    private static final String SETTINGS =
+            "set jit = off; set synchronous_commit = local; set max_parallel_workers_per_gather = 0";
+
+    /** The snapshot, and a digest of the rows of the catalog on which a plan rests. Each alteration gives one a new {@code xmin}. */
+    private static final String LOOK = """
+            with named as (select cast(cast(cast(? as text[]) as regclass[]) as oid[]) as oids, cast(? as oid[]) as types),
+            tree as (select *, oids || array(select cast(relid as oid) from unnest(oids) t, pg_partition_tree(t)) as parts from named)
+            select cast(pg_current_snapshot() as text), (
+                select concat(oids, count(*), ':', sum(hashtext(cast(xmin as text)))) from (
+                    select xmin from pg_class where oid = any (parts)
+                    union all select xmin from pg_index where indrelid = any (parts)
+                    union all select xmin from pg_attribute
+                        where attrelid = any (oids || array(select typrelid from pg_type where oid = any (types))) and attnum > 0
+                    union all select xmin from pg_type where oid = any (types)
+                    union all select xmin from pg_enum where enumtypid = any (types)
+                    union all select xmin from pg_publication_rel
+                        where prrelid = any (parts || array(select cast(relid as oid) from unnest(oids) t, pg_partition_ancestors(t)))
+                    union all select xmin from pg_publication %s) altered)
+            from tree
+            """;
+
+    private static final String SCHEMAS = "union all select xmin from pg_publication_namespace";
+    private static final int PUBLISHES_SCHEMAS = 15;
+    private static final String NEXT_XID =
+            "select case when current_setting('synchronous_standby_names') = '' then '0' else cast(pg_current_xact_id() as text) end";
+    private static final Pattern ESTIMATE = Pattern.compile(" rows=(\\d{1,18}) width=");
+
+    /** Classes of SQLSTATE that a retry does not cure: unsupported features, values, names, privileges, limits and functions. */
+    private static final Pattern LASTING = Pattern.compile("(0A|21|22|23|38|3F|42|54|P0)...|25006");
+
+    /** The SQLSTATE for a text of more than a gigabyte. */
+    private static final String LIMIT_EXCEEDED = "54000";
+
+    private record Prepared(String digest, DocumentSql sql, DocumentRenderer renderer) {}
+
+    private interface Query<T> {
+        T on(Connection connection)
+                throws SQLException, IOException, SourceFault, BackfillRefused, EventTooLargeException;
+    }
+
+    private final PgSettings settings;
+    private final NumberForms forms;
+    private final int maxEventBytes;
+    private final PgRowReader.Opening opening;
+    private final Consumer<Connection> forget;
+    private volatile @Nullable Connection open;
+    private volatile boolean closed;
+    private @Nullable Prepared prepared;
+    private boolean inTransaction;
+
+    /** @param forget receives each connection that was given up */
+    public PgDocuments(
+            PgSettings settings,
+            NumberForms forms,
+            int maxEventBytes,
+            PgRowReader.Opening opening,
+            Consumer<Connection> forget) {
+        this.settings = settings;
+        this.forms = forms;
+        this.maxEventBytes = maxEventBytes;
+        this.opening = opening;
+        this.forget = forget;
+    }
+
+    @Override
+    public Look begin(DocumentDefinition definition) throws SourceFault, BackfillRefused {
+        List<String> names = definition
+                .root()
+                .all()
+                .map(tree -> tree.table().sql())
+                .distinct()
+                .toList();
+        return ask(connection -> {
+            // The locks precede the snapshots, to which a table that is rewritten later would look empty.
+            execute(
+                    connection,
+                    names.stream()
+                            .map(name -> "; select from " + name + " limit 0")
+                            .collect(Collectors.joining("", "begin isolation level read committed read only", "")));
+            inTransaction = true;
+            boolean hasSchemas = connection.getMetaData().getDatabaseMajorVersion() >= PUBLISHES_SCHEMAS;
+            try (PreparedStatement statement = connection.prepareStatement(LOOK.formatted(hasSchemas ? SCHEMAS : ""))) {
+                statement.setObject(1, names.toArray(String[]::new));
+                statement.setString(
+                        2,
+                        Queries.array(
+                                prepared == null ? Set.of() : plan().types().keySet()));
+                try (ResultSet row = statement.executeQuery()) {
+                    row.next();
+                    prepare(connection, definition, row.getString(2));
+                    return new Look(plan(), Snapshot.parse(row.getString(1)));
+                }
+            }
+        });
+    }
+
+    private void prepare(Connection connection, DocumentDefinition definition, String digest)
+            throws SQLException, SourceFault, BackfillRefused, EventTooLargeException {
+        if (prepared == null
+                || !prepared.digest.equals(digest)
+                || !plan().root().tree().equals(definition.root())) {
+            DocumentSql sql = new DocumentPlanner(settings, connection).plan(definition);
+            // This finds a missing privilege or operator before any row changes.
+            execute(connection, sql.documents(List.of(), 0));
+            prepared = new Prepared(digest, sql, new DocumentRenderer(sql.plan(), forms, maxEventBytes));
+        }
+    }
+
+    @Override
+    public void end() throws SourceFault, BackfillRefused {
+        if (inTransaction) {
+            inTransaction = false;
+            ask(connection -> execute(connection, "rollback"));
+        }
+    }
+
+    @Override
+    public long nextXid() throws SourceFault, BackfillRefused {
+        return Long.parseLong(firstColumn(NEXT_XID).get(0));
+    }
+
+    @Override
+    public List<List<String>> keysAfter(Roots roots, List<String> cursor, int limit)
+            throws SourceFault, BackfillRefused {
+        JoinedTable root = plan().root();
+        return texts(root, root.key(), sql().keys(roots) + sql().page(root, cursor, limit));
+    }
+
+    @Override
+    public List<List<String>> keys(Roots roots, int limit) throws SourceFault, BackfillRefused {
+        return texts(plan().root(), plan().root().key(), sql().keys(roots) + " limit " + limit);
+    }
+
+    @Override
+    public List<List<String>> frequentValues(Roots roots, int documents) throws SourceFault, BackfillRefused {
+        if (!sql().hasIndexesAbove(plan().tables().get(roots.table()))) {
+            return roots.values();
+        }
+        return firstColumn(sql().frequentValues(roots, documents)).stream()
+                .map(number -> roots.values().get(Integer.parseInt(number) - 1))
+                .toList();
+    }
+
+    @Override
+    public long estimate(Roots roots) throws SourceFault, BackfillRefused {
+        // The driver would split a user's condition into statements, so that is only ever sent within COPY.
+        String keys = sql().keys(Roots.joinedTo(roots.table(), roots.values()));
+        Matcher rows = ESTIMATE.matcher(firstColumn("explain " + keys).get(0));
+        return rows.find() ? Long.parseLong(rows.group(1)) : 0;
+    }
+
+    @Override
+    public List<List<String>> linksAfter(JoinedTable table, List<String> cursor, int limit)
+            throws SourceFault, BackfillRefused {
+        List<String> columns = Stream.concat(table.key().stream(), table.joinColumns().stream())
+                .toList();
+        return texts(table, columns, sql().links(table) + sql().page(table, cursor, limit));
+    }
+
+    private List<List<String>> texts(JoinedTable table, List<String> names, String query)
+            throws SourceFault, BackfillRefused {
+        List<TableColumn> columns = names.stream().map(table::column).toList();
+        return ask(connection -> {
+            List<List<String>> rows = new ArrayList<>();
+            CopyOut copy = copy(connection, query);
+            for (byte[] line = copy.readFromCopy(); line != null; line = copy.readFromCopy()) {
+                rows.add(prepared()
+                        .renderer
+                        .texts(columns, CopyText.row(line, columns.size()))
+                        .orElseThrow(() -> new BackfillRefused("a row of "
+                                + table.tree().table().text() + " has bytes that are not UTF-8 in one of the columns "
+                                + String.join(", ", names))));
+            }
+            return rows;
+        });
+    }
+
+    @Override
+    public List<Document> read(List<List<String>> keys, IntConsumer beforeRead) throws SourceFault, BackfillRefused {
+        return ask(connection -> {
+            List<Document> documents = new ArrayList<>(keys.size());
+            try {
+                // A record has each quote of a JSON value twice.
+                read(connection, sql().documents(keys, 2 * maxEventBytes), beforeRead, documents);
+            } catch (SQLException e) {
+                if (!LIMIT_EXCEEDED.equals(e.getSQLState()) || documents.size() == keys.size()) {
+                    throw e;
+                }
+                end();
+                read(connection, sql().oversized(keys.get(documents.size())), beforeRead, documents);
+            }
+            return documents;
+        });
+    }
+
+    private void read(Connection connection, String query, IntConsumer beforeRead, List<Document> into)
+            throws SQLException, IOException {
+        CopyOut copy = copy(connection, query);
+        PendingFrame pending = PendingFrame.of(connection);
+        long bytes = 0;
+        while (true) {
+            int length = pending.nextLength();
+            if (length > 0 && bytes > MAX_BYTES) {
+                cut();
+                return;
+            }
+            beforeRead.accept(length);
+            byte[] line = copy.readFromCopy();
+            if (line == null) {
+                return;
+            }
+            Document document = prepared().renderer.render(CopyText.row(line, 2));
+            bytes += document.found().orElse(document.absence()).renderedBytes();
+            into.add(document);
+        }
+    }
+
+    @Override
+    public void mark(String content) throws SourceFault, BackfillRefused {
+        ask(connection -> {
+            PgRowReader.emit(connection, content);
+            return content;
+        });
+    }
+
+    private List<String> firstColumn(String query) throws SourceFault, BackfillRefused {
+        return ask(connection -> execute(connection, query));
+    }
+
+    /** Returns the first column of the first result. */
+    private static List<String> execute(Connection connection, String sql) throws SQLException {
+        List<String> values = new ArrayList<>();
+        try (Statement statement = connection.createStatement()) {
+            statement.setEscapeProcessing(false);
+            if (statement.execute(sql)) {
+                ResultSet row = statement.getResultSet();
+                while (row.next()) {
+                    values.add(row.getString(1));
+                }
+            }
+        }
+        return values;
+    }
+
+    private static CopyOut copy(Connection connection, String query) throws SQLException {
+        return connection
+                .unwrap(PGConnection.class)
+                .getCopyAPI()
+                .copyOut("copy (" + query + ") to stdout" + PgRowReader.encoding(connection));
+    }
+
+    /** Any failure ends the connection, and with it the transaction and its locks. */
+    private <T> T ask(Query<T> query) throws SourceFault, BackfillRefused {
+        boolean answered = false;
+        try {
+            T answer = query.on(connection());
+            answered = true;
+            return answer;
+        } catch (SQLException e) {
+            refuseIfLasting(e);
+            throw SqlFaults.of(e, settings, "reading documents");
+        } catch (IOException e) {
+            throw new SourceFault.Retry(
+                    "connection_lost", "lost the connection to Postgres while reading documents", e);
+        } catch (EventTooLargeException e) {
+            throw new BackfillRefused("a key or a joined value has more than " + e.limitBytes() + " bytes");
+        } finally {
+            if (!answered) {
+                prepared = null;
+                cut();
+            }
+        }
+    }
+
+    private void refuseIfLasting(SQLException e) throws BackfillRefused {
+        String reported = SqlFaults.reported(e);
+        String role = TableName.quoted(settings.user());
+        if (reported.contains("during recovery")) {
+            throw new BackfillRefused(
+                    "the source reads a standby, where documents cannot write their markers: connect it to the primary");
+        }
+        if (SqlFaults.PRIVILEGE.equals(e.getSQLState())) {
+            String fix = reported.contains("row-level security")
+                    ? "ALTER ROLE " + role + " BYPASSRLS"
+                    : "GRANT SELECT on the tables, and USAGE on their schemas, to " + role;
+            throw new BackfillRefused("the source's role may not read the documents: " + fix + " (" + reported + ")");
+        }
+        if (LASTING.matcher(String.valueOf(e.getSQLState())).matches()) {
+            throw new BackfillRefused("Postgres refuses the query for the documents (" + reported + ")");
+        }
+    }
+
+    private Connection connection() throws SourceFault, SQLException {
+        Connection connection = open;
+        if (connection == null) {
+            connection = opening.connect();
+            open = connection;
+            execute(connection, SETTINGS);
+        }
+        if (closed) {
+            throw new SourceFault.Retry("closed", "the source is being closed");
+        }
+        return connection;
+    }
+
+    private Prepared prepared() {
+        return Objects.requireNonNull(prepared, "expected a transaction that has begun");
+    }
+
+    private DocumentSql sql() {
+        return prepared().sql;
+    }
+
+    private DocumentPlan plan() {
+        return sql().plan();
+    }
+
+    private void cut() {
+        abort();
+        open = null;
+        inTransaction = false;
+    }
+
+    private void abort() {
+        Connection connection = open;
+        if (connection != null) {
+            forget.accept(connection);
+            PgConnections.abort(connection);
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        abort();
+    }
+}

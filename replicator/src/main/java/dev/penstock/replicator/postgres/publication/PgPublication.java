@@ -1,0 +1,239 @@
+package dev.penstock.replicator.postgres.publication;
+
+import dev.penstock.replicator.doctor.DatabaseState.Publication;
+import dev.penstock.replicator.doctor.RefusedWrites;
+import dev.penstock.replicator.doctor.WantedTables;
+import dev.penstock.replicator.feed.CatalogView;
+import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.feed.SourceSession.Coverage;
+import dev.penstock.replicator.postgres.catalog.PgTableShapes;
+import dev.penstock.replicator.postgres.connection.PgSettings;
+import dev.penstock.replicator.postgres.connection.SqlFaults;
+import dev.penstock.storage.model.PublicationFacts;
+import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TablePattern;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** What the publication covers, and its creation, on the plain connection. One thread. */
+public final class PgPublication {
+
+    /**
+     * Tables that inherit from a published one, without partitions, which are published with it. FOR TABLE includes
+     * existing children, but no later ones. If no child is published, that is intended.
+     */
+    private static final String CHILDREN = """
+            select cn.nspname, c.relname, pn.nspname, p.relname
+            from pg_catalog.pg_publication u
+            join pg_catalog.pg_publication_rel r on r.prpubid = u.oid
+            join pg_catalog.pg_class p on p.oid = r.prrelid and p.relkind = 'r'
+            join pg_catalog.pg_namespace pn on pn.oid = p.relnamespace
+            join pg_catalog.pg_inherits i on i.inhparent = p.oid
+            join pg_catalog.pg_class c on c.oid = i.inhrelid and c.relkind = 'r'
+            join pg_catalog.pg_namespace cn on cn.oid = c.relnamespace
+            where u.pubname = ? and not u.puballtables
+              and not exists (select from pg_catalog.pg_publication_rel o where o.prpubid = u.oid and o.prrelid = c.oid)
+              and exists (select from pg_catalog.pg_inherits s
+                join pg_catalog.pg_publication_rel o on o.prrelid = s.inhrelid and o.prpubid = u.oid
+                where s.inhparent = p.oid)
+            limit 1000
+            """;
+
+    private final PgSettings settings;
+    private final Connection admin;
+    private final PgTableShapes shapes;
+    private @Nullable PublishedTables published;
+    private Coverage publishedTables = new Coverage(List.of(), List.of());
+
+    public PgPublication(PgSettings settings, Connection admin) {
+        this.settings = settings;
+        this.admin = admin;
+        this.shapes = new PgTableShapes(admin, settings.publication());
+    }
+
+    public OptionalLong publicationOid() throws SourceFault {
+        try (PreparedStatement statement =
+                admin.prepareStatement("select oid from pg_catalog.pg_publication where pubname = ?")) {
+            statement.setString(1, settings.publication());
+            try (ResultSet row = statement.executeQuery()) {
+                return row.next() ? OptionalLong.of(row.getLong(1)) : OptionalLong.empty();
+            }
+        } catch (SQLException e) {
+            throw SqlFaults.of(e, settings, "looking up publication '" + settings.publication() + "'");
+        }
+    }
+
+    public List<String> publishedTables() throws SourceFault {
+        try {
+            return shapes.published(Set.of()).published().stream()
+                    .map(table -> table.name().text())
+                    .sorted()
+                    .toList();
+        } catch (SQLException e) {
+            throw SqlFaults.of(e, settings, "looking up what publication '" + settings.publication() + "' covers");
+        }
+    }
+
+    /** Postgres locks a table to write its row filter, so the previous result stays valid while such a table is locked. */
+    public Coverage coverage(Set<String> known, List<TablePattern> patterns) throws SourceFault {
+        try (Statement statement = admin.createStatement()) {
+            statement.execute("set lock_timeout = '50ms'");
+            try {
+                Coverage now = covers(known, patterns);
+                // What was derived from an earlier result stays valid as long as it is the same object.
+                publishedTables = now.equals(publishedTables) ? publishedTables : now;
+            } catch (SQLException e) {
+                if (!SqlFaults.LOCK_NOT_AVAILABLE.equals(e.getSQLState())) {
+                    throw e;
+                }
+            }
+            statement.execute("reset lock_timeout");
+            return publishedTables;
+        } catch (SQLException e) {
+            throw SqlFaults.of(e, settings, "looking up what publication '" + settings.publication() + "' covers");
+        }
+    }
+
+    private PublishedTables published() throws SQLException {
+        PublishedTables last = published;
+        published = null;
+        Optional<CatalogView> altered = shapes.published(Set.of(), last != null);
+        published = altered.isPresent() ? new PublishedTables(shapes, altered.get()) : Objects.requireNonNull(last);
+        return published;
+    }
+
+    private Coverage covers(Set<String> known, List<TablePattern> patterns) throws SQLException {
+        PublishedTables published = published();
+        Map<String, List<String>> columns = published.columns();
+        Map<String, Long> oids = published.oids();
+        Map<String, String> children = children();
+        children.keySet().removeAll(columns.keySet());
+        Set<String> uncovered = new TreeSet<>(children.keySet());
+        Set<String> left = new TreeSet<>(known);
+        left.removeAll(columns.keySet());
+        if (!left.isEmpty()) {
+            uncovered.addAll(unsent(left));
+        }
+        uncovered.addAll(PatternFinder.lacking(admin, settings.publication(), oids.values(), patterns));
+        PublicationFacts facts = facts(published.facts(), UnpublishedTables.read(admin, oids.values()));
+        return new Coverage(
+                true,
+                List.copyOf(columns.keySet()),
+                List.copyOf(uncovered),
+                columns,
+                published.oldValues(),
+                oids,
+                children,
+                facts,
+                published.refusedWrites(
+                        new RefusedWrites(facts, admin.getMetaData().getDatabaseMajorVersion())));
+    }
+
+    private PublicationFacts facts(
+            Map<String, PublicationFacts.Table> tables, Map<String, PublicationFacts.Unpublished> unpublished)
+            throws SQLException {
+        Optional<Publication> found = TableFinder.publication(admin, settings.publication());
+        return new PublicationFacts(
+                settings.publication(),
+                found.filter(Publication::allTables).isPresent(),
+                found.map(Publication::leftOut).orElse(List.of()),
+                tables,
+                unpublished,
+                found.map(Publication::listed).orElse(List.of()));
+    }
+
+    private Map<String, String> children() throws SQLException {
+        Map<String, String> children = new TreeMap<>();
+        try (PreparedStatement statement = admin.prepareStatement(CHILDREN)) {
+            statement.setString(1, settings.publication());
+            try (ResultSet row = statement.executeQuery()) {
+                while (row.next()) {
+                    children.put(
+                            TableName.text(row.getString(1), row.getString(2)),
+                            TableName.text(row.getString(3), row.getString(4)));
+                }
+            }
+        }
+        return children;
+    }
+
+    /** Returns those of the tables that exist, and whose changes are not sent under other names. */
+    private List<String> unsent(Set<String> names) throws SQLException {
+        Set<Integer> oids = shapes.oids(names.stream().map(TableName::parse).toList());
+        if (oids.isEmpty()) {
+            return List.of();
+        }
+        CatalogView view = shapes.withPartitions(shapes.describe(oids, List.of()));
+        return oids.stream()
+                .flatMap(oid -> view.table(oid).stream())
+                .filter(table -> table.isTable() && !view.sends(table))
+                .map(table -> table.name().text())
+                .toList();
+    }
+
+    private WantedTables wanted(List<String> tables) throws SourceFault {
+        WantedTables wanted;
+        try {
+            wanted = PatternFinder.wanted(admin, tables, Optional.empty());
+        } catch (SQLException e) {
+            throw SqlFaults.of(e, settings, "looking up the tables to be published");
+        }
+        if (!wanted.unmatched().isEmpty()) {
+            throw new SourceFault.Retry(
+                    "table_missing",
+                    "no table matches " + String.join(", ", wanted.unmatched())
+                            + ": correct the list of tables, or create one");
+        }
+        return wanted;
+    }
+
+    public void createPublication(List<String> tables) throws SourceFault {
+        WantedTables wanted = wanted(tables);
+        String sql = wanted.create(settings.publication());
+        try (Statement statement = admin.createStatement()) {
+            List<String> broken = TableFinder.broken(admin, settings.publication(), wanted.tables());
+            if (!broken.isEmpty()) {
+                throw new SourceFault.Retry(
+                        "publication_missing",
+                        "publication '" + settings.publication()
+                                + "' is not created, because Postgres would refuse the application's own UPDATEs"
+                                + " and DELETEs of " + String.join(", ", broken)
+                                + " from then on: give such tables a primary key or another"
+                                + " replica identity (penstock doctor names the missing ones), or create the publication yourself");
+            }
+            statement.execute(sql);
+        } catch (SQLException e) {
+            String state = e.getSQLState() == null ? "" : e.getSQLState();
+            if (state.equals("42710")) {
+                return; // another node was faster
+            }
+            if (state.equals("42501")) {
+                throw new SourceFault.Retry(
+                        "publication_missing",
+                        "publication '" + settings.publication() + "' does not exist and role '" + settings.user()
+                                + "' may not create it: as the owner of the tables run " + sql,
+                        e);
+            }
+            if (state.equals("42P01") || state.equals("3F000")) {
+                throw new SourceFault.Retry(
+                        "table_missing",
+                        "a table to be published does not exist: correct the list of tables, or create it ("
+                                + SqlFaults.reported(e) + ")",
+                        e);
+            }
+            throw SqlFaults.of(e, settings, "creating publication '" + settings.publication() + "'");
+        }
+    }
+}

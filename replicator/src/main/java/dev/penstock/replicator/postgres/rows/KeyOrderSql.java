@@ -1,0 +1,81 @@
+package dev.penstock.replicator.postgres.rows;
+
+import dev.penstock.replicator.feed.RowCursor;
+import dev.penstock.replicator.postgres.connection.SqlFaults;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Order of a table's key in SQL, for a connection with an empty search_path. Pure.
+ *
+ * @param columns key columns in key order
+ */
+public record KeyOrderSql(List<Column> columns) {
+
+    /** Encoding of a database without one. */
+    static final String NO_ENCODING = "SQL_ASCII";
+
+    private static final int AT_MOST = 0;
+    private static final int AT_LEAST = 1;
+    private static final List<String> BUILT_IN = List.of("<=", ">=");
+
+    /**
+     * @param type type as SQL writes it
+     * @param collation collation as SQL writes it; empty = none
+     * @param operators operators for "at most" and "at least", as SQL writes them
+     */
+    record Column(String name, String type, String collation, List<String> operators) {
+
+        private String literal(String value) {
+            return "cast(" + text(value) + " as " + type + ")" + (collation.isEmpty() ? "" : " collate " + collation);
+        }
+
+        private static String text(String value) {
+            if (value.startsWith(RowCursor.BYTES)) {
+                return "pg_catalog.convert_from(cast('\\x" + value.substring(RowCursor.BYTES.length())
+                        + "' as bytea), '" + NO_ENCODING + "')";
+            }
+            // With standard strings only the quote is special.
+            return "'" + value.replace("'", "''") + "'";
+        }
+    }
+
+    List<String> names() {
+        return columns.stream().map(Column::name).toList();
+    }
+
+    public String sql() {
+        return columns.stream().map(column -> SqlFaults.quoted(column.name())).collect(Collectors.joining(", "));
+    }
+
+    /** Condition for the rows behind these key values. */
+    public String behind(List<String> values) {
+        return compared(">", AT_LEAST, values);
+    }
+
+    /** Condition for the rows up to these key values. */
+    String upTo(List<String> values) {
+        return compared("<=", AT_MOST, values);
+    }
+
+    /**
+     * Compares records. A plain {@code >} between values of an extension's type finds no operator, or, as for citext,
+     * that of another type with another order, which would omit rows. Records compare by the order of their columns'
+     * types, which is that of the index; but only the first column can use the index then.
+     *
+     * @param first index of the first column's operator that holds for all of these rows
+     */
+    private String compared(String operator, int first, List<String> values) {
+        StringBuilder literals = new StringBuilder();
+        for (int k = 0; k < columns.size(); k++) {
+            literals.append(k == 0 ? "" : ", ").append(columns.get(k).literal(values.get(k)));
+        }
+        if (columns.stream().allMatch(column -> column.operators().equals(BUILT_IN))) {
+            return "(" + sql() + ") " + operator + " (" + literals + ")";
+        }
+        Column leading = columns.get(0);
+        return SqlFaults.quoted(leading.name()) + " " + leading.operators().get(first) + " "
+                + leading.literal(values.get(0)) + " and cast(row(" + sql() + ") as record) " + operator
+                + " cast(row(" + literals + ") as record)";
+    }
+}

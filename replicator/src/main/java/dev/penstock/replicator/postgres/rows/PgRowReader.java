@@ -1,0 +1,467 @@
+package dev.penstock.replicator.postgres.rows;
+
+import dev.penstock.replicator.feed.BackfillRefused;
+import dev.penstock.replicator.feed.RowCursor;
+import dev.penstock.replicator.feed.RowReader;
+import dev.penstock.replicator.feed.Snapshot;
+import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.pgoutput.Tuple;
+import dev.penstock.replicator.postgres.connection.PendingFrame;
+import dev.penstock.replicator.postgres.connection.PgConnections;
+import dev.penstock.replicator.postgres.connection.PgSettings;
+import dev.penstock.replicator.postgres.connection.SqlFaults;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
+import org.postgresql.copy.CopyOut;
+import org.postgresql.util.PSQLState;
+
+/**
+ * Reads rows with COPY in text form, which writes values like the stream, in read-only transactions of one snapshot.
+ * One thread, but for {@link #close()}.
+ */
+public final class PgRowReader implements RowReader {
+
+    /**
+     * Size limit of the returned rows; a single larger one passes. The connection is cut to discard the rest: a
+     * statement can only be canceled from outside, perhaps after its end.
+     */
+    private static final int MAX_BYTES = 1 << 20;
+
+    /** Classes of SQLSTATE for invalid values, constraints, and errors raised by functions. */
+    private static final List<String> OF_VALUES = List.of("22", "23", "38", "P0");
+
+    /**
+     * Limit of rows that a statement with a condition examines: it might otherwise read a whole table for a few rows,
+     * exceed the time limit, and start again.
+     */
+    private static final int MAX_EXAMINED = 20_000;
+
+    private static final String BEGIN_MARKING = "begin isolation level read committed";
+    private static final String BEGIN_READING = "begin isolation level repeatable read read only";
+
+    /**
+     * Limit of snapshots taken for one that is new enough: a commit is sent once it is on disk, a moment before
+     * sessions see it.
+     */
+    private static final int MOST_SNAPSHOTS = 10;
+
+    private static final long BETWEEN_SNAPSHOTS_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
+    /**
+     * The end of a snapshot is behind the last finished transaction; one that waits for a standby may lie in between.
+     */
+    private static final String SNAPSHOT = """
+            select cast(pg_catalog.pg_current_snapshot() as text),
+              case when pg_catalog.current_setting('synchronous_standby_names') = '' then 0
+                else cast(cast(pg_catalog.pg_current_xact_id() as text) as bigint) end
+            """;
+
+    /**
+     * The table's file in the snapshot, and the current one. They differ if the table was rewritten between snapshot
+     * and lock: then it looks empty.
+     */
+    private static final String REWRITTEN = """
+            select coalesce(pg_catalog.bool_or(c.relfilenode <> pg_catalog.pg_relation_filenode(c.oid)), false)
+            from (select cast(? as pg_catalog.regclass)
+              union select relid from pg_catalog.pg_partition_tree(cast(? as pg_catalog.regclass))) t(oid)
+            join pg_catalog.pg_class c on c.oid = t.oid
+            where c.relfilenode <> 0
+            """;
+
+    private final PgSettings settings;
+    private final Opening opening;
+    private final Consumer<Connection> forget;
+    private @Nullable Connection open;
+    private @Nullable HeldRows held;
+    private boolean closed;
+    private boolean scans;
+
+    /** Tables of which the role may read some columns only. */
+    private final Set<String> lockedByQuery = new HashSet<>();
+
+    public interface Opening {
+        Connection connect() throws SourceFault;
+    }
+
+    /** @param forget receives each connection that was given up */
+    public PgRowReader(PgSettings settings, Opening opening, Consumer<Connection> forget) {
+        this.settings = settings;
+        this.opening = opening;
+        this.forget = forget;
+    }
+
+    /** See {@link TableLookup#forScan}. */
+    PgRowReader forScan() {
+        scans = true;
+        return this;
+    }
+
+    Connection connection() throws SourceFault {
+        synchronized (this) {
+            if (open != null) {
+                return open;
+            }
+        }
+        Connection connected = opening.connect();
+        synchronized (this) {
+            open = connected;
+            if (closed) {
+                cut();
+                throw new SourceFault.Retry("closed", "the source is being closed");
+            }
+            return connected;
+        }
+    }
+
+    private synchronized void cut() {
+        if (open != null) {
+            forget.accept(open);
+            PgConnections.abort(open);
+            open = null;
+        }
+    }
+
+    @Override
+    public Rows read(Request request, Predicate<Snapshot> isNewEnough) throws SourceFault, BackfillRefused {
+        String name = SqlFaults.quoted(request.schema()) + "." + SqlFaults.quoted(request.table());
+        Connection connection = connection();
+        boolean whole = false;
+        try (Statement statement = connection.createStatement()) {
+            try {
+                Seen seen = begin(statement, name, isNewEnough);
+                TableLookup lookup = new TableLookup(settings, connection);
+                TableLookup.DatabaseState table =
+                        (scans ? lookup.forScan() : lookup).find(request.schema(), request.table());
+                String end = end(connection, name, table, request);
+                List<Tuple> tuples = new ArrayList<>();
+                whole = copy(connection, select(name, table, request, end), request.maxRows(), tuples);
+                boolean all = whole && tuples.size() < request.maxRows();
+                return new Rows(
+                        seen.snapshot(),
+                        seen.nextXid(),
+                        table.relation(),
+                        table.key(),
+                        table.types(),
+                        table.shape(),
+                        table.estimate(),
+                        table.keyColumns(),
+                        tuples,
+                        all ? end : "",
+                        all && end.isEmpty());
+            } finally {
+                endReading(statement, whole);
+            }
+        } catch (SQLException e) {
+            throw refusedOrFault(e, request, "reading rows of table " + name);
+        }
+    }
+
+    @Override
+    public Optional<Rows> hold(Request request, Predicate<Snapshot> isNewEnough) throws SourceFault, BackfillRefused {
+        try {
+            return held().hold(request, isNewEnough);
+        } catch (SQLException e) {
+            throw refusedOrFault(e, request, "reading rows of table " + request.table());
+        }
+    }
+
+    @Override
+    public Rows fetch(Request request, Rows rows) throws SourceFault, BackfillRefused {
+        try {
+            return held().fetch(rows, request.maxRows());
+        } catch (SQLException e) {
+            throw refusedOrFault(e, request, "reading rows of table " + request.table());
+        }
+    }
+
+    private synchronized HeldRows held() {
+        if (held == null) {
+            held = new HeldRows(settings, new PgRowReader(settings, opening, forget));
+        }
+        if (closed) {
+            held.close();
+        }
+        return held;
+    }
+
+    record Seen(Snapshot snapshot, long nextXid) {}
+
+    Seen begin(Statement statement, String name, Predicate<Snapshot> isNewEnough) throws SQLException {
+        Seen seen = begin(statement, name);
+        for (int i = 1; i < MOST_SNAPSHOTS && !isNewEnough.test(seen.snapshot()); i++) {
+            statement.execute("rollback");
+            LockSupport.parkNanos(BETWEEN_SNAPSHOTS_NANOS);
+            seen = begin(statement, name);
+        }
+        return seen;
+    }
+
+    private Seen begin(Statement statement, String name) throws SQLException {
+        statement.execute(BEGIN_READING);
+        // Lock before snapshot: to a snapshot older than a rewrite by ALTER TABLE, the table looks empty.
+        lock(statement, name, "", BEGIN_READING);
+        try (ResultSet row = statement.executeQuery(SNAPSHOT)) {
+            row.next();
+            return new Seen(Snapshot.parse(row.getString(1)), row.getLong(2));
+        }
+    }
+
+    /**
+     * Locks the table. LOCK TABLE needs SELECT on the whole table. For a role with some columns a query locks it, but
+     * after its snapshot: another one is taken if the table was rewritten in between.
+     */
+    private void lock(Statement statement, String name, String only, String begin) throws SQLException {
+        if (!lockedByQuery.contains(name)) {
+            try {
+                statement.execute("lock table " + only + name + " in access share mode");
+                return;
+            } catch (SQLException e) {
+                if (!SqlFaults.PRIVILEGE.equals(e.getSQLState())) {
+                    throw e;
+                }
+                statement.execute("rollback");
+                statement.execute(begin);
+            }
+        }
+        statement.execute("select from " + only + name + " limit 0");
+        lockedByQuery.add(name);
+        while (isRewritten(statement.getConnection(), name)) {
+            statement.execute("rollback");
+            statement.execute(begin);
+            statement.execute("select from " + only + name + " limit 0");
+        }
+    }
+
+    private static boolean isRewritten(Connection connection, String name) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(REWRITTEN)) {
+            statement.setString(1, name);
+            statement.setString(2, name);
+            try (ResultSet row = statement.executeQuery()) {
+                row.next();
+                return row.getBoolean(1);
+            }
+        }
+    }
+
+    /** @param whole true if all rows were received */
+    private void endReading(Statement statement, boolean whole) throws SQLException {
+        if (whole) {
+            statement.execute("rollback");
+        } else {
+            cut();
+        }
+    }
+
+    /** Cursor at the last row to examine; empty if it is the table's last. */
+    private static String end(Connection connection, String name, TableLookup.DatabaseState table, Request request)
+            throws SQLException, BackfillRefused {
+        if (table.rowFilter().isEmpty() && request.where().isEmpty()) {
+            return "";
+        }
+        String sql = rest(name, table, request) + " order by " + table.order().sql() + " offset " + (MAX_EXAMINED - 1)
+                + " limit 1";
+        List<Tuple> last = new ArrayList<>();
+        copy(connection, sql, 1, last);
+        return last.isEmpty()
+                ? ""
+                : RowCursor.of(table.relation(), table.keyColumns(), last.get(0))
+                        .text();
+    }
+
+    private static String select(String name, TableLookup.DatabaseState table, Request request, String end)
+            throws BackfillRefused {
+        StringBuilder sql = new StringBuilder(rest(name, table, request));
+        if (!end.isEmpty()) {
+            sql.append(" and ").append(table.order().upTo(values(table, end)));
+        }
+        if (!table.rowFilter().isEmpty()) {
+            sql.append(" and (").append(table.rowFilter()).append(')');
+        }
+        if (!request.where().isEmpty()) {
+            sql.append(" and ").append(condition(request.where()));
+        }
+        return sql.append(" order by ")
+                .append(table.order().sql())
+                .append(" limit ")
+                .append(request.maxRows())
+                .toString();
+    }
+
+    /**
+     * The user's condition as one operand. With {@code a) or (b} it would be two, and undo the others: the cursor, so
+     * that the backfill never ends, and the publication's filter. In brackets such a text is a syntax error; they are
+     * parsed, but not evaluated.
+     */
+    public static String condition(String where) {
+        return "(" + where + "\n) and (true or cast(array[" + where + "\n] as boolean[]) is null)";
+    }
+
+    /** Query for all rows behind the cursor. */
+    static String rest(String name, TableLookup.DatabaseState table, Request request) throws BackfillRefused {
+        String columns = table.relation().columns().stream()
+                .map(column -> SqlFaults.quoted(column.name()))
+                .collect(Collectors.joining(", "));
+        // Rows of inheriting tables are published as theirs.
+        String all = "select " + columns + " from " + (table.partitioned() ? "" : "only ") + name + " where true";
+        return request.cursor().isEmpty() ? all : all + " and " + table.order().behind(values(table, request.cursor()));
+    }
+
+    /**
+     * Encoding of the copy: unconverted for a database without an encoding, whose bytes may be invalid UTF-8. The
+     * stream reads it alike.
+     */
+    public static String encoding(Connection connection) throws SQLException {
+        boolean none = KeyOrderSql.NO_ENCODING.equals(
+                connection.unwrap(PGConnection.class).getParameterStatus("server_encoding"));
+        return none ? " with (encoding '" + KeyOrderSql.NO_ENCODING + "')" : "";
+    }
+
+    private static List<String> values(TableLookup.DatabaseState table, String text) throws BackfillRefused {
+        RowCursor cursor = RowCursor.parse(text);
+        if (cursor.table() != 0 && cursor.table() != table.relation().oid()) {
+            throw new BackfillRefused(
+                    "another table has the name " + table.relation().schema() + "."
+                            + table.relation().name()
+                            + " now: start another backfill");
+        }
+        if (!table.order().names().equals(cursor.columns())) {
+            throw new BackfillRefused("the key of table " + table.relation().schema() + "."
+                    + table.relation().name()
+                    + " was changed while its rows were read in the order of it: start another"
+                    + " backfill");
+        }
+        return cursor.values();
+    }
+
+    /** Copies rows into the list; true if it received all. */
+    private static boolean copy(Connection connection, String sql, int maxRows, List<Tuple> into) throws SQLException {
+        CopyOut copy = connection
+                .unwrap(PGConnection.class)
+                .getCopyAPI()
+                .copyOut("copy (" + sql + ") to stdout" + encoding(connection));
+        PendingFrame pending = PendingFrame.of(connection);
+        long bytes = 0;
+        for (Tuple row = nextRow(copy, pending); row != null; row = nextRow(copy, pending)) {
+            into.add(row);
+            bytes += row.textBytes() + row.size();
+            if (bytes >= MAX_BYTES && into.size() < maxRows) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    static @Nullable Tuple nextRow(CopyOut copy, PendingFrame pending) throws SQLException {
+        try {
+            int length = pending.oversizedLength();
+            if (length > 0) {
+                return CopyText.largeRow(pending.content(length, () -> {}));
+            }
+        } catch (IOException e) {
+            throw new SQLException("the connection failed during a copy", PSQLState.CONNECTION_FAILURE.getState(), e);
+        }
+        byte[] line = copy.readFromCopy();
+        return line == null ? null : CopyText.row(line, copy.getFieldCount());
+    }
+
+    @Override
+    public boolean mark(Request request, String shape, String content) throws SourceFault, BackfillRefused {
+        String name = SqlFaults.quoted(request.schema()) + "." + SqlFaults.quoted(request.table());
+        Connection connection = connection();
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(BEGIN_MARKING);
+            boolean same;
+            try {
+                // Nobody can alter the table from here to the commit: the rows have its current shape.
+                lock(statement, name, "only ", BEGIN_MARKING);
+                same = new TableLookup(settings, connection)
+                        .forScan()
+                        .find(request.schema(), request.table())
+                        .shape()
+                        .equals(shape);
+                if (same) {
+                    emit(connection, content);
+                }
+            } catch (SQLException | SourceFault | BackfillRefused e) {
+                statement.execute("rollback");
+                throw e;
+            }
+            statement.execute(same ? "commit" : "rollback");
+            return same;
+        } catch (SQLException e) {
+            throw refusedOrFault(e, request, "marking the stream for table " + name);
+        }
+    }
+
+    public static void emit(Connection connection, String content) throws SQLException {
+        try (PreparedStatement statement =
+                connection.prepareStatement("select pg_catalog.pg_logical_emit_message(true, ?, ?)")) {
+            statement.setString(1, MARKER_PREFIX);
+            statement.setString(2, content);
+            statement.execute();
+        }
+    }
+
+    SourceFault refusedOrFault(SQLException e, Request request, String doing) throws BackfillRefused {
+        String state = e.getSQLState() == null ? "" : e.getSQLState();
+        String table = request.schema() + "." + request.table();
+        String reported = SqlFaults.reported(e);
+        if (state.equals("42501") && reported.contains("row-level security")) {
+            throw new BackfillRefused("a policy hides rows of table " + table + " from role '" + settings.user()
+                    + "': ALTER ROLE " + SqlFaults.quoted(settings.user()) + " BYPASSRLS (" + reported + ")");
+        }
+        if (state.equals("42501")) {
+            throw new BackfillRefused(
+                    "role '" + settings.user() + "' may not read table " + table + ": GRANT SELECT ON "
+                            + SqlFaults.quoted(request.schema()) + "." + SqlFaults.quoted(request.table()) + " TO "
+                            + SqlFaults.quoted(settings.user()) + " (" + reported + ")");
+        }
+        if (state.equals("42P01") || state.equals("3F000")) {
+            throw new BackfillRefused("table " + table + " does not exist any more (" + reported + ")");
+        }
+        // Postgres has no state of its own for a transaction id on a standby, but does not translate that message.
+        if (reported.contains("during recovery")) {
+            throw new BackfillRefused(
+                    "the source reads a standby, where a backfill cannot write its markers to the WAL: connect the source to the primary ("
+                            + reported + ")");
+        }
+        if (state.equals("42809")) {
+            throw new BackfillRefused(table + " is no table: only tables have changes that follow (" + reported + ")");
+        }
+        boolean isOfValue = OF_VALUES.stream().anyMatch(state::startsWith);
+        if ((state.startsWith("42") || isOfValue) && !request.where().isEmpty()) {
+            throw new BackfillRefused("the condition on rows of table " + table + " cannot be evaluated: " + reported);
+        }
+        if (isOfValue || SqlFaults.isTooLargeToSend(e)) {
+            // A retry would fail alike: the publication's filter fails on a row, a type refuses a value, or a row is
+            // above 1 GB.
+            throw new BackfillRefused("rows of table " + table + " cannot be read: " + reported);
+        }
+        return SqlFaults.of(e, settings, doing);
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        cut();
+        if (held != null) {
+            held.close();
+        }
+    }
+}

@@ -1,0 +1,175 @@
+package dev.penstock.replicator.postgres.rows;
+
+import dev.penstock.replicator.doctor.SqlText;
+import dev.penstock.replicator.feed.BackfillRefused;
+import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.feed.SourceSession.KeyFacts;
+import dev.penstock.replicator.feed.TableShape;
+import dev.penstock.replicator.pgoutput.Relation;
+import dev.penstock.replicator.pgoutput.TypeDefinition;
+import dev.penstock.replicator.postgres.catalog.PgCatalog;
+import dev.penstock.replicator.postgres.catalog.PgTableShapes;
+import dev.penstock.replicator.postgres.connection.PgSettings;
+import dev.penstock.replicator.postgres.connection.Queries;
+import dev.penstock.replicator.postgres.connection.SqlFaults;
+import dev.penstock.replicator.render.TypeRenderers;
+import dev.penstock.storage.model.TableName;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+
+/** Shape of a published table in the current transaction, as the stream announces it, and the order of its rows. */
+public final class TableLookup {
+
+    /** Operators are those of the type's B-tree (strategies 2 and 4), for a domain those of its base type. */
+    private static final String KEY_ORDER = """
+            select a.attname, pg_catalog.format_type(a.atttypid, a.atttypmod),
+              coalesce((select pg_catalog.quote_ident(s.nspname) || '.' || pg_catalog.quote_ident(l.collname)
+                from pg_catalog.pg_collation l join pg_catalog.pg_namespace s on s.oid = l.collnamespace
+                where l.oid = a.attcollation), ''),
+              coalesce((with recursive made(id) as (
+                  select a.atttypid
+                  union all
+                  select t.typbasetype from made join pg_catalog.pg_type t on t.oid = made.id where t.typbasetype <> 0)
+                select pg_catalog.array_agg('operator(' || pg_catalog.quote_ident(s.nspname) || '.' || o.oprname || ')'
+                  order by p.amopstrategy)
+                from made
+                join pg_catalog.pg_opclass c on c.opcintype = made.id and c.opcdefault
+                join pg_catalog.pg_am m on m.oid = c.opcmethod and m.amname = 'btree'
+                join pg_catalog.pg_amop p on p.amopfamily = c.opcfamily and p.amoplefttype = made.id
+                  and p.amoprighttype = made.id and p.amopstrategy in (2, 4)
+                join pg_catalog.pg_operator o on o.oid = p.amopopr
+                join pg_catalog.pg_namespace s on s.oid = o.oprnamespace and s.nspname <> 'pg_catalog'), '{<=,>=}')
+            from pg_catalog.unnest(cast(? as text[])) with ordinality k(name, place)
+            join pg_catalog.pg_attribute a on a.attname = k.name and a.attrelid = cast(? as pg_catalog.oid)
+            order by k.place
+            """;
+
+    private final PgSettings settings;
+    private final Connection connection;
+    private final PgCatalog catalog;
+    private final PgTableShapes shapes;
+    private boolean scans;
+
+    public TableLookup(PgSettings settings, Connection connection) {
+        this.settings = settings;
+        this.connection = connection;
+        this.shapes = new PgTableShapes(connection, settings.publication());
+        this.catalog = new PgCatalog(settings, connection);
+    }
+
+    /**
+     * @param keyColumns places in the relation of the primary key's columns, else the identity index's, in key order
+     * @param order order of these columns
+     * @param rowFilter row filter of the publication; empty = none
+     * @param shape everything that decides the form and the set of the rows
+     * @param partitioned true if the rows are in partitions
+     */
+    record DatabaseState(
+            Relation relation,
+            KeyFacts key,
+            Map<Integer, TypeDefinition> types,
+            List<Integer> keyColumns,
+            KeyOrderSql order,
+            String rowFilter,
+            String shape,
+            long estimate,
+            boolean partitioned) {}
+
+    DatabaseState find(String schema, String table) throws SourceFault, BackfillRefused {
+        String name = schema + "." + table;
+        try {
+            TableName wanted = new TableName(schema, table);
+            TableShape found = shapes.named(wanted)
+                    .table(wanted)
+                    .orElseThrow(() -> new BackfillRefused("table " + name + " does not exist"
+                            + (table.indexOf('.') < 0
+                                    ? ""
+                                    : ": there is no " + SqlText.table(wanted)
+                                            + "; a schema with a dot in its name has to be written in double quotes")));
+            if (!found.published()) {
+                throw unpublished(schema, table, found.kind());
+            }
+            check(found);
+            return facts(found);
+        } catch (SQLException e) {
+            throw SqlFaults.of(e, settings, "looking up table " + name);
+        }
+    }
+
+    /** @param key the columns of the primary key or of the identity's index */
+    public KeyOrderSql order(int oid, List<String> key) throws SQLException {
+        return new KeyOrderSql(Queries.list(
+                connection,
+                KEY_ORDER,
+                row -> new KeyOrderSql.Column(
+                        row.getString(1), row.getString(2), row.getString(3), Queries.texts(row, 4)),
+                key.toArray(String[]::new),
+                Integer.toUnsignedLong(oid)));
+    }
+
+    /** Makes it accept tables whose rows a backfill could not match with their changes. */
+    TableLookup forScan() {
+        scans = true;
+        return this;
+    }
+
+    private BackfillRefused unpublished(String schema, String table, char kind) {
+        if (kind != 'r' && kind != 'p') {
+            return new BackfillRefused(schema + "." + table + " is no table: only tables have changes that follow");
+        }
+        String alter = "ALTER PUBLICATION " + SqlFaults.quoted(settings.publication());
+        return new BackfillRefused("table " + schema + "." + table + " is not in publication '" + settings.publication()
+                + "', so that its changes would not follow: "
+                + (kind == 'p'
+                        ? "if its partitions are, start a backfill of each, or " + alter
+                                + " SET (publish_via_partition_root = true)"
+                        : alter + " ADD TABLE " + SqlFaults.quoted(schema) + "." + SqlFaults.quoted(table)));
+    }
+
+    private void check(TableShape table) throws BackfillRefused {
+        String name = table.name().schema() + "." + table.name().table();
+        String alter = " ALTER TABLE " + table.name().sql();
+        if (!scans && table.keyColumns().isEmpty()) {
+            throw new BackfillRefused("table " + name
+                    + " has no primary key, by which its rows could be read in order and matched with their changes:"
+                    + alter + " ADD PRIMARY KEY (…), or REPLICA IDENTITY USING INDEX one that is unique and never null;"
+                    + " only a backfill for one copy in Postgres, without a condition, needs no key");
+        }
+        if (!table.publishedColumns().containsAll(table.keyColumns())) {
+            throw new BackfillRefused(
+                    "publication '" + settings.publication() + "' leaves out a column of the key of table " + name
+                            + ": its rows cannot be matched with their changes");
+        }
+        if (!scans
+                && table.identity() == Relation.Identity.INDEX
+                && !table.identityIndex().containsAll(table.keyColumns())) {
+            throw new BackfillRefused("the replica identity of table " + name
+                    + " is an index without all of the primary key, so that a change of a row's key cannot be seen:"
+                    + alter + " REPLICA IDENTITY DEFAULT, or FULL");
+        }
+    }
+
+    private DatabaseState facts(TableShape table) throws SQLException, SourceFault {
+        Relation relation = table.relation();
+        List<Integer> own = relation.columns().stream()
+                .map(Relation.Column::type)
+                .filter(type -> Integer.compareUnsigned(type, TypeRenderers.FIRST_ASSIGNED_OID) >= 0)
+                .toList();
+        KeyOrderSql order = order(table.oid(), table.keyColumns());
+        String rowFilter = shapes.rowFilter(table);
+        return new DatabaseState(
+                relation,
+                table.key(),
+                own.isEmpty() ? Map.of() : catalog.types(own),
+                table.keyColumns().stream()
+                        .map(table.publishedColumns()::indexOf)
+                        .toList(),
+                order,
+                rowFilter,
+                relation + " " + table.key() + " " + order + " " + rowFilter,
+                Math.max(0, table.estimatedRows()),
+                table.key().partitioned());
+    }
+}
