@@ -124,12 +124,14 @@ sealed interface EventValues {
     /** The native JSON of an event, which is parsed only if the expression reads it. */
     final class Delivered implements EventValues {
         private final JsonSlice json;
+private final ColumnNames names;
         private @Nullable Map<String, JsonSlice> members;
         private @Nullable Map<String, JsonSlice> metadata;
 
-        Delivered(byte[] json) {
-            this.json = JsonSlice.of(json);
-        }
+        Delivered(byte[] json, ColumnNames names) { this.json = JsonSlice.of(json); this.names = names; }
+
+@Override
+public ColumnNames names() { return names; }
 
         @Override
         public JsonSlice fragment(Fragment fragment) {

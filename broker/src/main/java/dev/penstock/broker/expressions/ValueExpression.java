@@ -1,4 +1,5 @@
 package dev.penstock.broker.expressions;
+import dev.penstock.broker.expressions.lineage.ColumnNames;
 
 import dev.penstock.broker.base.text.DidYouMean;
 import dev.penstock.broker.expressions.Computed.Operand;
@@ -60,8 +61,9 @@ public final class ValueExpression {
     }
 
     /** Returns one JSON value in UTF-8. */
-    public byte[] json(byte[] event) {
-        return evaluated(event, evaluation -> {
+    public byte[] json(byte[] event) { return json(event, ColumnNames.AS_WRITTEN); }
+
+public byte[] json(byte[] event, ColumnNames names) { return evaluated(event, names, evaluation -> {
             Value value = whole.on(evaluation);
             if (value instanceof Value.Failed failed) {
                 throw new ExpressionFailed(failed.reason());
@@ -75,18 +77,20 @@ public final class ValueExpression {
     }
 
     /** Returns text as it is, and a number, a boolean or a time as its text. Any other value fails, null too. */
-    public String text(byte[] event) {
-        return evaluated(event, evaluation -> Output.textOf(whole, evaluation));
+    public String text(byte[] event) { return text(event, ColumnNames.AS_WRITTEN); }
+
+public String text(byte[] event, ColumnNames names) { return evaluated(event, names, evaluation -> Output.textOf(whole, evaluation));
     }
 
     /** Returns a path for a URL, maybe with a query, in which the event's values are percent-encoded. */
-    public String path(byte[] event) {
-        return evaluated(event, evaluation -> UrlPath.of(whole, evaluation));
+    public String path(byte[] event) { return path(event, ColumnNames.AS_WRITTEN); }
+
+public String path(byte[] event, ColumnNames names) { return evaluated(event, names, evaluation -> UrlPath.of(whole, evaluation));
     }
 
-    private <T> T evaluated(byte[] event, Function<Evaluation, T> result) {
+    private <T> T evaluated(byte[] event, ColumnNames names, Function<Evaluation, T> result) {
         try {
-            return result.apply(new Evaluation(new EventValues.Delivered(event), members, slots));
+            return result.apply(new Evaluation(new EventValues.Delivered(event, names), members, slots));
         } catch (Steps.Exceeded exceeded) {
             throw new ExpressionFailed("the evaluation took " + exceeded.getMessage());
         }

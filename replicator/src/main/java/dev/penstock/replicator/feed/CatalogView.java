@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * @param walEnd the end of the flushed WAL at that moment
  * @param micros the database's time, since 1970 UTC
  * @param tables by oid. A table that was asked for and is missing has been dropped.
+ * @param composites for the oid of each type that contains a composite type, a digest of the attributes
  */
 public record CatalogView(
         Snapshot snapshot,
@@ -22,7 +23,7 @@ public record CatalogView(
         long micros,
         int databaseOid,
         Map<Integer, TableShape> tables,
-        Map<TypeUse, ColumnType> types) {
+        Map<TypeUse, ColumnType> types, Map<Integer, Long> composites) {
 
     /** A type with a modifier. */
     public record TypeUse(int oid, int modifier) {

@@ -12,6 +12,7 @@ import java.util.function.Predicate;
  * A table as the catalog has it, which can be several migrations ahead of the slot.
  *
  * @param kind {@code relkind}. Only {@code r} and {@code p} are tables.
+ * @param keyedAncestors how many of the partitioned tables above it have a primary key
  * @param identityIndex the columns of the index that is the replica identity, in its order; empty if none is usable
  * @param estimatedRows -1 if neither the table nor a partition was ever analyzed
  * @param files digest of the files of the table or its partitions; 0 while they have their first ones
@@ -24,7 +25,7 @@ public record TableShape(
         char kind,
         boolean unlogged,
         boolean isPartition,
-        boolean hasChildren,
+        boolean hasChildren, int keyedAncestors,
         Membership membership,
         List<TableVersion.Ancestor> ancestors,
         Relation.Identity identity,

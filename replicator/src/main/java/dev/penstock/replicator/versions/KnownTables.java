@@ -1,4 +1,5 @@
 package dev.penstock.replicator.versions;
+import java.util.function.BooleanSupplier;
 
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.TableShape;
@@ -31,6 +32,7 @@ final class KnownTables {
     }
 
     private final String systemId;
+private final BooleanSupplier storesTerms;
     private final Map<Integer, TableVersion> current = new TreeMap<>();
 
     /** The newest preview of each table. */
@@ -48,7 +50,8 @@ final class KnownTables {
 
     private int lastNumber;
 
-    KnownTables(String systemId, StreamTables stored) {
+    KnownTables(String systemId, StreamTables stored, BooleanSupplier storesTerms) {
+this.storesTerms = storesTerms;
         this.systemId = systemId;
         stored.all().forEach(one -> add(one.version()));
     }
@@ -119,7 +122,7 @@ final class KnownTables {
         List<Integer> replaces =
                 new ArrayList<>(last.map(TableVersion::replaces).orElse(List.of()));
         namesake.map(TableVersion::tableId).filter(other -> other != tableId).ifPresent(replaces::add);
-        return new Migration(last, new NextVersion(seen, last, lastNumber + 1, catalog).make(tableId, replaces));
+        return new Migration(last, new NextVersion(seen, last, lastNumber + 1, catalog, storesTerms.getAsBoolean()).make(tableId, replaces));
     }
 
     /** Returns a preview of the table if the catalog has names for it that no version has yet. */
@@ -142,7 +145,12 @@ final class KnownTables {
                 .toList();
     }
 
-    void described(int oid, CatalogView view) {
+    /** Returns whether a table that is not published needs a version that says so. */
+boolean hasLeft(TableShape table, CatalogView view) {
+ return storesTerms.getAsBoolean() && at(view, table.oid()).filter(TableVersion::isPublished).isPresent();
+}
+
+void described(int oid, CatalogView view) {
         describedAt.put(oid, view.snapshot().xmax());
     }
 

@@ -32,19 +32,24 @@ final class NextVersion {
     private final Optional<TableVersion> comparable;
 
     private final TableOrigin lastOrigin;
+private final TableOrigin.Terms terms;
 
-    NextVersion(Sighting seen, Optional<TableVersion> last, int number, long catalog) {
+    NextVersion(Sighting seen, Optional<TableVersion> last, int number, long catalog, boolean storesTerms) {
         this.seen = seen;
         this.last = last;
         this.number = number;
         this.catalog = catalog;
         this.comparable = last.filter(version -> version.origin().catalog() == catalog);
         this.lastOrigin = comparable.map(TableVersion::origin).orElse(TableOrigin.NONE);
+this.terms = storesTerms ? seen.terms(lastOrigin.terms()) : TableOrigin.Terms.UNKNOWN;
     }
 
     static TableVersion dropped(TableVersion last, int number, Lsn lsn, long micros) {
-        TableOrigin was = last.origin();
-        TableOrigin origin = new TableOrigin(
+        return copy(last, number, TableVersion.State.DROPPED, moved(last.origin(), lsn, micros, last.origin().terms()));
+}
+
+private static TableOrigin moved(TableOrigin was, Lsn lsn, long micros, TableOrigin.Terms terms) {
+return new TableOrigin(
                 lsn,
                 micros,
                 0,
@@ -56,8 +61,7 @@ final class NextVersion {
                 was.idBase(),
                 was.files(),
                 was.alterations(),
-                was.partitions());
-        return copy(last, number, TableVersion.State.DROPPED, origin);
+                was.partitions(), terms);
     }
 
     static TableVersion copy(TableVersion of, int number, TableVersion.State state, TableOrigin origin) {
@@ -77,6 +81,11 @@ final class NextVersion {
     }
 
     TableVersion make(int tableId, List<Integer> replaces) {
+if (terms.membership() < 0 && seen.xid() == 0 && last.isPresent()) {
+ // The catalog has columns that a list of the publication has kept from readers.
+ return copy(last.get(), number, TableVersion.State.LIVE, moved(lastOrigin, seen.lsn(), seen.micros(),
+   new TableOrigin.Terms(terms.membership(), lastOrigin.terms().composites(), lastOrigin.terms().wholes())));
+}
         Relation relation = seen.relation();
         List<TableColumn> before = last.map(TableVersion::columns).orElse(List.of());
         long idBase =
@@ -88,7 +97,7 @@ final class NextVersion {
         List<TableColumn> columns = columns(identities);
         Optional<TableShape> settled = seen.shape().filter(shape -> isSettled(shape, columns));
         boolean rewritten = settled.filter(this::isRewritten).isPresent()
-                || columns.stream().anyMatch(this::hasLostLabel);
+                || columns.stream().anyMatch(this::hasLostLabel) || hasAlteredComposite();
         return new TableVersion(
                 number,
                 tableId,
@@ -214,7 +223,11 @@ final class NextVersion {
                 && shape.alterations(lastOrigin.lastAttribute()) != lastOrigin.alterations();
     }
 
-    /** Renaming a label changes the rows that have it. */
+    private boolean hasAlteredComposite() {
+ return lastOrigin.terms().composites().entrySet().stream().anyMatch(was -> !terms.composites().getOrDefault(was.getKey(), was.getValue()).equals(was.getValue()));
+}
+
+/** Renaming a label changes the rows that have it. */
     private boolean hasLostLabel(TableColumn now) {
         return now.type().kind() == ColumnType.Kind.ENUM
                 && comparable
@@ -247,7 +260,7 @@ final class NextVersion {
                 idBase,
                 settled.map(TableShape::files).orElse(lastOrigin.files()),
                 settled.map(shape -> shape.alterations(lastAttribute)).orElse(lastOrigin.alterations()),
-                partitions(settled));
+                partitions(settled), terms);
     }
 
     private Partitions partitions(Optional<TableShape> settled) {

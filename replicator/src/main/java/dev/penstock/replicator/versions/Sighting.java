@@ -1,4 +1,7 @@
 package dev.penstock.replicator.versions;
+import dev.penstock.storage.model.TableOrigin;
+import java.util.HashMap;
+import java.util.Map;
 
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.TableShape;
@@ -39,7 +42,22 @@ record Sighting(Relation relation, List<String> key, CatalogView catalog, Lsn ls
                 .filter(table -> xid == 0 || catalog.snapshot().sees(xid));
     }
 
-    boolean isAlteredLater(TableShape.Attribute attribute) {
+    /** A change proves that its table was published, whatever the catalog says by now. */
+TableOrigin.Terms terms(TableOrigin.Terms last) {
+ TableShape table = catalog.table(relation.oid()).orElse(null);
+ if (table == null) { return last; }
+ long membership = table.membership().terms();
+ if (xid != 0) {
+  membership = last.membership() > 0 ? last.membership() : Math.max(1, membership);
+ } else if (!table.published()) {
+  membership = membership == 0 ? TableOrigin.Terms.UNPUBLISHED : TableOrigin.Terms.UNDER_OTHER_NAME;
+ }
+ Map<Integer, Long> composites = new HashMap<>(catalog.composites());
+ composites.keySet().removeIf(type -> relation.columns().stream().noneMatch(column -> column.type() == type));
+ return new TableOrigin.Terms(membership, composites, table.isPartition() && key.isEmpty() ? table.ancestors().size() : table.keyedAncestors());
+}
+
+boolean isAlteredLater(TableShape.Attribute attribute) {
         return xid != 0 && catalog.snapshot().beganAfter(attribute.alteredBy(), xid);
     }
 

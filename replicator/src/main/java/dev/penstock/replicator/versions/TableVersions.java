@@ -1,4 +1,5 @@
 package dev.penstock.replicator.versions;
+import dev.penstock.storage.model.TableOrigin;
 
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.DocumentPlan;
@@ -57,7 +58,7 @@ public final class TableVersions {
         this.log = log;
         this.session = session;
         this.batches = batches;
-        this.known = new KnownTables(systemId, log.tables());
+        this.known = new KnownTables(systemId, log.tables(), () -> log.featureLevel() >= TableOrigin.Terms.FEATURE_LEVEL);
     }
 
     public boolean areStored() {
@@ -253,7 +254,7 @@ public final class TableVersions {
 
     private List<TableShape> tablesOf(CatalogView view) {
         return view.tables().values().stream()
-                .filter(table -> table.published() && !known.isAheadOf(view, table.oid()))
+                .filter(table -> (table.published() || known.hasLeft(table, view)) && !known.isAheadOf(view, table.oid()))
                 .toList();
     }
 

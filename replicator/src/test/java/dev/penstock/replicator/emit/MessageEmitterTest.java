@@ -144,11 +144,13 @@ class MessageEmitterTest {
         assertThat(all.get(0).get(20, TimeUnit.SECONDS).first()).isZero();
     }
 
-    private void occupyConnections() throws InterruptedException {
+    private final List<CompletableFuture<Emitted>> occupying = new ArrayList<>();
+
+private void occupyConnections() throws InterruptedException {
         server.gate = new CountDownLatch(1);
         for (int i = 0; i < MessageEmitter.CONNECTIONS; i++) {
-            assertThat(emit()).isNotDone();
-            assertThat(server.entered.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
+            occupying.add(emit());
+assertThat(occupying.get(i)).isNotDone(); assertThat(server.entered.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
         }
     }
 
@@ -182,7 +184,8 @@ class MessageEmitterTest {
         assertThat(server.transactions)
                 .hasSizeLessThan(10)
                 .allSatisfy(messages -> assertThat(messages).hasSizeLessThanOrEqualTo(Emitted.MAX_MESSAGES));
-        assertThat(server.transactions.stream().mapToInt(List::size).sum()).isEqualTo(700 + MessageEmitter.CONNECTIONS);
+        occupying.forEach(CompletableFuture::join);
+assertThat(server.transactions.stream().mapToInt(List::size).sum()).isEqualTo(700 + MessageEmitter.CONNECTIONS);
     }
 
     @Test

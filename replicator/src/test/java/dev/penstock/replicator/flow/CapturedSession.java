@@ -124,6 +124,6 @@ final class CapturedSession implements SourceSession {
 
     @Override
     public CatalogView describe(Set<Integer> oids, List<Relation.Column> announced) {
-        return new CatalogView(Snapshot.parse("1:1:"), Lsn.ZERO, 0, 1, Map.of(), Map.of());
+        return new CatalogView(Snapshot.parse("1:1:"), Lsn.ZERO, 0, 1, Map.of(), Map.of(), Map.of());
     }
 }

@@ -225,7 +225,7 @@ class DoctorIT {
         source.sql("alter table parts replica identity full", "alter table parts_1 replica identity full");
         Finding mix = one(Doctor.examine(source.config()), Check.TABLES);
         assertThat(mix.status()).isEqualTo(Status.FAIL);
-        assertThat(mix.fix().sql()).containsExactly("ALTER TABLE x.parts_2 REPLICA IDENTITY FULL");
+        assertThat(mix.fix().sql()).containsExactly("ALTER TABLE \"x\".\"parts_2\" REPLICA IDENTITY FULL");
 
         // when
         Report report = Doctor.examine(source.config("x.t"));

@@ -315,7 +315,7 @@ final class FakeWalsender {
 
         @Override
         public CatalogView describe(Set<Integer> oids, List<Relation.Column> announced) {
-            return new CatalogView(Snapshot.parse("1:1:"), Lsn.ZERO, 0, 1, Map.of(), FakeWal.TYPES);
+            return new CatalogView(Snapshot.parse("1:1:"), Lsn.ZERO, 0, 1, Map.of(), FakeWal.TYPES, Map.of());
         }
 
         @Override

@@ -74,7 +74,7 @@ class ColumnSimulationTest {
 
     @Test
     void shouldDoubtWhenNamesAreUsedAgainByAMigrationThatBeganAfterTheWriter() {
-        KnownTables known = new KnownTables("1", StreamTables.EMPTY);
+        KnownTables known = new KnownTables("1", StreamTables.EMPTY, () -> true);
         TableShape before = shape(List.of(attribute(1, "note", 1), attribute(2, "secret", 1)));
         TableVersion first = known.compare(Sighting.inCatalog(before, view(before, 1, 1), Lsn.ZERO))
                 .after();
@@ -90,7 +90,7 @@ class ColumnSimulationTest {
 
     @Test
     void shouldKeepIdentitiesByNameAfterADumpAndRestore() {
-        KnownTables known = new KnownTables("1", StreamTables.EMPTY);
+        KnownTables known = new KnownTables("1", StreamTables.EMPTY, () -> true);
         TableShape before = shape(List.of(attribute(1, "", 1), attribute(2, "a", 1), attribute(3, "b", 1)));
         known.add(known.compare(Sighting.inCatalog(before, view(before, 1, 1), Lsn.ZERO))
                 .after());
@@ -120,7 +120,7 @@ class ColumnSimulationTest {
     /** @param lags whether the catalog can be ahead, also because rows and migrations share transactions */
     private static List<Truth> run(Random random, boolean drops, boolean lags) {
         List<Moment> moments = moments(random, drops, lags);
-        KnownTables known = new KnownTables("1", StreamTables.EMPTY);
+        KnownTables known = new KnownTables("1", StreamTables.EMPTY, () -> true);
         Set<Truth> columns = new HashSet<>();
         int ahead = 0;
         for (int i = 0; i < moments.size(); i++) {
@@ -193,7 +193,7 @@ class ColumnSimulationTest {
                 false,
                 false,
                 false,
-                new TableShape.Membership(1, true, false, false, List.of()),
+                0, new TableShape.Membership(1, true, false, false, List.of()),
                 List.of(),
                 Relation.Identity.NOTHING,
                 List.of(),
@@ -206,6 +206,6 @@ class ColumnSimulationTest {
 
     private static CatalogView view(TableShape shape, int lastXid, int database) {
         return new CatalogView(
-                new Snapshot(lastXid + 1, lastXid + 1, Set.of()), Lsn.ZERO, 0, database, Map.of(OID, shape), Map.of());
+                new Snapshot(lastXid + 1, lastXid + 1, Set.of()), Lsn.ZERO, 0, database, Map.of(OID, shape), Map.of(), Map.of());
     }
 }

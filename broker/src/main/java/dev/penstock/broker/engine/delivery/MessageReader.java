@@ -84,7 +84,7 @@ final class MessageReader {
                             () -> new IllegalStateException("expected stream " + group.streamId() + " of a grant"));
             List<Read> events = new ArrayList<>(offsets.length);
             Renderer renderer = renderer(view, group, followerIndex);
-            Function<GroupEvent, KeyOrder> orders = orders(group.config());
+            Function<GroupEvent, KeyOrder> orders = orders(group);
             long bytes = 0;
             SharedMetadata shared = null;
             for (long offset : offsets) {
@@ -118,11 +118,10 @@ final class MessageReader {
         }
     }
 
-    private static Function<GroupEvent, KeyOrder> orders(GroupConfig config) {
-        if (config.ordering() != GroupConfig.Ordering.KEY) {
+    private static Function<GroupEvent, KeyOrder> orders(GroupState group) { if (group.config().ordering() != GroupConfig.Ordering.KEY) {
             return event -> KeyOrder.NONE;
         }
-        EventOrders orders = EventOrders.of(config);
+        EventOrders orders = EventOrders.of(group);
         Map<Long, long[]> subjectsOfBatch = new HashMap<>();
         return event -> event.deadLetter()
                 .map(DeadLetter::order)

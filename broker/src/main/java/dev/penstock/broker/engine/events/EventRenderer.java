@@ -1,4 +1,5 @@
 package dev.penstock.broker.engine.events;
+import dev.penstock.broker.expressions.lineage.ColumnNames;
 
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.LogBatch;
@@ -203,7 +204,7 @@ public final class EventRenderer {
 
     private MessageContext context(GroupEvent event, Optional<TableVersion> version) {
         return new MessageContext(
-                group, event.batch().columns().position(event.index()).epoch(), version);
+                group, event.batch().columns().position(event.index()).epoch(), version, ColumnNames.shown(version, event.batch()::names));
     }
 
     /** For a list, which shows a message without its event if the transform fails. */

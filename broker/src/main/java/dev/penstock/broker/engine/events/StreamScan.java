@@ -1,4 +1,5 @@
 package dev.penstock.broker.engine.events;
+import dev.penstock.broker.expressions.lineage.StreamNames;
 
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.ErrorCode;
@@ -125,7 +126,9 @@ public final class StreamScan implements AutoCloseable {
         return found;
     }
 
-    private GroupEvent atOffset(String event, long shown) {
+    public StreamNames names() { return StreamNames.of(view.tables(stream.id())); }
+
+private GroupEvent atOffset(String event, long shown) {
         long offset = ClientOffsets.event(stream, shown);
         if (offset < 0 || offset >= stream.end()) {
             throw unknown(event);

@@ -1,4 +1,5 @@
 package dev.penstock.broker.engine.planning;
+import dev.penstock.broker.expressions.lineage.ColumnNames;
 
 import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.broker.engine.settings.MigrationField;
@@ -228,8 +229,9 @@ public final class GroupFilter {
 
     /** Returns what a table calls a column {@link #today} that the expression names. Other names are returned as they are. */
     public String columnIn(TableName table, String name) {
-        return columns().contains(name) ? names.today().columns(table).column(name) : name;
-    }
+        return columns().contains(name) ? namesIn(table).column(name) : name; }
+
+public ColumnNames namesIn(TableName table) { return names.today().columns(table); }
 
     private static Action actionOf(String word) {
         for (Action action : Action.values()) {

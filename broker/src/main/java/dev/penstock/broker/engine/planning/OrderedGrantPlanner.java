@@ -71,7 +71,7 @@ public final class OrderedGrantPlanner implements GrantPlanner {
         this.group = group;
         this.filter = filter;
         this.values = new ValueFilter(filter, effort.valueBudget);
-        this.orders = EventOrders.of(group.config());
+        this.orders = EventOrders.of(group);
         this.batches = batches;
         this.blocked = blocked;
         this.blocking = new KeyBlocking(view, group, blocked);

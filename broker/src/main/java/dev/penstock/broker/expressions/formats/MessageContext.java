@@ -1,4 +1,5 @@
 package dev.penstock.broker.expressions.formats;
+import dev.penstock.broker.expressions.lineage.ColumnNames;
 
 import dev.penstock.storage.model.TableVersion;
 import java.util.Optional;
@@ -10,11 +11,13 @@ import java.util.Optional;
  * @param epoch of the event's source; 0 if it is unknown
  * @param version of the event's table, after the rules for columns; empty if the event has none
  */
-public record MessageContext(String group, int epoch, Optional<TableVersion> version) {
+public record MessageContext(String group, int epoch, Optional<TableVersion> version, ColumnNames names) {
 
     public static final MessageContext NONE = new MessageContext("", 0);
 
-    public MessageContext(String group, int epoch) {
+    public MessageContext(String group, int epoch, Optional<TableVersion> version) { this(group, epoch, version, ColumnNames.AS_WRITTEN); }
+
+public MessageContext(String group, int epoch) {
         this(group, epoch, Optional.empty());
     }
 }

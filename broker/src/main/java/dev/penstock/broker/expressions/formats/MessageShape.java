@@ -51,7 +51,7 @@ public sealed interface MessageShape permits Format, MessageShape.Body {
             if (!expectsGaps && NativeEvent.isGap(event)) {
                 return event;
             }
-            byte[] message = expression.json(event);
+            byte[] message = expression.json(event, context.names());
             if (JsonSlice.of(message).isNull()) {
                 throw new ExpressionFailed("expected a message, but the result is null");
             }

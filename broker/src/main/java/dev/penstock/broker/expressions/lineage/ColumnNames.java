@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 
 /** Says which column of one version a name in a filter means. Thread-safe. */
 public final class ColumnNames {
-    /** For an event without a version, and for one that was transformed. */
+    /** For an event without a version. */
     public static final ColumnNames AS_WRITTEN = new ColumnNames(Meaning::sure);
 
     /** @param candidates the columns that the name may mean, unless it means one that is gone */
@@ -35,7 +35,12 @@ public final class ColumnNames {
         this.meanings = meanings;
     }
 
-    static ColumnNames of(TableVersion version, Supplier<Lineage> lineage) {
+    /** Returns the names in an event after its transform. The stream is asked only for a name that the event's version lacks. */
+public static ColumnNames shown(Optional<TableVersion> version, Supplier<StreamNames> stream) {
+ return version.map(shown -> new ColumnNames(name -> Meaning.sure(shown.column(name).isPresent() ? name : stream.get().columns(shown.number()).column(name)))).orElse(AS_WRITTEN);
+}
+
+static ColumnNames of(TableVersion version, Supplier<Lineage> lineage) {
         if (version.isDerived()) {
             return AS_WRITTEN;
         }

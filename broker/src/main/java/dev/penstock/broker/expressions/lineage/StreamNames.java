@@ -34,7 +34,12 @@ public final class StreamNames {
         return stored.derived(StreamNames.class, StreamNames::new);
     }
 
-    public long revision() {
+    /** Returns a version and those of its table before it, the newest first. No later migration changes their names. */
+public List<TableVersion> upTo(TableVersion version) {
+ return stored.history(version.tableId()).stream().filter(one -> one.number() <= version.number()).sorted(Comparator.comparingInt(TableVersion::number).reversed()).toList();
+}
+
+public long revision() {
         return stored.revision();
     }
 

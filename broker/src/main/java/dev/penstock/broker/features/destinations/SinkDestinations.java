@@ -1,4 +1,6 @@
 package dev.penstock.broker.features.destinations;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.broker.expressions.lineage.StreamNames;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
@@ -130,7 +132,9 @@ public record SinkDestinations(List<SinkType> types, SinkPorts ports, SettingCod
         if (!opened.unreadable.isEmpty()) {
             throw new Refused(ErrorCode.MASTER_KEY, String.join("; and ", opened.unreadable.values()));
         }
-        return of(opened.type, new SinkConfig(sink.name(), cluster, sink.stream(), group, opened.values));
+        return of(opened.type, new SinkConfig(sink.name(), cluster, sink.stream(), group, opened.values, () -> {
+try (MachineView view = ports.state().openView()) { return StreamNames.of(view.tables(sink.group().streamId())); }
+}));
     }
 
     Destination of(SinkType type, SinkConfig config) {

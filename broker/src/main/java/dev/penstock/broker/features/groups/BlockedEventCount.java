@@ -23,7 +23,7 @@ final class BlockedEventCount {
             firstOfKey.put(key.key(), key.offset());
             start = Math.min(start, key.offset());
         }
-        EventOrders orders = EventOrders.of(group.config());
+        EventOrders orders = EventOrders.of(group);
         long blocked = 0;
         long at = Math.max(start, log.stream().earliest());
         start = at;

@@ -1,4 +1,5 @@
 package dev.penstock.broker.features.history;
+import dev.penstock.storage.model.TableFilter;
 
 import dev.penstock.broker.engine.events.EventRenderer;
 import dev.penstock.broker.engine.events.ResponseMemory;
@@ -37,7 +38,7 @@ final class RowSearch {
     /** @param byIdentity true if the replica identity is not the key, so that the old values are of other columns */
     record Hit(RowChange change, byte[] json, boolean byIdentity) {}
 
-    /** What is known of the table while it has these key columns. */
+    /** What is known of a table or a partition while it has one name and the same key columns. */
     private static final class Layout {
 
         final KeyIndex index;
@@ -57,12 +58,12 @@ final class RowSearch {
     }
 
     private final StreamScan scan;
-    private final TableName table;
+    private final TableFilter table;
     private final FollowedKeys keys;
     private final HistoryCursor from;
     private final int limit;
     private final EventRenderer renderer;
-    private final Map<List<String>, Layout> layouts = new LinkedHashMap<>();
+    private final Map<EventSubject, Layout> layouts = new LinkedHashMap<>();
     private final List<Hit> hits = new ArrayList<>();
     private final Map<String, byte[]> similarKeys = new LinkedHashMap<>();
 
@@ -77,7 +78,7 @@ final class RowSearch {
 
     RowSearch(StreamScan scan, TableName table, TypedKey key, HistoryCursor from, int limit) {
         this.scan = scan;
-        this.table = table;
+        this.table = new TableFilter(List.of(table.exactText()));
         this.keys = new FollowedKeys(key, from.followed());
         this.from = from;
         this.limit = limit;
@@ -138,7 +139,7 @@ final class RowSearch {
 
     /** The table's key columns as they were met, newest first. */
     List<List<String>> keyColumns() {
-        return Stream.concat(Stream.ofNullable(keyColumns), layouts.keySet().stream())
+        return Stream.concat(Stream.ofNullable(keyColumns), layouts.keySet().stream().map(EventSubject::keyColumns))
                 .distinct()
                 .toList();
     }
@@ -165,8 +166,7 @@ final class RowSearch {
     private boolean isWanted(EventSubject subject) {
         return subject.kind() == EventSubject.Type.SOURCE
                 || (subject.kind() == EventSubject.Type.TABLE
-                        && subject.name().equals(table.table())
-                        && subject.schema().equals(table.schema()));
+                        && (table.names(new TableName(subject.schema(), subject.name())) || scan.names().selects(table, subject.version(), before - 1, before)));
     }
 
     private void read(LogBatch batch, long first) {
@@ -185,19 +185,21 @@ final class RowSearch {
                 add(batch, RowChange.at(batch, i), false);
             } else if (wanted[subject]) {
                 known[subject] =
-                        known[subject] == null ? layout(subjects.get(subject).keyColumns(), batch, i) : known[subject];
+                        known[subject] == null ? layout(subjects.get(subject), batch, i) : known[subject];
                 look(known[subject], batch, i);
             }
             before -= beyondPage == null ? 1 : 0;
         }
     }
 
-    private Layout layout(List<String> columns, LogBatch batch, int i) {
+    private Layout layout(EventSubject subject, LogBatch batch, int i) {
+List<String> columns = subject.keyColumns();
+EventSubject ofAnyVersion = EventSubject.table(subject.schema(), subject.name(), columns);
         sawTable = true;
-        Layout layout = layouts.get(columns);
+        Layout layout = layouts.get(ofAnyVersion);
         if (layout == null) {
             layout = new Layout(RowChange.at(batch, i));
-            layouts.put(columns, layout);
+            layouts.put(ofAnyVersion, layout);
             updateHashes();
         }
         if (keyColumns == null && !layout.isHashed && !columns.isEmpty()) {
@@ -214,9 +216,9 @@ final class RowSearch {
     }
 
     private void updateHashes() {
-        layouts.forEach((columns, layout) -> {
+        layouts.forEach((subject, layout) -> {
             List<Optional<Set<Long>>> ofKeys =
-                    keys.all(columns).stream().map(layout.index::hashes).toList();
+                    keys.all(subject.keyColumns()).stream().map(layout.index::hashes).toList();
             layout.hashes = !layout.isHashed || from.comparesAll() || ofKeys.contains(Optional.empty())
                     ? null
                     : ofKeys.stream()

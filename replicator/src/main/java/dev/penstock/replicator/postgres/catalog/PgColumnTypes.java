@@ -1,4 +1,6 @@
 package dev.penstock.replicator.postgres.catalog;
+import java.util.stream.Collectors;
+import java.util.Collection;
 
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.pgoutput.Relation;
@@ -36,7 +38,18 @@ final class PgColumnTypes {
                 from (select * from step order by depth desc limit 1) last join pg_type t on t.oid = last.oid) base
             """);
 
-    private final Connection connection;
+    private static final String COMPOSITES = """
+            select cast(used as bigint), (
+                with recursive part(oid) as (
+                    select used union
+                    select unnest(array[typbasetype, typelem] || array(select atttypid from pg_attribute where attrelid = typrelid and attnum > 0))
+                    from part join pg_type t on t.oid = part.oid)
+                select sum(hashtext(concat(attnum, ' ', attname, ' ', atttypid)))
+                from part join pg_type t on t.oid = part.oid join pg_attribute on attrelid = typrelid and attnum > 0)
+            from unnest(cast(? as oid[])) used
+            """;
+
+private final Connection connection;
 
     /** These never change. */
     private final Map<CatalogView.TypeUse, ColumnType> builtIn = new HashMap<>();
@@ -75,7 +88,12 @@ final class PgColumnTypes {
         return types;
     }
 
-    private static ColumnType type(ResultSet row) throws SQLException {
+    Map<Integer, Long> composites(Collection<ColumnType> types) throws SQLException {
+ List<Integer> oids = types.stream().filter(type -> type.kind() == ColumnType.Kind.COMPOSITE).map(ColumnType::oid).distinct().toList();
+ return oids.isEmpty() ? Map.of() : Queries.list(connection, COMPOSITES, row -> Map.entry((int) row.getLong(1), row.getLong(2)), Queries.array(oids)).stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+}
+
+private static ColumnType type(ResultSet row) throws SQLException {
         boolean isArray = row.getBoolean("is_array");
         return new ColumnType(
                 (int) row.getLong("oid"),

@@ -1,4 +1,5 @@
 package dev.penstock.replicator.postgres.catalog;
+import dev.penstock.storage.model.ColumnType;
 
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.Snapshot;
@@ -146,8 +147,8 @@ public final class PgTableShapes {
                     .flatMap(table -> table.attributes().stream())
                     .filter(one -> !one.isDropped())
                     .map(TableShape.Attribute::column);
-            return new CatalogView(
-                    snapshot, walEnd, micros, database, tables, types.of(Stream.concat(announced.stream(), columns)));
+            Map<CatalogView.TypeUse, ColumnType> used = types.of(Stream.concat(announced.stream(), columns));
+return new CatalogView(snapshot, walEnd, micros, database, tables, used, types.composites(used.values()));
         }
     }
 
@@ -166,7 +167,7 @@ public final class PgTableShapes {
                 kind,
                 row.getBoolean("unlogged"),
                 row.getBoolean("relispartition"),
-                row.getBoolean("has_children"),
+                row.getBoolean("has_children"), row.getInt("keyed_ancestors"),
                 membership(row, attributes),
                 row.getArray("ancestor_oids") == null ? List.of() : ancestors(row),
                 identity,

@@ -74,6 +74,8 @@ public final class TableShapeSql {
                 select cast(c.oid as bigint) as oid, c.relreplident, c.relkind, c.relpersistence = 'u' as unlogged, c.relispartition,
                     sent.terms, sent.published, list.qual, coalesce(leaves.tuples, -1) as tuples,
                     c.relkind = 'r' and exists (select from pg_inherits where inhparent = c.oid) as has_children,
+                    (select count(*) from pg_index where c.relispartition and indisprimary
+                        and indrelid = any (cast(ancestors.ancestor_oids as oid[]))) as keyed_ancestors,
                        leaves.files, leaves.partitions, leaves.attached, leaves.new_file_xids,
                        (select bytes{nspname} from pg_namespace where oid = c.relnamespace) as schema, bytes{c.relname} as name,
                        array(select cast(unnest((cast(indkey as int2[]))[0 : indnkeyatts - 1]) as bigint)

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class PublishedTablesIT {
 
     private static final String VIEW =
-            "select coalesce(cast(attnames as text[]), '{}'), coalesce(rowfilter, '') from pg_publication_tables"
+            "select coalesce(cast(attnames as text), '{}'), coalesce(rowfilter, '') from pg_publication_tables"
                     + " where pubname = ? and schemaname = ? and tablename = ?";
 
     private static final List<String> PUBLICATIONS = List.of(

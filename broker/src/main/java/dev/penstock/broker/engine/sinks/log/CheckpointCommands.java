@@ -150,7 +150,7 @@ public final class CheckpointCommands {
         }
         GroupEvent event = batches.event(view, group, dead.message()).orElseThrow();
         KeyOrder order =
-                EventOrders.of(group.config()).at(event.batch(), event.index(), EventOrders.subjects(event.batch()));
+                EventOrders.of(group).at(event.batch(), event.index(), EventOrders.subjects(event.batch()));
         long[] offset = {dead.message()};
         long after = dead.message() + 1;
         if (after <= group.readPosition()) {

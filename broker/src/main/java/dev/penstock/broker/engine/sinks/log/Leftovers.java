@@ -24,7 +24,7 @@ final class Leftovers {
 
     Leftovers(MachineView view, GroupState group) {
         readPosition = group.readPosition();
-        orders = EventOrders.of(group.config());
+        orders = EventOrders.of(group);
         view.blocked(group).forEach(blocked -> blockedFrom.put(blocked.key(), blocked.offset()));
     }
 

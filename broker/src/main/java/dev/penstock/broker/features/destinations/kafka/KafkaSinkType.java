@@ -211,7 +211,7 @@ public final class KafkaSinkType implements SinkType {
     }
 
     private static Optional<Function<SinkEvent, String>> expression(SinkConfig config, Setting<String> setting) {
-        return config.find(setting).map(text -> EventTexts.of(setting, text));
+        return config.find(setting).map(text -> EventTexts.of(config, setting, text));
     }
 
     private static Optional<KafkaSettings.NewTopics> newTopics(SinkConfig config) {

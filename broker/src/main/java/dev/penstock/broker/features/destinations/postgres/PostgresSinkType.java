@@ -193,7 +193,7 @@ public final class PostgresSinkType implements SinkType {
                 server,
                 mode,
                 config.find(TARGET_SCHEMA),
-                config.find(TARGET_TABLE).map(text -> EventTexts.of(TARGET_TABLE, text)),
+                config.find(TARGET_TABLE).map(text -> EventTexts.of(config, TARGET_TABLE, text)),
                 options(config),
                 config.timeoutMillis());
         Destination destination = new Destination(

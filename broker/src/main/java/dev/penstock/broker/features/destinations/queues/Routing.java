@@ -57,7 +57,7 @@ public record Routing(Function<SinkEvent, String> route, boolean mayReadRows) {
                     "expected '" + expression.name() + "' or '" + prefix.name() + "', but not both");
         }
         return new Routing(
-                EventTexts.of(expression, text.get()),
+                EventTexts.of(config, expression, text.get()),
                 !PART_WITHOUT_ROWS.matcher(text.get()).replaceAll("").isEmpty());
     }
 

@@ -155,9 +155,9 @@ public record SearchType(String name, String product, SearchEngine engine) imple
                 "record.id, which is the column, or string(id), which is the id of the event,",
                 ID.name());
         Mapping mapping = new Mapping(
-                config.find(INDEX).map(index -> EventTexts.of(INDEX, index)),
-                config.find(ID).map(id -> EventTexts.of(ID, id)),
-                body(GroupSettings.transformOf(group)),
+                config.find(INDEX).map(index -> EventTexts.of(config, INDEX, index)),
+                config.find(ID).map(id -> EventTexts.of(config, ID, id)),
+                body(config),
                 config.get(TRUNCATE),
                 GroupSettings.transformOf(group).shape() instanceof MessageShape.Body body
                         ? body.expression()::copiedColumns
@@ -205,7 +205,8 @@ public record SearchType(String name, String product, SearchEngine engine) imple
         }
     }
 
-    private static Optional<Function<SinkEvent, byte[]>> body(Transform transform) {
+    private static Optional<Function<SinkEvent, byte[]>> body(SinkConfig config) {
+Transform transform = GroupSettings.transformOf(config.group());
         if (!transform.hasBody()) {
             if (transform.isShaped() && transform.shape() != Format.ROW) {
                 throw new IllegalArgumentException(
@@ -215,7 +216,7 @@ public record SearchType(String name, String product, SearchEngine engine) imple
         }
         return Optional.of(event -> {
             try {
-                return transform.message(event.json(), MessageContext.NONE);
+                return transform.message(event.json(), new MessageContext("", 0, event.version(), config.namesIn(event)));
             } catch (TransformFailed failed) {
                 throw new InvalidEventException(String.valueOf(failed.getMessage()));
             }

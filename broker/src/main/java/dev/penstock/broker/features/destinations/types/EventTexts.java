@@ -13,11 +13,11 @@ public final class EventTexts {
     private EventTexts() {}
 
     /** The function throws {@link InvalidEventException} if the expression fails on an event. */
-    public static Function<SinkEvent, String> of(Setting<?> setting, String text) {
+    public static Function<SinkEvent, String> of(SinkConfig config, Setting<?> setting, String text) {
         ValueExpression expression = ValueExpression.compileText(text);
         return event -> {
             try {
-                return expression.text(event.json());
+                return expression.text(event.json(), config.namesIn(event));
             } catch (ExpressionFailed failed) {
                 throw new InvalidEventException(setting.name() + ": " + failed.getMessage());
             }

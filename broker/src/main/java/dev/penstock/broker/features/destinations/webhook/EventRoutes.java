@@ -1,4 +1,6 @@
 package dev.penstock.broker.features.destinations.webhook;
+import dev.penstock.broker.expressions.lineage.ColumnNames;
+import java.util.function.Function;
 
 import dev.penstock.broker.expressions.ExpressionFailed;
 import dev.penstock.broker.expressions.ValueExpression;
@@ -13,7 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The expressions by which each event chooses the path and headers of its request. Immutable and thread-safe. */
-record EventRoutes(Optional<ValueExpression> path, Map<String, ValueExpression> headers) {
+record EventRoutes(Optional<ValueExpression> path, Map<String, ValueExpression> headers, Function<SinkEvent, ColumnNames> names) {
 
     /**
      * What an event has chosen. Events with equal routes can share a request. It contains values of the row, so it is never
@@ -54,7 +56,7 @@ record EventRoutes(Optional<ValueExpression> path, Map<String, ValueExpression> 
                 config.find(EndpointSettings.PATH)
                         .filter(text -> !text.isEmpty())
                         .map(ValueExpression::compileText),
-                config.get(EndpointSettings.EVENT_HEADERS));
+                config.get(EndpointSettings.EVENT_HEADERS), config::namesIn);
     }
 
     /** A gap has no row, and must reach the endpoint all the same: if an expression fails, it goes to the plain URL. */
@@ -65,11 +67,11 @@ record EventRoutes(Optional<ValueExpression> path, Map<String, ValueExpression> 
         String setting = EndpointSettings.PATH.name();
         try {
             String chosen =
-                    path.map(expression -> expression.path(event.json())).orElse("");
+                    path.map(expression -> expression.path(event.json(), names.apply(event))).orElse("");
             Map<String, String> values = new TreeMap<>();
             for (Map.Entry<String, ValueExpression> header : headers.entrySet()) {
                 setting = EndpointSettings.EVENT_HEADERS.name() + "." + header.getKey();
-                values.put(header.getKey(), headerValue(header.getValue().text(event.json())));
+                values.put(header.getKey(), headerValue(header.getValue().text(event.json(), names.apply(event))));
             }
             return new Route(chosen, values, "");
         } catch (ExpressionFailed failed) {

@@ -47,7 +47,7 @@ final class InspectedLog {
         this.streamId = group.streamId();
         this.renderer = EventRenderer.forGroup(view, group);
         this.batches = batches;
-        this.orders = EventOrders.of(group.config());
+        this.orders = EventOrders.of(group);
         this.time = time;
     }
 

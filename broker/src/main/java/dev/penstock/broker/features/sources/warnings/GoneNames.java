@@ -19,8 +19,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Finds the tables and columns that a group names, and that a migration has taken away since the group was created. Unlike
- * filters and the rules of a transform, other expressions and {@code key_columns} go by names alone. Immutable.
+ * Finds the tables and columns that a group names, and that a migration has taken away since the group was created.  Immutable.
  */
 public final class GoneNames {
 
@@ -62,7 +61,7 @@ public final class GoneNames {
         return table.namesFrom(rules.start()).stream()
                 .filter(name -> lineage.named(name).stream()
                         .noneMatch(other -> !other.isDropped() && other.name().equals(name)))
-                .filter(name -> (config.keyColumns().containsKey(name.text())
+                .filter(name -> (!today.followsTables() && config.keyColumns().containsKey(name.text())
                                 && KeyColumns.of(config.keyColumns(), table.name())
                                         .isEmpty())
                         || (isAskedFor(name) && !isAskedFor(table.name())));
@@ -80,7 +79,7 @@ public final class GoneNames {
                                         .map(name -> today.columnIn(table.name(), name))
                                         .toList())
                                 .stream(),
-                        KeyColumns.of(config.keyColumns(), table.name()).stream())
+                        KeyColumns.of(config.keyColumns(), table.name()).map(names -> today.followsTables() ? names.stream().map(today.namesIn(table.name())::column).toList() : names).stream())
                 .flatMap(List::stream)
                 .filter(column -> hasGone(column, table, version -> version));
     }
@@ -88,7 +87,8 @@ public final class GoneNames {
     private Stream<String> ofTransformedEvents(TableLineage table) {
         return expressions.stream()
                 .flatMap(expression -> expression.columnsOf(table.name()).stream())
-                .filter(column -> hasGone(column, table, rules::shown));
+                .map(column -> rules.shown(table.last().version()).column(column).isPresent() ? column : today.namesIn(table.name()).column(column))
+.filter(column -> hasGone(column, table, rules::shown));
     }
 
     private boolean hasGone(String column, TableLineage table, UnaryOperator<TableVersion> asRead) {
