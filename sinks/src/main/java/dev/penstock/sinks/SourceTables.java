@@ -4,6 +4,8 @@ import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableOrigin;
+import dev.penstock.storage.model.TableVersion;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,6 +15,19 @@ import java.util.Set;
  * them before it accepts the event that is their cause. They throw an unchecked exception if the cluster does not respond.
  */
 public interface SourceTables {
+
+    /** Which rows a copy may have that its table lacks. */
+    enum Surplus {
+        NONE,
+        POSSIBLE,
+        /** The sink owns them, and asks that they be deleted. */
+        OBSOLETE,
+        /** The sink has kept them, so the copy may be their archive. */
+        KEPT
+    }
+
+    /** Says that the copy of a table may differ from it. The reason has no values of rows. */
+    record Stale(int tableId, String reason, Surplus surplus) {}
 
     /** Knows no table, and does nothing. */
     SourceTables NONE = new SourceTables() {
@@ -45,7 +60,7 @@ public interface SourceTables {
     /** Returns whether a backfill of the table for this sink may have been unfinished at the time of a migration. */
     boolean wasBackfilling(Migration migration);
 
-    /** Raises the alert {@code sink_stale} until an operator ends it. The reason names the table and the fix, and has no values. */
+    /** Raises the alert {@code sink_stale} for what no comparison of rows can find. The reason names the table and the fix, and has no values. */
     void reportStale(String reason);
 
     /**
@@ -55,9 +70,35 @@ public interface SourceTables {
      */
     default void verify(int tableId, boolean repair) {}
 
-    /** Returns the tables of which a backfill may still bring rows to this sink, at this offset or after it. */
+    /** Returns the tables whose copies may still get rows from a backfill or a reconciliation, at this offset or after it. */
     default Set<TableName> backfilling(long offset) {
         return Set.of();
+    }
+
+    /** Has the copies of tables reconciled with their sources. An implementation that cannot do that sends their rows again. */
+    default void invalidate(Collection<Stale> tables) {
+        for (Stale table : tables) {
+            if (table.surplus() == Surplus.KEPT) {
+                reportStale(table.reason());
+            } else {
+                backfill(table.tableId());
+            }
+            if (table.surplus() == Surplus.OBSOLETE) {
+                verify(table.tableId(), true);
+            }
+        }
+    }
+
+    default void invalidate(TableVersion table, String reason, Surplus surplus) {
+        invalidate(List.of(new Stale(table.tableId(), reason, surplus)));
+    }
+
+    /**
+     * Tells the position that the destination has stored in this generation, or 0. Unless the outcome is an acceptance, the destination has lost
+     * writes, and the sink returns that outcome without writing.
+     */
+    default Outcome resumesAt(long offset) {
+        return Outcome.ACCEPTED;
     }
 
     /** Returns false if the sink keeps the rows that the source deletes from this table, as an archive does. */
@@ -105,8 +146,9 @@ public interface SourceTables {
 
     /** Reports a truncate that the sink's settings keep it from applying. */
     default void reportKeptRows(SinkEvent truncate) {
-        reportStale(new TableName(truncate.schema(), truncate.table()).text()
+        String reason = new TableName(truncate.schema(), truncate.table()).text()
                 + " was truncated, and its rows stay in the copy; turn the sink's setting truncate on to follow later"
-                + " truncates, or leave that action out of its filter to keep such rows without an alert");
+                + " truncates, or leave that action out of its filter to keep such rows without an alert";
+        truncate.version().ifPresentOrElse(table -> invalidate(table, reason, Surplus.KEPT), () -> reportStale(reason));
     }
 }

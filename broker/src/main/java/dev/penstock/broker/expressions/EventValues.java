@@ -124,14 +124,19 @@ sealed interface EventValues {
     /** The native JSON of an event, which is parsed only if the expression reads it. */
     final class Delivered implements EventValues {
         private final JsonSlice json;
-private final ColumnNames names;
+        private final ColumnNames names;
         private @Nullable Map<String, JsonSlice> members;
         private @Nullable Map<String, JsonSlice> metadata;
 
-        Delivered(byte[] json, ColumnNames names) { this.json = JsonSlice.of(json); this.names = names; }
+        Delivered(byte[] json, ColumnNames names) {
+            this.json = JsonSlice.of(json);
+            this.names = names;
+        }
 
-@Override
-public ColumnNames names() { return names; }
+        @Override
+        public ColumnNames names() {
+            return names;
+        }
 
         @Override
         public JsonSlice fragment(Fragment fragment) {

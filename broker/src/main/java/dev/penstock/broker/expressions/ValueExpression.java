@@ -1,9 +1,9 @@
 package dev.penstock.broker.expressions;
-import dev.penstock.broker.expressions.lineage.ColumnNames;
 
 import dev.penstock.broker.base.text.DidYouMean;
 import dev.penstock.broker.expressions.Computed.Operand;
 import dev.penstock.broker.expressions.Parser.Part;
+import dev.penstock.broker.expressions.lineage.ColumnNames;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.TableName;
 import java.util.Collection;
@@ -61,9 +61,12 @@ public final class ValueExpression {
     }
 
     /** Returns one JSON value in UTF-8. */
-    public byte[] json(byte[] event) { return json(event, ColumnNames.AS_WRITTEN); }
+    public byte[] json(byte[] event) {
+        return json(event, ColumnNames.AS_WRITTEN);
+    }
 
-public byte[] json(byte[] event, ColumnNames names) { return evaluated(event, names, evaluation -> {
+    public byte[] json(byte[] event, ColumnNames names) {
+        return evaluated(event, names, evaluation -> {
             Value value = whole.on(evaluation);
             if (value instanceof Value.Failed failed) {
                 throw new ExpressionFailed(failed.reason());
@@ -77,15 +80,21 @@ public byte[] json(byte[] event, ColumnNames names) { return evaluated(event, na
     }
 
     /** Returns text as it is, and a number, a boolean or a time as its text. Any other value fails, null too. */
-    public String text(byte[] event) { return text(event, ColumnNames.AS_WRITTEN); }
+    public String text(byte[] event) {
+        return text(event, ColumnNames.AS_WRITTEN);
+    }
 
-public String text(byte[] event, ColumnNames names) { return evaluated(event, names, evaluation -> Output.textOf(whole, evaluation));
+    public String text(byte[] event, ColumnNames names) {
+        return evaluated(event, names, evaluation -> Output.textOf(whole, evaluation));
     }
 
     /** Returns a path for a URL, maybe with a query, in which the event's values are percent-encoded. */
-    public String path(byte[] event) { return path(event, ColumnNames.AS_WRITTEN); }
+    public String path(byte[] event) {
+        return path(event, ColumnNames.AS_WRITTEN);
+    }
 
-public String path(byte[] event, ColumnNames names) { return evaluated(event, names, evaluation -> UrlPath.of(whole, evaluation));
+    public String path(byte[] event, ColumnNames names) {
+        return evaluated(event, names, evaluation -> UrlPath.of(whole, evaluation));
     }
 
     private <T> T evaluated(byte[] event, ColumnNames names, Function<Evaluation, T> result) {

@@ -12,6 +12,7 @@ import dev.penstock.broker.engine.delivery.DeliveryPolicies;
 import dev.penstock.broker.engine.delivery.ReceiptHandles;
 import dev.penstock.broker.engine.events.EventReader;
 import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.features.destinations.CopyRecords;
 import dev.penstock.broker.features.destinations.SinkTypes;
 import dev.penstock.broker.features.documents.DocumentService;
 import dev.penstock.broker.features.groups.GroupLimits;
@@ -132,7 +133,8 @@ final class NodeServices {
                         ports,
                         new ReplicatedCommits(sources, readers),
                         batches,
-                        network.counters().responseMemory().turn()));
+                        network.counters().responseMemory().turn(),
+                        CopyRecords::awaited));
         backfills = new BackfillService(submitter, ports, ports, readers, SinkTypes::expressions);
 
         Optional<MasterKey> masterKey = NodeSettings.masterKey(config);

@@ -16,6 +16,7 @@ import dev.penstock.broker.engine.settings.SettingCodec;
 import dev.penstock.broker.features.backups.SnapshotExports;
 import dev.penstock.broker.features.backups.api.BackupRoutes;
 import dev.penstock.broker.features.console.ConsoleRoutes;
+import dev.penstock.broker.features.destinations.CopyRecords;
 import dev.penstock.broker.features.destinations.ServedSinks;
 import dev.penstock.broker.features.destinations.SinkTypes;
 import dev.penstock.broker.features.destinations.api.SinkApi;
@@ -312,7 +313,8 @@ public final class TestNode implements AutoCloseable {
                 stored,
                 commits,
                 new BatchCache(1 << 20),
-                counters.responseMemory().turn());
+                counters.responseMemory().turn(),
+                CopyRecords::awaited);
         routes.add(new WaitApi(waits, service.delivery().holds()).route());
         SourceService sources = sourceService(masterKey);
         DocumentService documents = new DocumentService(

@@ -23,7 +23,8 @@ public record CatalogView(
         long micros,
         int databaseOid,
         Map<Integer, TableShape> tables,
-        Map<TypeUse, ColumnType> types, Map<Integer, Long> composites) {
+        Map<TypeUse, ColumnType> types,
+        Map<Integer, Long> composites) {
 
     /** A type with a modifier. */
     public record TypeUse(int oid, int modifier) {

@@ -1,5 +1,4 @@
 package dev.penstock.replicator.versions;
-import java.util.function.BooleanSupplier;
 
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.TableShape;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,7 +32,7 @@ final class KnownTables {
     }
 
     private final String systemId;
-private final BooleanSupplier storesTerms;
+    private final BooleanSupplier storesTerms;
     private final Map<Integer, TableVersion> current = new TreeMap<>();
 
     /** The newest preview of each table. */
@@ -51,7 +51,7 @@ private final BooleanSupplier storesTerms;
     private int lastNumber;
 
     KnownTables(String systemId, StreamTables stored, BooleanSupplier storesTerms) {
-this.storesTerms = storesTerms;
+        this.storesTerms = storesTerms;
         this.systemId = systemId;
         stored.all().forEach(one -> add(one.version()));
     }
@@ -122,7 +122,10 @@ this.storesTerms = storesTerms;
         List<Integer> replaces =
                 new ArrayList<>(last.map(TableVersion::replaces).orElse(List.of()));
         namesake.map(TableVersion::tableId).filter(other -> other != tableId).ifPresent(replaces::add);
-        return new Migration(last, new NextVersion(seen, last, lastNumber + 1, catalog, storesTerms.getAsBoolean()).make(tableId, replaces));
+        return new Migration(
+                last,
+                new NextVersion(seen, last, lastNumber + 1, catalog, storesTerms.getAsBoolean())
+                        .make(tableId, replaces));
     }
 
     /** Returns a preview of the table if the catalog has names for it that no version has yet. */
@@ -146,11 +149,12 @@ this.storesTerms = storesTerms;
     }
 
     /** Returns whether a table that is not published needs a version that says so. */
-boolean hasLeft(TableShape table, CatalogView view) {
- return storesTerms.getAsBoolean() && at(view, table.oid()).filter(TableVersion::isPublished).isPresent();
-}
+    boolean hasLeft(TableShape table, CatalogView view) {
+        return storesTerms.getAsBoolean()
+                && at(view, table.oid()).filter(TableVersion::isPublished).isPresent();
+    }
 
-void described(int oid, CatalogView view) {
+    void described(int oid, CatalogView view) {
         describedAt.put(oid, view.snapshot().xmax());
     }
 

@@ -32,7 +32,7 @@ final class NextVersion {
     private final Optional<TableVersion> comparable;
 
     private final TableOrigin lastOrigin;
-private final TableOrigin.Terms terms;
+    private final TableOrigin.Terms terms;
 
     NextVersion(Sighting seen, Optional<TableVersion> last, int number, long catalog, boolean storesTerms) {
         this.seen = seen;
@@ -41,15 +41,19 @@ private final TableOrigin.Terms terms;
         this.catalog = catalog;
         this.comparable = last.filter(version -> version.origin().catalog() == catalog);
         this.lastOrigin = comparable.map(TableVersion::origin).orElse(TableOrigin.NONE);
-this.terms = storesTerms ? seen.terms(lastOrigin.terms()) : TableOrigin.Terms.UNKNOWN;
+        this.terms = storesTerms ? seen.terms(lastOrigin.terms()) : TableOrigin.Terms.UNKNOWN;
     }
 
     static TableVersion dropped(TableVersion last, int number, Lsn lsn, long micros) {
-        return copy(last, number, TableVersion.State.DROPPED, moved(last.origin(), lsn, micros, last.origin().terms()));
-}
+        return copy(
+                last,
+                number,
+                TableVersion.State.DROPPED,
+                moved(last.origin(), lsn, micros, last.origin().terms()));
+    }
 
-private static TableOrigin moved(TableOrigin was, Lsn lsn, long micros, TableOrigin.Terms terms) {
-return new TableOrigin(
+    private static TableOrigin moved(TableOrigin was, Lsn lsn, long micros, TableOrigin.Terms terms) {
+        return new TableOrigin(
                 lsn,
                 micros,
                 0,
@@ -61,7 +65,8 @@ return new TableOrigin(
                 was.idBase(),
                 was.files(),
                 was.alterations(),
-                was.partitions(), terms);
+                was.partitions(),
+                terms);
     }
 
     static TableVersion copy(TableVersion of, int number, TableVersion.State state, TableOrigin origin) {
@@ -81,11 +86,21 @@ return new TableOrigin(
     }
 
     TableVersion make(int tableId, List<Integer> replaces) {
-if (terms.membership() < 0 && seen.xid() == 0 && last.isPresent()) {
- // The catalog has columns that a list of the publication has kept from readers.
- return copy(last.get(), number, TableVersion.State.LIVE, moved(lastOrigin, seen.lsn(), seen.micros(),
-   new TableOrigin.Terms(terms.membership(), lastOrigin.terms().composites(), lastOrigin.terms().wholes())));
-}
+        if (terms.membership() < 0 && seen.xid() == 0 && last.isPresent()) {
+            // The catalog has columns that a list of the publication has kept from readers.
+            return copy(
+                    last.get(),
+                    number,
+                    TableVersion.State.LIVE,
+                    moved(
+                            lastOrigin,
+                            seen.lsn(),
+                            seen.micros(),
+                            new TableOrigin.Terms(
+                                    terms.membership(),
+                                    lastOrigin.terms().composites(),
+                                    lastOrigin.terms().wholes())));
+        }
         Relation relation = seen.relation();
         List<TableColumn> before = last.map(TableVersion::columns).orElse(List.of());
         long idBase =
@@ -97,7 +112,8 @@ if (terms.membership() < 0 && seen.xid() == 0 && last.isPresent()) {
         List<TableColumn> columns = columns(identities);
         Optional<TableShape> settled = seen.shape().filter(shape -> isSettled(shape, columns));
         boolean rewritten = settled.filter(this::isRewritten).isPresent()
-                || columns.stream().anyMatch(this::hasLostLabel) || hasAlteredComposite();
+                || columns.stream().anyMatch(this::hasLostLabel)
+                || hasAlteredComposite();
         return new TableVersion(
                 number,
                 tableId,
@@ -224,10 +240,13 @@ if (terms.membership() < 0 && seen.xid() == 0 && last.isPresent()) {
     }
 
     private boolean hasAlteredComposite() {
- return lastOrigin.terms().composites().entrySet().stream().anyMatch(was -> !terms.composites().getOrDefault(was.getKey(), was.getValue()).equals(was.getValue()));
-}
+        return lastOrigin.terms().composites().entrySet().stream()
+                .anyMatch(was -> !terms.composites()
+                        .getOrDefault(was.getKey(), was.getValue())
+                        .equals(was.getValue()));
+    }
 
-/** Renaming a label changes the rows that have it. */
+    /** Renaming a label changes the rows that have it. */
     private boolean hasLostLabel(TableColumn now) {
         return now.type().kind() == ColumnType.Kind.ENUM
                 && comparable
@@ -260,7 +279,8 @@ if (terms.membership() < 0 && seen.xid() == 0 && last.isPresent()) {
                 idBase,
                 settled.map(TableShape::files).orElse(lastOrigin.files()),
                 settled.map(shape -> shape.alterations(lastAttribute)).orElse(lastOrigin.alterations()),
-                partitions(settled), terms);
+                partitions(settled),
+                terms);
     }
 
     private Partitions partitions(Optional<TableShape> settled) {

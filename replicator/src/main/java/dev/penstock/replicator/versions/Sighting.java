@@ -1,7 +1,4 @@
 package dev.penstock.replicator.versions;
-import dev.penstock.storage.model.TableOrigin;
-import java.util.HashMap;
-import java.util.Map;
 
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.TableShape;
@@ -9,7 +6,10 @@ import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.render.TableRenderer;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableOrigin;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -43,21 +43,26 @@ record Sighting(Relation relation, List<String> key, CatalogView catalog, Lsn ls
     }
 
     /** A change proves that its table was published, whatever the catalog says by now. */
-TableOrigin.Terms terms(TableOrigin.Terms last) {
- TableShape table = catalog.table(relation.oid()).orElse(null);
- if (table == null) { return last; }
- long membership = table.membership().terms();
- if (xid != 0) {
-  membership = last.membership() > 0 ? last.membership() : Math.max(1, membership);
- } else if (!table.published()) {
-  membership = membership == 0 ? TableOrigin.Terms.UNPUBLISHED : TableOrigin.Terms.UNDER_OTHER_NAME;
- }
- Map<Integer, Long> composites = new HashMap<>(catalog.composites());
- composites.keySet().removeIf(type -> relation.columns().stream().noneMatch(column -> column.type() == type));
- return new TableOrigin.Terms(membership, composites, table.isPartition() && key.isEmpty() ? table.ancestors().size() : table.keyedAncestors());
-}
+    TableOrigin.Terms terms(TableOrigin.Terms last) {
+        TableShape table = catalog.table(relation.oid()).orElse(null);
+        if (table == null) {
+            return last;
+        }
+        long membership = table.membership().terms();
+        if (xid != 0) {
+            membership = last.membership() > 0 ? last.membership() : Math.max(1, membership);
+        } else if (!table.published()) {
+            membership = membership == 0 ? TableOrigin.Terms.UNPUBLISHED : TableOrigin.Terms.UNDER_OTHER_NAME;
+        }
+        Map<Integer, Long> composites = new HashMap<>(catalog.composites());
+        composites.keySet().removeIf(type -> relation.columns().stream().noneMatch(column -> column.type() == type));
+        return new TableOrigin.Terms(
+                membership,
+                composites,
+                table.isPartition() && key.isEmpty() ? table.ancestors().size() : table.keyedAncestors());
+    }
 
-boolean isAlteredLater(TableShape.Attribute attribute) {
+    boolean isAlteredLater(TableShape.Attribute attribute) {
         return xid != 0 && catalog.snapshot().beganAfter(attribute.alteredBy(), xid);
     }
 

@@ -1,5 +1,4 @@
 package dev.penstock.replicator.versions;
-import dev.penstock.storage.model.TableOrigin;
 
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.DocumentPlan;
@@ -14,6 +13,7 @@ import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableOrigin;
 import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -58,7 +58,8 @@ public final class TableVersions {
         this.log = log;
         this.session = session;
         this.batches = batches;
-        this.known = new KnownTables(systemId, log.tables(), () -> log.featureLevel() >= TableOrigin.Terms.FEATURE_LEVEL);
+        this.known =
+                new KnownTables(systemId, log.tables(), () -> log.featureLevel() >= TableOrigin.Terms.FEATURE_LEVEL);
     }
 
     public boolean areStored() {
@@ -254,7 +255,8 @@ public final class TableVersions {
 
     private List<TableShape> tablesOf(CatalogView view) {
         return view.tables().values().stream()
-                .filter(table -> (table.published() || known.hasLeft(table, view)) && !known.isAheadOf(view, table.oid()))
+                .filter(table ->
+                        (table.published() || known.hasLeft(table, view)) && !known.isAheadOf(view, table.oid()))
                 .toList();
     }
 

@@ -146,11 +146,12 @@ class MessageEmitterTest {
 
     private final List<CompletableFuture<Emitted>> occupying = new ArrayList<>();
 
-private void occupyConnections() throws InterruptedException {
+    private void occupyConnections() throws InterruptedException {
         server.gate = new CountDownLatch(1);
         for (int i = 0; i < MessageEmitter.CONNECTIONS; i++) {
             occupying.add(emit());
-assertThat(occupying.get(i)).isNotDone(); assertThat(server.entered.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
+            assertThat(occupying.get(i)).isNotDone();
+            assertThat(server.entered.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
         }
     }
 
@@ -185,7 +186,7 @@ assertThat(occupying.get(i)).isNotDone(); assertThat(server.entered.tryAcquire(2
                 .hasSizeLessThan(10)
                 .allSatisfy(messages -> assertThat(messages).hasSizeLessThanOrEqualTo(Emitted.MAX_MESSAGES));
         occupying.forEach(CompletableFuture::join);
-assertThat(server.transactions.stream().mapToInt(List::size).sum()).isEqualTo(700 + MessageEmitter.CONNECTIONS);
+        assertThat(server.transactions.stream().mapToInt(List::size).sum()).isEqualTo(700 + MessageEmitter.CONNECTIONS);
     }
 
     @Test

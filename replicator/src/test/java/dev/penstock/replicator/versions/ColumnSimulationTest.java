@@ -193,7 +193,8 @@ class ColumnSimulationTest {
                 false,
                 false,
                 false,
-                0, new TableShape.Membership(1, true, false, false, List.of()),
+                0,
+                new TableShape.Membership(1, true, false, false, List.of()),
                 List.of(),
                 Relation.Identity.NOTHING,
                 List.of(),
@@ -206,6 +207,12 @@ class ColumnSimulationTest {
 
     private static CatalogView view(TableShape shape, int lastXid, int database) {
         return new CatalogView(
-                new Snapshot(lastXid + 1, lastXid + 1, Set.of()), Lsn.ZERO, 0, database, Map.of(OID, shape), Map.of(), Map.of());
+                new Snapshot(lastXid + 1, lastXid + 1, Set.of()),
+                Lsn.ZERO,
+                0,
+                database,
+                Map.of(OID, shape),
+                Map.of(),
+                Map.of());
     }
 }

@@ -1,5 +1,6 @@
 package dev.penstock.storage.codec;
 
+import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -47,5 +48,10 @@ public final class Digests {
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java platform has " + algorithm, e);
         }
+    }
+
+    /** Returns 64 bits that tell values apart. They are stored, so the function never changes. */
+    public static long fingerprint(byte[] bytes) {
+        return ByteBuffer.wrap(md5().digest(bytes)).getLong();
     }
 }

@@ -1,6 +1,4 @@
 package dev.penstock.storage.codec;
-import java.util.TreeMap;
-import java.util.Map;
 
 import dev.penstock.storage.model.ColumnType;
 import dev.penstock.storage.model.Lsn;
@@ -9,6 +7,8 @@ import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableOrigin;
 import dev.penstock.storage.model.TableVersion;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Codec of a table's version, in commands and rows. */
@@ -21,11 +21,11 @@ public final class TableVersionCodec {
     private static final int JOINED = 2;
 
     /** The flags of an origin. */
-private static final int LACKS_COLUMNS = 1;
+    private static final int LACKS_COLUMNS = 1;
 
-private static final int HAS_TERMS = 2;
+    private static final int HAS_TERMS = 2;
 
-private TableVersionCodec() {}
+    private TableVersionCodec() {}
 
     public static ByteWriter write(ByteWriter out, TableVersion version) {
         out.varint(version.number())
@@ -107,42 +107,61 @@ private TableVersionCodec() {}
     }
 
     private static void writeOrigin(ByteWriter out, TableOrigin origin) {
-TableOrigin.Terms terms = origin.terms();
-boolean hasTerms = !terms.equals(TableOrigin.Terms.UNKNOWN);
+        TableOrigin.Terms terms = origin.terms();
+        boolean hasTerms = !terms.equals(TableOrigin.Terms.UNKNOWN);
         out.i64(origin.lsn().value())
                 .i64(origin.micros())
                 .i32(origin.xid())
                 .i64(origin.catalog())
                 .i32(origin.oid());
         writeList(out, origin.attributes(), numbers -> writeList(out, numbers, number -> out.varint(number)));
-        out.varint(origin.lastAttribute()).u8((origin.mayLackColumns() ? LACKS_COLUMNS : 0) | (hasTerms ? HAS_TERMS : 0)).varint(origin.idBase());
+        out.varint(origin.lastAttribute())
+                .u8((origin.mayLackColumns() ? LACKS_COLUMNS : 0) | (hasTerms ? HAS_TERMS : 0))
+                .varint(origin.idBase());
         out.i64(origin.files()).i64(origin.alterations());
         writeList(out, origin.partitions().oids(), out::i32);
         out.varint(origin.partitions().attachments()).varint(origin.partitions().removals());
-if (hasTerms) {
- out.zigzag(terms.membership()).varint(terms.composites().size());
- terms.composites().forEach((type, digest) -> out.i32(type).i64(digest));
- out.varint(terms.wholes());
-}
+        if (hasTerms) {
+            out.zigzag(terms.membership()).varint(terms.composites().size());
+            terms.composites().forEach((type, digest) -> out.i32(type).i64(digest));
+            out.varint(terms.wholes());
+        }
     }
 
     private static TableOrigin readOrigin(ByteReader in) {
-Lsn lsn = new Lsn(in.i64()); long micros = in.i64(); int xid = in.i32(); long catalog = in.i64(); int oid = in.i32();
-List<List<Integer>> attributes = in.list("attributes", 1, () -> in.list("attribute numbers", 1, () -> readNumber(in)));
-int lastAttribute = readNumber(in);
-int flags = in.bounded("the flags of an origin", LACKS_COLUMNS | HAS_TERMS);
-return new TableOrigin(lsn, micros, xid, catalog, oid, attributes, lastAttribute, (flags & LACKS_COLUMNS) != 0,
+        Lsn lsn = new Lsn(in.i64());
+        long micros = in.i64();
+        int xid = in.i32();
+        long catalog = in.i64();
+        int oid = in.i32();
+        List<List<Integer>> attributes =
+                in.list("attributes", 1, () -> in.list("attribute numbers", 1, () -> readNumber(in)));
+        int lastAttribute = readNumber(in);
+        int flags = in.bounded("the flags of an origin", LACKS_COLUMNS | HAS_TERMS);
+        return new TableOrigin(
+                lsn,
+                micros,
+                xid,
+                catalog,
+                oid,
+                attributes,
+                lastAttribute,
+                (flags & LACKS_COLUMNS) != 0,
                 in.varint(),
                 in.i64(),
                 in.i64(),
-                new TableOrigin.Partitions(in.list("partitions", 4, in::i32), readNumber(in), readNumber(in)), (flags & HAS_TERMS) == 0 ? TableOrigin.Terms.UNKNOWN : readTerms(in)); }
+                new TableOrigin.Partitions(in.list("partitions", 4, in::i32), readNumber(in), readNumber(in)),
+                (flags & HAS_TERMS) == 0 ? TableOrigin.Terms.UNKNOWN : readTerms(in));
+    }
 
-private static TableOrigin.Terms readTerms(ByteReader in) {
- long membership = in.zigzag();
- Map<Integer, Long> composites = new TreeMap<>();
- for (int left = in.count("composite types", 12); left > 0; left--) { composites.put(in.i32(), in.i64()); }
- return new TableOrigin.Terms(membership, composites, readNumber(in));
-}
+    private static TableOrigin.Terms readTerms(ByteReader in) {
+        long membership = in.zigzag();
+        Map<Integer, Long> composites = new TreeMap<>();
+        for (int left = in.count("composite types", 12); left > 0; left--) {
+            composites.put(in.i32(), in.i64());
+        }
+        return new TableOrigin.Terms(membership, composites, readNumber(in));
+    }
 
     private static void writeName(ByteWriter out, TableName name) {
         out.text(name.schema()).text(name.table());

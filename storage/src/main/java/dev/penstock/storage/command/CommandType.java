@@ -340,6 +340,7 @@ public enum CommandType {
             (out, c) ->
                     out.zigzag(c.streamId()).text(c.table()).text(c.column()).zigzag(c.bytes()),
             in -> new Command.RecordOmission(in.integer(), in.text(), in.text(), in.zigzag())),
+    RECORD_SINK(87, 7, GroupCommand.RecordSink.class, GroupCodec::writeRecord, GroupCodec::readRecord),
     APPEND_VERSIONS(81, 6, VersionCommand.AppendVersions.class, VersionCodec::writeAppend, VersionCodec::readAppend),
     TRIM_VERSIONS(82, 6, VersionCommand.TrimVersions.class, VersionCodec::writeTrim, VersionCodec::readTrim),
     PUT_DOCUMENTS(

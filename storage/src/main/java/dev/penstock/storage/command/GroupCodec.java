@@ -6,6 +6,7 @@ import dev.penstock.storage.codec.ModelCodec;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupParts;
+import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.model.WebhookPart;
 import java.util.Optional;
@@ -121,5 +122,14 @@ final class GroupCodec {
                 in.zigzag(),
                 ModelCodec.readWebhook(in),
                 in.flag("presence of a transport") ? Optional.of(ModelCodec.readTransport(in)) : Optional.empty()));
+    }
+
+    static void writeRecord(ByteWriter out, GroupCommand.RecordSink c) {
+        out.zigzag(c.groupId()).u8(c.kind().code()).zigzag(c.revision()).raw(c.value());
+    }
+
+    static GroupCommand.RecordSink readRecord(ByteReader in) {
+        return new GroupCommand.RecordSink(
+                in.integer(), in.coded("kind of a record", SinkRecord.Kind.values()), in.zigzag(), in.rest());
     }
 }

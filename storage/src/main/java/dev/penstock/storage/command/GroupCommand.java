@@ -3,6 +3,7 @@ package dev.penstock.storage.command;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupParts;
+import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.Webhook;
 import dev.penstock.storage.model.WebhookPart;
@@ -48,6 +49,9 @@ public sealed interface GroupCommand extends Command {
 
     /** Deletes a group with its dead letters. Repeated: refused as an unknown group, which means done. */
     record DeleteGroup(int groupId, long generation) implements GroupCommand {}
+
+    /** Replaces a record of a sink that still has this revision. Repeated: refused. */
+    record RecordSink(int groupId, SinkRecord.Kind kind, long revision, byte[] value) implements GroupCommand {}
 
     /**
      * Seeks the group, which begins a new generation: old receipts and old rows are void.

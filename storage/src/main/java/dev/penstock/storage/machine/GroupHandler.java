@@ -9,6 +9,7 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupName;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.QueueConfig;
+import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.SqsAttributes;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
@@ -19,6 +20,7 @@ import dev.penstock.storage.table.GroupTable;
 import dev.penstock.storage.table.MetaTable;
 import dev.penstock.storage.table.MoveTable;
 import dev.penstock.storage.table.SettingsTable;
+import dev.penstock.storage.table.SinkRecordTable;
 import dev.penstock.storage.table.SweepTable;
 import dev.penstock.storage.table.TagTable;
 import dev.penstock.storage.table.WebhookTable;
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Creates, deletes and seeks groups. A seek or delete only changes numbers; sweeps remove the rows of the ended
- * generation. A seek keeps the dead letters, sweeps remove those of a deleted group. Touches at most nine rows.
+ * generation. A seek keeps the dead letters, sweeps remove those of a deleted group. Touches at most twelve rows.
  */
 final class GroupHandler {
 
@@ -141,8 +143,25 @@ final class GroupHandler {
         passed.keepTransform(entry, group);
         MoveTable.delete(entry.tx, group.id);
         WebhookTable.delete(entry.tx, group.id);
+        SinkRecordTable.delete(entry.tx, group.id);
         state.remove(entry.tx, group);
         entry.freedGroups.add(group.id);
+        return new Reply.Done();
+    }
+
+    Reply record(ApplyContext entry, GroupCommand.RecordSink c) {
+        if (state.group(c.groupId()) == null) {
+            return Refusal.unknownGroup(c.groupId());
+        }
+        if (c.value().length > SinkRecord.MAX_BYTES) {
+            return Refusal.malformed("expected a record of at most " + SinkRecord.MAX_BYTES + " bytes");
+        }
+        long revision = SinkRecordTable.get(entry.tx, c.groupId(), c.kind()).revision();
+        if (revision != c.revision()) {
+            return new Rejected(
+                    Rejection.STALE_PLAN, "expected revision " + revision + " of the record, but got " + c.revision());
+        }
+        SinkRecordTable.put(entry.tx, c.groupId(), c.kind(), new SinkRecord(revision + 1, c.value()));
         return new Reply.Done();
     }
 

@@ -245,6 +245,7 @@ public final class Machine {
                 yield groups.create(entry, queue.create(), new TreeMap<>(), queue.attributes());
             }
 
+            case RECORD_SINK -> groups.record(entry, (GroupCommand.RecordSink) command);
             case DELETE_GROUP -> groups.delete(entry, (GroupCommand.DeleteGroup) command);
             case SEEK_GROUP -> groups.seek(entry, (GroupCommand.SeekGroup) command);
             case UPDATE_GROUP -> updates.update(entry, (GroupCommand.UpdateGroup) command);

@@ -10,7 +10,6 @@ import dev.penstock.storage.model.BatchTimes;
 import dev.penstock.storage.model.BlockedKey;
 import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.DeadLetter;
-import dev.penstock.storage.model.DiskShare;
 import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupPast;
@@ -22,6 +21,7 @@ import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.ReceiveAttempt;
 import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.SendOptions;
+import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.SkippedEntry;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.StoredBatch;
@@ -37,7 +37,6 @@ import dev.penstock.storage.table.BackfillTable;
 import dev.penstock.storage.table.BatchMetadata;
 import dev.penstock.storage.table.BlockedKeyTable;
 import dev.penstock.storage.table.DeadLetterTable;
-import dev.penstock.storage.table.DiskShareTable;
 import dev.penstock.storage.table.DocumentTable;
 import dev.penstock.storage.table.ErrorTable;
 import dev.penstock.storage.table.ExhaustedTable;
@@ -56,6 +55,7 @@ import dev.penstock.storage.table.PublishedTable;
 import dev.penstock.storage.table.ReadyTable;
 import dev.penstock.storage.table.RecentTable;
 import dev.penstock.storage.table.SettingsTable;
+import dev.penstock.storage.table.SinkRecordTable;
 import dev.penstock.storage.table.SkippedEntryTable;
 import dev.penstock.storage.table.SourceTable;
 import dev.penstock.storage.table.StreamTable;
@@ -256,6 +256,10 @@ public final class MachineView implements AutoCloseable {
         return LargeValueTable.get(view, streamId);
     }
 
+    public SinkRecord record(GroupState sink, SinkRecord.Kind kind) {
+        return SinkRecordTable.get(view, sink.id(), kind);
+    }
+
     /** Backfills of the stream by id, finished ones included. */
     public List<BackfillState> backfills(int streamId) {
         return BackfillTable.all(view, streamId);
@@ -446,21 +450,6 @@ public final class MachineView implements AutoCloseable {
     /** Size of the batches of all streams, dead letters included. */
     public long streamBytes() {
         return allStreams().stream().mapToLong(StreamState::bytes).sum();
-    }
-
-    /** The stream's {@link DiskShare} in percent. */
-    public int diskShare(int streamId) {
-        return DiskShareTable.get(view, streamId);
-    }
-
-    /** The disk share that new streams get; empty if none was ever recorded. */
-    public OptionalInt defaultDiskShare() {
-        return DiskShareTable.ofNewStreams(view);
-    }
-
-    /** True if the stream has neither a limit nor a disk share. */
-    public boolean keepsEverything(StreamState stream) {
-        return stream.retention().isUnlimited() && diskShare(stream.id()) == DiskShare.NONE;
     }
 
     /**

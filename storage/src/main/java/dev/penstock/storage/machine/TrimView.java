@@ -2,13 +2,16 @@ package dev.penstock.storage.machine;
 
 import dev.penstock.storage.kv.KeyReader;
 import dev.penstock.storage.model.BatchExtent;
+import dev.penstock.storage.model.DiskShare;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.table.BatchMetadata;
+import dev.penstock.storage.table.DiskShareTable;
 import dev.penstock.storage.table.DocumentTable;
 import dev.penstock.storage.table.ExhaustedTable;
 import dev.penstock.storage.table.GroupTable;
 import dev.penstock.storage.table.StreamTable;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /** The part of a {@link MachineView} that says what retention may delete. It is valid as long as that view is open. */
@@ -57,5 +60,20 @@ public final class TrimView {
                 .flatMap(stream -> BatchMetadata.floor(view, streamId, stream.earliest())
                         .map(oldest -> oldest.stampMillis() + stream.retention().ageMillis()))
                 .orElse(Long.MAX_VALUE);
+    }
+
+    /** The stream's share of the disk in percent. */
+    public int diskShare(int streamId) {
+        return DiskShareTable.get(view, streamId);
+    }
+
+    /** The disk share that new streams get; empty if none was ever recorded. */
+    public OptionalInt defaultDiskShare() {
+        return DiskShareTable.ofNewStreams(view);
+    }
+
+    /** True if the stream has neither a limit nor a disk share. */
+    public boolean keepsEverything(StreamState stream) {
+        return stream.retention().isUnlimited() && diskShare(stream.id()) == DiskShare.NONE;
     }
 }

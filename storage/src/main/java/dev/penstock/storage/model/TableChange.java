@@ -19,10 +19,10 @@ public record TableChange(Kind kind, String column, String from, String to) {
         /** The table has taken the name of another one, which is in {@code to}. */
         TABLE_REPLACED,
         TABLE_DROPPED,
-/** It is back in the publication, or has another row filter there. */
-TABLE_PUBLISHED,
-TABLE_UNPUBLISHED,
-/** Values may have changed without events. */
+        /** It is back in the publication, or has another row filter there. */
+        TABLE_PUBLISHED,
+        TABLE_UNPUBLISHED,
+        /** Values may have changed without events. */
         TABLE_REWRITTEN,
         /** Rows may have come without events. */
         PARTITION_ATTACHED,
@@ -68,7 +68,7 @@ TABLE_UNPUBLISHED,
             changes.add(new TableChange(Kind.TABLE_DROPPED, "", "", ""));
         }
         compareMembership(changes, before.origin(), after.origin());
-compare(changes, Kind.ANCESTORS_CHANGED, "", ancestors(before), ancestors(after));
+        compare(changes, Kind.ANCESTORS_CHANGED, "", ancestors(before), ancestors(after));
         for (TableColumn column : before.columns()) {
             if (after.column(column.id()).isEmpty()) {
                 changes.add(new TableChange(
@@ -85,15 +85,15 @@ compare(changes, Kind.ANCESTORS_CHANGED, "", ancestors(before), ancestors(after)
     }
 
     /** A dump and restore gives the same entries of a publication other oids. */
-private static void compareMembership(List<TableChange> changes, TableOrigin before, TableOrigin after) {
- long was = before.terms().membership();
- long now = after.terms().membership();
- if (was != 0 && now != was && before.catalog() == after.catalog()) {
-  changes.add(new TableChange(now < 0 ? Kind.TABLE_UNPUBLISHED : Kind.TABLE_PUBLISHED, "", "", ""));
- }
-}
+    private static void compareMembership(List<TableChange> changes, TableOrigin before, TableOrigin after) {
+        long was = before.terms().membership();
+        long now = after.terms().membership();
+        if (was != 0 && now != was && before.catalog() == after.catalog()) {
+            changes.add(new TableChange(now < 0 ? Kind.TABLE_UNPUBLISHED : Kind.TABLE_PUBLISHED, "", "", ""));
+        }
+    }
 
-private static void comparePartitions(
+    private static void comparePartitions(
             List<TableChange> changes, TableOrigin.Partitions before, TableOrigin.Partitions after) {
         if (before.attachments() != after.attachments()) {
             changes.add(new TableChange(Kind.PARTITION_ATTACHED, "", "", ""));

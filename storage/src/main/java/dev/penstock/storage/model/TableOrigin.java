@@ -1,9 +1,9 @@
 package dev.penstock.storage.model;
+
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-
-import java.util.List;
 
 /**
  * Where a version of a table stands in Postgres. The replicator needs it to make the next version. Others use only the LSN, the time and
@@ -31,7 +31,9 @@ public record TableOrigin(
         boolean mayLackColumns,
         long idBase,
         long files,
-        long alterations, Partitions partitions, Terms terms) {
+        long alterations,
+        Partitions partitions,
+        Terms terms) {
 
     public static final TableOrigin NONE =
             new TableOrigin(Lsn.ZERO, 0, 0, 0, 0, List.of(), 0, false, 0, 0, 0, Partitions.NONE, Terms.UNKNOWN);
@@ -53,24 +55,26 @@ public record TableOrigin(
     }
 
     /**
- * What decides a table's rows beside its columns and files.
- *
- * @param membership a positive digest of its entries in the publication, or one of the constants
- * @param composites for the oid of each type that contains a composite type, a digest of the attributes
- * @param wholes how many of its ancestors are partitioned tables in which its rows keep their identity
- */
-public record Terms(long membership, Map<Integer, Long> composites, int wholes) {
- public static final int FEATURE_LEVEL = 7;
- public static final Terms UNKNOWN = new Terms(0, Map.of(), 0);
- public static final long UNPUBLISHED = -1;
+     * What decides a table's rows beside its columns and files.
+     *
+     * @param membership a positive digest of its entries in the publication, or one of the constants
+     * @param composites for the oid of each type that contains a composite type, a digest of the attributes
+     * @param wholes how many of its ancestors are partitioned tables in which its rows keep their identity
+     */
+    public record Terms(long membership, Map<Integer, Long> composites, int wholes) {
+        public static final int FEATURE_LEVEL = 7;
+        public static final Terms UNKNOWN = new Terms(0, Map.of(), 0);
+        public static final long UNPUBLISHED = -1;
 
- /** Its changes are sent under the name of its root, or under those of its partitions. */
- public static final long UNDER_OTHER_NAME = -2;
+        /** Its changes are sent under the name of its root, or under those of its partitions. */
+        public static final long UNDER_OTHER_NAME = -2;
 
- public Terms { composites = Collections.unmodifiableMap(new TreeMap<>(composites)); }
-}
+        public Terms {
+            composites = Collections.unmodifiableMap(new TreeMap<>(composites));
+        }
+    }
 
-/** Stands in place of the catalog for a table of documents. */
+    /** Stands in place of the catalog for a table of documents. */
     static final long DERIVED = -1;
 
     public TableOrigin {
@@ -79,6 +83,7 @@ public record Terms(long membership, Map<Integer, Long> composites, int wholes) 
 
     /** @param root oid of the table that gives the documents their keys and the ids of their columns */
     public static TableOrigin derived(Lsn lsn, long micros, long root) {
-        return new TableOrigin(lsn, micros, 0, DERIVED, 0, List.of(), 0, false, root, 0, 0, Partitions.NONE, Terms.UNKNOWN);
+        return new TableOrigin(
+                lsn, micros, 0, DERIVED, 0, List.of(), 0, false, root, 0, 0, Partitions.NONE, Terms.UNKNOWN);
     }
 }

@@ -141,16 +141,35 @@ public record TableVersion(
     }
 
     /** Returns false for a table that is dropped, or of which the publication sends nothing under its own name. */
-public boolean isPublished() { return !isDropped() && origin.terms().membership() >= 0; }
+    public boolean isPublished() {
+        return !isDropped() && origin.terms().membership() >= 0;
+    }
 
-/** Returns the partitioned tables that can hold its rows under the same key, the nearest first. */
-public List<TableName> wholes() { return ancestors.stream().limit(origin.terms().wholes()).map(Ancestor::name).toList(); }
+    /** Returns the partitioned tables that can hold its rows under the same key, the nearest first. */
+    public List<TableName> wholes() {
+        return ancestors.stream()
+                .limit(origin.terms().wholes())
+                .map(Ancestor::name)
+                .toList();
+    }
 
-public TableVersion named(TableName other) {
- return new TableVersion(number, tableId, state, other, ancestors, columns, key, replicaIdentity, identityColumns, rewrites, replaces, origin);
-}
+    public TableVersion named(TableName other) {
+        return new TableVersion(
+                number,
+                tableId,
+                state,
+                other,
+                ancestors,
+                columns,
+                key,
+                replicaIdentity,
+                identityColumns,
+                rewrites,
+                replaces,
+                origin);
+    }
 
-public boolean isDropped() {
+    public boolean isDropped() {
         return state == State.DROPPED;
     }
 

@@ -55,6 +55,7 @@ public final class GoldenVersions {
                         6,
                         12,
                         -13,
-                        new TableOrigin.Partitions(List.of(16_401, -4), 1, 2), TableOrigin.Terms.UNKNOWN));
+                        new TableOrigin.Partitions(List.of(16_401, -4), 1, 2),
+                        TableOrigin.Terms.UNKNOWN));
     }
 }

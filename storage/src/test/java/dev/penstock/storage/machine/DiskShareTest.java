@@ -43,7 +43,7 @@ class DiskShareTest {
 
     private int shareOf(int streamId) {
         try (MachineView view = f.machine.openView()) {
-            return view.diskShare(streamId);
+            return view.trims().diskShare(streamId);
         }
     }
 

@@ -217,8 +217,13 @@ final class Model {
             case BEGIN_HISTORY, DIVERGE -> new Reply.Done();
             case MARK -> new Reply.Marked(0);
             case APPEND_VERSIONS -> sources.appendVersions((VersionCommand.AppendVersions) command, clock);
-            case RECORD_BACKUP, RECORD_OMISSION, TRIM_VERSIONS, PUT_DOCUMENTS, REMOVE_DOCUMENTS, APPEND_DOCUMENTS ->
-                new Reply.Done();
+            case RECORD_BACKUP,
+                    RECORD_OMISSION,
+                    RECORD_SINK,
+                    TRIM_VERSIONS,
+                    PUT_DOCUMENTS,
+                    REMOVE_DOCUMENTS,
+                    APPEND_DOCUMENTS -> new Reply.Done();
             case RAISE_FEATURE_LEVEL ->
                 ((Command.RaiseFeatureLevel) command).level() < 1 ? no(Rejection.MALFORMED) : new Reply.Done();
         };

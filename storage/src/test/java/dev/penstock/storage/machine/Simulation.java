@@ -240,7 +240,7 @@ final class Simulation {
         assertThat(stream.bytes()).isEqualTo(expected.bytes);
         assertThat(stream.earliest()).isEqualTo(expected.earliest);
         assertThat(stream.retention()).isEqualTo(expected.retention);
-        assertThat(view.diskShare(streamId)).isEqualTo(expected.diskShare);
+        assertThat(view.trims().diskShare(streamId)).isEqualTo(expected.diskShare);
         assertThat(view.batchAt(streamId, expected.end)).isEmpty();
         assertThat(view.batchAt(streamId, expected.earliest - 1)).isEmpty();
         if (expected.end > expected.earliest) {

@@ -118,7 +118,8 @@ final class MessageReader {
         }
     }
 
-    private static Function<GroupEvent, KeyOrder> orders(GroupState group) { if (group.config().ordering() != GroupConfig.Ordering.KEY) {
+    private static Function<GroupEvent, KeyOrder> orders(GroupState group) {
+        if (group.config().ordering() != GroupConfig.Ordering.KEY) {
             return event -> KeyOrder.NONE;
         }
         EventOrders orders = EventOrders.of(group);

@@ -39,6 +39,28 @@ public final class EventId {
     private EventId() {}
 
     static UUID of(GroupEvent event) {
+        return event.batch().isRemoval() ? ofRemoval(ofStored(event)) : ofStored(event);
+    }
+
+    /** A removal differs from its update in the lowest bit of the time, so that a reader which has seen the one still takes the other. */
+    private static UUID ofRemoval(UUID id) {
+        return new UUID(id.getMostSignificantBits() ^ (1L << 16), id.getLeastSignificantBits());
+    }
+
+    public static boolean isRemoval(String id, long commitMicros) {
+        return parse(id)
+                .filter(parsed -> ((parsed.getMostSignificantBits() >>> 16) ^ Math.floorDiv(commitMicros, 1000L)) == 1)
+                .isPresent();
+    }
+
+    /** Returns whether an id is that of a stored event, or of the removal that a group makes of it. */
+    static boolean names(UUID id, GroupEvent event) {
+        Action action = event.batch().columns().action(event.index());
+        return id.equals(of(event))
+                || ((action == Action.UPDATE || action == Action.READ) && id.equals(ofRemoval(of(event))));
+    }
+
+    private static UUID ofStored(GroupEvent event) {
         EventBatch.Columns columns = event.batch().columns();
         int i = event.index();
         SourcePosition position = columns.position(i);

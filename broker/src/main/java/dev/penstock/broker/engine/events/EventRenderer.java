@@ -1,10 +1,10 @@
 package dev.penstock.broker.engine.events;
-import dev.penstock.broker.expressions.lineage.ColumnNames;
 
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.LogBatch;
 import dev.penstock.broker.engine.planning.Removals;
 import dev.penstock.broker.expressions.formats.MessageContext;
+import dev.penstock.broker.expressions.lineage.ColumnNames;
 import dev.penstock.broker.expressions.transforms.ColumnRewriter;
 import dev.penstock.broker.expressions.transforms.ContextRule;
 import dev.penstock.broker.expressions.transforms.EventBody;
@@ -204,7 +204,10 @@ public final class EventRenderer {
 
     private MessageContext context(GroupEvent event, Optional<TableVersion> version) {
         return new MessageContext(
-                group, event.batch().columns().position(event.index()).epoch(), version, ColumnNames.shown(version, event.batch()::names));
+                group,
+                event.batch().columns().position(event.index()).epoch(),
+                version,
+                ColumnNames.shown(version, event.batch()::names));
     }
 
     /** For a list, which shows a message without its event if the transform fails. */

@@ -1,5 +1,4 @@
 package dev.penstock.broker.engine.events;
-import dev.penstock.broker.expressions.lineage.StreamNames;
 
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.ErrorCode;
@@ -9,6 +8,7 @@ import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
 import dev.penstock.broker.engine.planning.LogBatch;
+import dev.penstock.broker.expressions.lineage.StreamNames;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.Numbering;
@@ -120,15 +120,17 @@ public final class StreamScan implements AutoCloseable {
             return atPosition(event, id.get());
         }
         GroupEvent found = atOffset(event, offset.getAsLong());
-        if (!id.get().equals(EventId.of(found))) {
+        if (!EventId.names(id.get(), found)) {
             throw unknown(event);
         }
         return found;
     }
 
-    public StreamNames names() { return StreamNames.of(view.tables(stream.id())); }
+    public StreamNames names() {
+        return StreamNames.of(view.tables(stream.id()));
+    }
 
-private GroupEvent atOffset(String event, long shown) {
+    private GroupEvent atOffset(String event, long shown) {
         long offset = ClientOffsets.event(stream, shown);
         if (offset < 0 || offset >= stream.end()) {
             throw unknown(event);
@@ -147,7 +149,7 @@ private GroupEvent atOffset(String event, long shown) {
         while (run < stream.end()) {
             SourcePosition wanted = EventId.position(id, ids, positionAt(run));
             long offset = lookup.ofPosition(view, stream, wanted);
-            if (offset < stream.end() && id.equals(EventId.of(at(offset)))) {
+            if (offset < stream.end() && EventId.names(id, at(offset))) {
                 return at(offset);
             }
             Lsn last = new Lsn(wanted.commitLsn().value() | EventId.LSN_MASK);

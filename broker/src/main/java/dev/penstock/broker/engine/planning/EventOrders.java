@@ -1,22 +1,21 @@
 package dev.penstock.broker.engine.planning;
-import java.util.stream.Stream;
-import dev.penstock.storage.model.GroupState;
-import dev.penstock.storage.model.TableVersion;
-import dev.penstock.storage.model.TableColumn;
 
 import dev.penstock.broker.expressions.ColumnValues;
 import dev.penstock.broker.expressions.EventAt;
 import dev.penstock.storage.model.EventSubject;
-import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KeyColumns;
 import dev.penstock.storage.model.KeyHash;
 import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.QueueConfig;
+import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,21 +34,24 @@ public final class EventOrders {
     private static final long FNV_PRIME = 0x100000001b3L;
 
     /** @param subject that of the partitioned table for which the columns were named, or else the table's own */
-private record Chosen(ColumnValues values, long subject) {}
+    private record Chosen(ColumnValues values, long subject) {}
 
-private final Map<String, List<String>> keyColumns;
-private final boolean followsTables;
+    private final Map<String, List<String>> keyColumns;
+    private final boolean followsTables;
 
     /** Filled as subjects occur, because a plan meets few of the tables that a group may name. */
     private final Map<EventSubject, Optional<Chosen>> chosen = new ConcurrentHashMap<>();
 
     private EventOrders(Map<String, List<String>> keyColumns, boolean followsTables) {
-this.followsTables = followsTables;
+        this.followsTables = followsTables;
         this.keyColumns = keyColumns;
     }
 
     public static EventOrders of(GroupState group) {
-return group.config().keyColumns().isEmpty() ? BY_ROW : new EventOrders(group.config().keyColumns(), group.followsTables()); }
+        return group.config().keyColumns().isEmpty()
+                ? BY_ROW
+                : new EventOrders(group.config().keyColumns(), group.followsTables());
+    }
 
     /** Whether bodies are read. */
     boolean readsValues() {
@@ -63,37 +65,66 @@ return group.config().keyColumns().isEmpty() ? BY_ROW : new EventOrders(group.co
 
     public KeyOrder at(LogBatch batch, int i, long[] subjects) {
         long own = subjects[batch.columns().subject(i)];
-Chosen columns = readsValues() ? chosenOf(batch, i) : null;
-long subject = columns == null ? own : columns.subject;
-if (batch.columns().barrier(i)) { return new KeyOrder(subject, 0, subject); }
-long row = batch.columns().keyHash(i);
-if (columns == null) { return new KeyOrder(row, batch.columns().oldKeyHash(i), subject); }
-// A key belongs to one subject, also while its table is attached or detached.
-return byColumns(batch, i, columns, subject == own || row == 0 ? row : hash(subject, Long.toString(row))); }
+        Chosen columns = readsValues() ? chosenOf(batch, i) : null;
+        long subject = columns == null ? own : columns.subject;
+        if (batch.columns().barrier(i)) {
+            return new KeyOrder(subject, 0, subject);
+        }
+        long row = batch.columns().keyHash(i);
+        if (columns == null) {
+            return new KeyOrder(row, batch.columns().oldKeyHash(i), subject);
+        }
+        // A key belongs to one subject, also while its table is attached or detached.
+        return byColumns(batch, i, columns, subject == own || row == 0 ? row : hash(subject, Long.toString(row)));
+    }
 
     private @Nullable Chosen chosenOf(LogBatch batch, int i) {
         EventSubject subject = batch.header().subjects().get(batch.columns().subject(i));
         return subject.kind() == EventSubject.Type.TABLE
-                ? chosen.computeIfAbsent(subject, first -> columnsOf(subject, batch.version(i).filter(any -> followsTables).map(batch.names()::upTo).orElse(List.of()))).orElse(null)
+                ? chosen.computeIfAbsent(
+                                subject,
+                                first -> columnsOf(
+                                        subject,
+                                        batch.version(i)
+                                                .filter(any -> followsTables)
+                                                .map(batch.names()::upTo)
+                                                .orElse(List.of())))
+                        .orElse(null)
                 : null;
     }
 
-/** Only earlier names count, because the order of a stored event must never change. */
-private Optional<Chosen> columnsOf(EventSubject table, List<TableVersion> history) {
- List<TableName> wholes = history.isEmpty() ? List.of() : history.get(0).wholes();
- return Stream.of(Stream.of(new TableName(table.schema(), table.name())), wholes.stream(), history.stream().map(TableVersion::name))
-  .flatMap(names -> names)
-  .flatMap(name -> KeyColumns.of(keyColumns, name).map(columns -> new Chosen(new ColumnValues(columns.stream().map(column -> presentName(column, history)).toList()),
-     hash(wholes.contains(name) ? EventSubject.table(name.schema(), name.table(), List.of()) : table))).stream())
-  .findFirst();
-}
+    /** Only earlier names count, because the order of a stored event must never change. */
+    private Optional<Chosen> columnsOf(EventSubject table, List<TableVersion> history) {
+        List<TableName> wholes = history.isEmpty() ? List.of() : history.get(0).wholes();
+        return Stream.of(
+                        Stream.of(new TableName(table.schema(), table.name())),
+                        wholes.stream(),
+                        history.stream().map(TableVersion::name))
+                .flatMap(names -> names)
+                .flatMap(name -> KeyColumns.of(keyColumns, name)
+                        .map(columns -> new Chosen(
+                                new ColumnValues(columns.stream()
+                                        .map(column -> presentName(column, history))
+                                        .toList()),
+                                hash(
+                                        wholes.contains(name)
+                                                ? EventSubject.table(name.schema(), name.table(), List.of())
+                                                : table)))
+                        .stream())
+                .findFirst();
+    }
 
-private static String presentName(String column, List<TableVersion> history) {
- return history.stream().flatMap(version -> version.column(column).stream()).findFirst().flatMap(was -> history.get(0).column(was.id())).map(TableColumn::name).orElse(column);
-}
+    private static String presentName(String column, List<TableVersion> history) {
+        return history.stream()
+                .flatMap(version -> version.column(column).stream())
+                .findFirst()
+                .flatMap(was -> history.get(0).column(was.id()))
+                .map(TableColumn::name)
+                .orElse(column);
+    }
 
     private static KeyOrder byColumns(LogBatch batch, int i, Chosen columns, long row) {
-long subject = columns.subject;
+        long subject = columns.subject;
         Optional<String> text = KeyChange.isIn(batch, i)
                 ? Optional.empty()
                 : columns.values.of(new EventAt(
@@ -101,8 +132,7 @@ long subject = columns.subject;
                         batch.columns(),
                         i,
                         () -> batch.decoded().bodies()));
-        return text.map(found ->
-                        new KeyOrder(hash(subject, found), row, subject))
+        return text.map(found -> new KeyOrder(hash(subject, found), row, subject))
                 .orElseGet(() -> new KeyOrder(subject, 0, subject));
     }
 

@@ -1,5 +1,4 @@
 package dev.penstock.broker.engine.planning;
-import dev.penstock.broker.expressions.lineage.ColumnNames;
 
 import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.broker.engine.settings.MigrationField;
@@ -7,6 +6,7 @@ import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.broker.expressions.EventShape;
 import dev.penstock.broker.expressions.FilterResult;
 import dev.penstock.broker.expressions.Where;
+import dev.penstock.broker.expressions.lineage.ColumnNames;
 import dev.penstock.broker.expressions.lineage.StreamNames;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BatchHeader;
@@ -111,13 +111,8 @@ public final class GroupFilter {
                         group,
                         group.id())
                 : compile(group.config().filter(), group.config().mode(), group.id(), followsMigrations(group.config()))
-                        .followingTables(followsTablesOf(group))
+                        .followingTables(group.followsTables())
                         .withRemovalsOf(group);
-    }
-
-    /** A sink writes each table under the name that its events have, so it selects them by that name. */
-    public static boolean followsTablesOf(GroupState group) {
-        return group.followsTables() && !group.config().isSink();
     }
 
     private GroupFilter withRemovalsOf(GroupState group) {
@@ -145,8 +140,7 @@ public final class GroupFilter {
             throw new IllegalArgumentException(
                     "expected the mode changes and the action delete with remove_unmatched, because a removal is a delete");
         }
-        return compile(config.filter(), config.mode(), 0, followsMigrations(config))
-                .followingTables(!config.isSink());
+        return compile(config.filter(), config.mode(), 0, followsMigrations(config));
     }
 
     /** Compiles a filter for choosing among messages that a group has got. Without actions and an expression it selects schema events too. */
@@ -229,9 +223,12 @@ public final class GroupFilter {
 
     /** Returns what a table calls a column {@link #today} that the expression names. Other names are returned as they are. */
     public String columnIn(TableName table, String name) {
-        return columns().contains(name) ? namesIn(table).column(name) : name; }
+        return columns().contains(name) ? namesIn(table).column(name) : name;
+    }
 
-public ColumnNames namesIn(TableName table) { return names.today().columns(table); }
+    public ColumnNames namesIn(TableName table) {
+        return names.today().columns(table);
+    }
 
     private static Action actionOf(String word) {
         for (Action action : Action.values()) {

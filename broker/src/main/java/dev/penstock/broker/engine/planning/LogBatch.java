@@ -4,6 +4,7 @@ import dev.penstock.broker.expressions.EventAt;
 import dev.penstock.broker.expressions.lineage.StreamNames;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventBatch;
@@ -29,9 +30,11 @@ public final class LogBatch {
     private final EventBatch.Columns columns;
     private final BitSet duplicates = new BitSet();
     private final FilterVerdicts verdicts;
+    private final boolean isRemoval;
     private volatile @Nullable EventBatch decoded;
 
     public LogBatch(StoredBatch stored) {
+        this.isRemoval = false;
         this.stored = stored;
         this.names = StreamNames.of(stored.tables());
         this.header = BatchCodec.header(stored.encoded());
@@ -43,7 +46,8 @@ public final class LogBatch {
         stored.duplicates().forEach(duplicates::set);
     }
 
-    private LogBatch(StoredBatch stored, EventBatch alone, Optional<TableVersion> version) {
+    private LogBatch(StoredBatch stored, EventBatch alone, Optional<TableVersion> version, boolean isRemoval) {
+        this.isRemoval = isRemoval;
         this.stored = stored;
         this.header = alone.header();
         this.names = StreamNames.of(stored.tables());
@@ -57,7 +61,16 @@ public final class LogBatch {
     LogBatch inPlaceOf(int i, ChangeEvent event) {
         EventBatch.Builder alone = new EventBatch.Builder(header.source(), header.database(), SourcePosition.ORIGIN);
         alone.add(event);
-        return new LogBatch(stored, alone.build(), version(i));
+        return new LogBatch(
+                stored,
+                alone.build(),
+                version(i),
+                isRemoval || (event.action() == Action.DELETE && columns.action(i) != Action.DELETE));
+    }
+
+    /** Returns whether its only event is the delete of a row that has left a filter. */
+    public boolean isRemoval() {
+        return isRemoval;
     }
 
     /** Reads the batch that holds the offset. For a large one it waits for the {@link LargeEventTurn}. */

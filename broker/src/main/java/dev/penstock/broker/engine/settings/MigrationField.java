@@ -2,7 +2,6 @@ package dev.penstock.broker.engine.settings;
 
 import dev.penstock.storage.codec.ByteReader;
 import dev.penstock.storage.codec.ByteWriter;
-import dev.penstock.storage.model.ErrorText;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.TaggedFields;
 import java.util.Optional;
@@ -11,8 +10,8 @@ import java.util.Optional;
  * The field that marks the group of a sink which follows migrations. Such a group gets the events with the action schema. It is stored,
  * because the planner does not know the types of sinks.
  *
- * @param stale what the sink has reported about copies that it cannot repair; empty if nothing
- * @param acceptedWallMillis backfills that had failed by this time raise no alert
+ * @param stale why the copy is stale, or empty; it counts only until the states of its tables are stored
+ * @param acceptedWallMillis only a leader of version 0.3.0 reads it
  */
 public record MigrationField(String stale, long acceptedWallMillis) {
 
@@ -33,13 +32,5 @@ public record MigrationField(String stale, long acceptedWallMillis) {
     public TaggedFields stored() {
         return TaggedFields.NONE.with(
                 TAG, new ByteWriter(32).text(stale).zigzag(acceptedWallMillis).toBytes());
-    }
-
-    /** The newest reason comes first, because the text is cut. */
-    public MigrationField reporting(String reason) {
-        return stale.contains(reason)
-                ? this
-                : new MigrationField(
-                        ErrorText.cut(stale.isEmpty() ? reason : reason + "; also, " + stale), acceptedWallMillis);
     }
 }

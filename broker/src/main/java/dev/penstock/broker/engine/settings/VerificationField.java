@@ -2,21 +2,22 @@ package dev.penstock.broker.engine.settings;
 
 import dev.penstock.storage.codec.ByteReader;
 import dev.penstock.storage.codec.ByteWriter;
+import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Coded;
-import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.TaggedFields;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
- * The field of a sink's group that records the comparisons of its copy with the source. It has no keys or values of rows.
+ * The record of the comparisons of a sink's copy with the source. It has no keys or values of rows.
  *
  * @param running the verification that the leader works on. A new leader begins it again.
  * @param last the one that has ended last
  * @param equalWallMillis when the copy was last found equal, or 0
  * @param differences how many rows are known to differ. A verification that fails does not lower this number.
- * @param wanted the tables that wait for a verification after a migration
+ * @param wanted the tables for which a leader of version 0.3.0 has planned a verification
  */
 public record VerificationField(
         Optional<Request> running, Optional<Result> last, long equalWallMillis, long differences, List<Wanted> wanted) {
@@ -66,8 +67,10 @@ public record VerificationField(
     /** @param reason why not everything was compared or repaired; empty if it was */
     public record Result(Request request, Verdict verdict, Counts counts, String reason, long wallMillis) {}
 
-    public static VerificationField of(GroupConfig group) {
-        byte[] value = group.settings().get(TAG);
+    public static VerificationField of(MachineView view, GroupState sink) {
+        SinkRecord record = view.record(sink, SinkRecord.Kind.VERIFICATIONS);
+        byte[] value =
+                record.exists() ? record.value() : sink.config().settings().get(TAG);
         if (value.length == 0) {
             return new VerificationField(Optional.empty(), Optional.empty(), 0, 0, List.of());
         }
@@ -93,34 +96,13 @@ public record VerificationField(
                 in.zigzag());
     }
 
-    /** Begins a verification of all tables. If it replaces that of migrated tables, these wait again. */
     public VerificationField begun(boolean repair, int rate, long wallMillis) {
-        Stream<Wanted> interrupted =
-                running.stream().flatMap(request -> request.tables.stream().map(id -> new Wanted(id, request.repair)));
-        return running(
-                new Request(nextNumber(), repair, rate, wallMillis, List.of()),
-                Stream.concat(interrupted, wanted.stream()));
-    }
-
-    /** Begins a verification of the first wanted table, and of those that are to be treated alike. */
-    public VerificationField begunForWanted(int rate, long wallMillis) {
-        boolean repair = wanted.get(0).repair;
-        List<Integer> tables = wanted.stream()
-                .filter(one -> one.repair == repair)
-                .map(Wanted::tableId)
-                .toList();
-        return running(
-                new Request(nextNumber(), repair, rate, wallMillis, tables),
-                wanted.stream().filter(one -> one.repair != repair));
-    }
-
-    private VerificationField running(Request request, Stream<Wanted> rest) {
         return new VerificationField(
-                Optional.of(request),
+                Optional.of(new Request(nextNumber(), repair, rate, wallMillis, List.of())),
                 last,
                 equalWallMillis,
                 differences,
-                rest.distinct().toList());
+                wanted);
     }
 
     private long nextNumber() {
@@ -130,15 +112,6 @@ public record VerificationField(
                         .orElse(0L);
     }
 
-    public VerificationField wanting(Wanted table) {
-        return new VerificationField(
-                running,
-                last,
-                equalWallMillis,
-                differences,
-                Stream.concat(wanted.stream(), Stream.of(table)).distinct().toList());
-    }
-
     public VerificationField ended(Result result) {
         boolean isEqual = result.verdict == Verdict.EQUAL && result.request.isWhole();
         long known = isEqual ? 0 : result.verdict == Verdict.DIFFERENT ? result.counts.differences() : differences;
@@ -146,8 +119,12 @@ public record VerificationField(
                 Optional.empty(), Optional.of(result), isEqual ? result.wallMillis : equalWallMillis, known, wanted);
     }
 
-    /** Returns the change of a group's fields that stores this one. */
+    /** Returns the change of a group's fields that stores this one below feature level 7. */
     public TaggedFields stored() {
+        return TaggedFields.NONE.with(TAG, encoded());
+    }
+
+    public byte[] encoded() {
         ByteWriter out = new ByteWriter(128).flag(running.isPresent());
         running.ifPresent(request -> write(request, out));
         out.flag(last.isPresent());
@@ -165,7 +142,7 @@ public record VerificationField(
         });
         out.zigzag(equalWallMillis).varint(differences).varint(wanted.size());
         wanted.forEach(one -> out.i32(one.tableId).flag(one.repair));
-        return TaggedFields.NONE.with(TAG, out.toBytes());
+        return out.toBytes();
     }
 
     private static void write(Request request, ByteWriter out) {

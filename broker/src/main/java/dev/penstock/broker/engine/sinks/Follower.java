@@ -162,7 +162,7 @@ final class Follower {
 
     private void settle(Run of, Batch batch, Verdict verdict, Now now) {
         effects.add(new Effect.Report(batch, verdict));
-        confirm(batch.portion, verdict.written());
+        confirm(of, batch.portion, verdict.written());
         if (verdict.outcome().isAccepted()) {
             of.succeeded(now.millis());
         } else {
@@ -174,8 +174,8 @@ final class Follower {
         }
     }
 
-    private void confirm(Portion portion, int written) {
-        progress.confirm(portion, written);
+    private void confirm(Run of, Portion portion, int written) {
+        progress.confirm(of.group, portion, written);
         if (written > 0 && !portion.leavesOpen()) {
             reservedBytes = 0;
         }
@@ -322,7 +322,7 @@ final class Follower {
             return;
         }
         batch.claim.memory.giveBack();
-        confirm(portion, 0);
+        confirm(current, portion, 0);
         portion.unfit().ifPresent(unfit -> {
             Outcome outcome = Outcome.invalid(unfit.error());
             current.end();

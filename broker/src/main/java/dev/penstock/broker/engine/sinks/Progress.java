@@ -32,6 +32,7 @@ final class Progress {
 
     private long stored;
     private Optional<Checkpoint.Dead> dead = Optional.empty();
+    private Optional<Checkpoint.Confirmed> lastWritten = Optional.empty();
     private boolean hasWritten;
     private boolean hasFailed;
     private long lastStoreMillis = Long.MIN_VALUE;
@@ -56,13 +57,17 @@ final class Progress {
     }
 
     /** Notes that the destination has the first events of a portion. */
-    void confirm(Portion portion, int written) {
+    void confirm(GroupState sink, Portion portion, int written) {
         hasWritten |= written > 0;
         if (portion.sequence().redriven()) {
             redriven.addAll(portion.superseded());
             Arrays.stream(portion.messages(), 0, written).forEach(redriven::add);
         } else if (written == portion.events().size()) {
             confirmed = portion.leavesOpen() ? confirmed : portion.rest().position();
+            if (written > 0 && !portion.leavesOpen()) {
+                lastWritten = Optional.of(new Checkpoint.Confirmed(
+                        portion.events().get(written - 1).offset() + 1, sink));
+            }
         } else if (!portion.sequence().continues()) {
             confirmed = portion.messages()[written];
         }
@@ -124,15 +129,17 @@ final class Progress {
                 groupId,
                 generation,
                 confirmed,
-                List.copyOf(skips.headMap(confirmed).keySet()),
+                List.copyOf(skips.headMap(confirmed).values()),
                 List.copyOf(redriven),
-                reachedDead());
+                reachedDead(),
+                lastWritten);
     }
 
     void endStore(Checkpoint checkpoint, boolean succeeded) {
         hasFailed = !succeeded;
         if (succeeded) {
             stored = checkpoint.position();
+            lastWritten = lastWritten.equals(checkpoint.confirmed()) ? Optional.empty() : lastWritten;
             // The position may still be within a skipped transaction.
             skips.headMap(stored).values().removeIf(skip -> !skip.wholeTransaction());
             checkpoint.redriven().forEach(redriven::remove);

@@ -1,6 +1,6 @@
 package dev.penstock.broker.expressions.formats;
-import dev.penstock.broker.expressions.lineage.ColumnNames;
 
+import dev.penstock.broker.expressions.lineage.ColumnNames;
 import dev.penstock.storage.model.TableVersion;
 import java.util.Optional;
 
@@ -15,9 +15,11 @@ public record MessageContext(String group, int epoch, Optional<TableVersion> ver
 
     public static final MessageContext NONE = new MessageContext("", 0);
 
-    public MessageContext(String group, int epoch, Optional<TableVersion> version) { this(group, epoch, version, ColumnNames.AS_WRITTEN); }
+    public MessageContext(String group, int epoch, Optional<TableVersion> version) {
+        this(group, epoch, version, ColumnNames.AS_WRITTEN);
+    }
 
-public MessageContext(String group, int epoch) {
+    public MessageContext(String group, int epoch) {
         this(group, epoch, Optional.empty());
     }
 }

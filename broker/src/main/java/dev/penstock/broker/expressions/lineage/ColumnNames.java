@@ -36,11 +36,15 @@ public final class ColumnNames {
     }
 
     /** Returns the names in an event after its transform. The stream is asked only for a name that the event's version lacks. */
-public static ColumnNames shown(Optional<TableVersion> version, Supplier<StreamNames> stream) {
- return version.map(shown -> new ColumnNames(name -> Meaning.sure(shown.column(name).isPresent() ? name : stream.get().columns(shown.number()).column(name)))).orElse(AS_WRITTEN);
-}
+    public static ColumnNames shown(Optional<TableVersion> version, Supplier<StreamNames> stream) {
+        return version.map(shown -> new ColumnNames(name -> Meaning.sure(
+                        shown.column(name).isPresent()
+                                ? name
+                                : stream.get().columns(shown.number()).column(name))))
+                .orElse(AS_WRITTEN);
+    }
 
-static ColumnNames of(TableVersion version, Supplier<Lineage> lineage) {
+    static ColumnNames of(TableVersion version, Supplier<Lineage> lineage) {
         if (version.isDerived()) {
             return AS_WRITTEN;
         }

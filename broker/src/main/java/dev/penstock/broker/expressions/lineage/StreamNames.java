@@ -35,11 +35,14 @@ public final class StreamNames {
     }
 
     /** Returns a version and those of its table before it, the newest first. No later migration changes their names. */
-public List<TableVersion> upTo(TableVersion version) {
- return stored.history(version.tableId()).stream().filter(one -> one.number() <= version.number()).sorted(Comparator.comparingInt(TableVersion::number).reversed()).toList();
-}
+    public List<TableVersion> upTo(TableVersion version) {
+        return stored.history(version.tableId()).stream()
+                .filter(one -> one.number() <= version.number())
+                .sorted(Comparator.comparingInt(TableVersion::number).reversed())
+                .toList();
+    }
 
-public long revision() {
+    public long revision() {
         return stored.revision();
     }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 
@@ -24,7 +25,7 @@ record PositionedSink(
         Sink sink,
         Optional<Outcome> refusal,
         Supplier<SinkBatch.Origin> origin,
-        SourceTables tables,
+        LongFunction<SourceTables> tables,
         LongUnaryOperator lowWatermark,
         Function<SinkFields.Gap, CompletableFuture<?>> recordGap)
         implements Sink {
@@ -53,7 +54,7 @@ record PositionedSink(
                 origin.get(),
                 lowWatermark.applyAsLong(generation),
                 batch.memory(),
-                tables,
+                tables.apply(generation),
                 batch.sequence()));
         // A record changes the sink's revision, which closes the sink. So it comes after the batch.
         return gap.isEmpty()

@@ -1,6 +1,4 @@
 package dev.penstock.broker.features.destinations;
-import dev.penstock.storage.machine.MachineView;
-import dev.penstock.broker.expressions.lineage.StreamNames;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
@@ -9,10 +7,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.base.text.Excerpt;
+import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.broker.engine.settings.Setting;
 import dev.penstock.broker.engine.settings.SettingCodec;
 import dev.penstock.broker.engine.settings.SettingValues;
+import dev.penstock.broker.expressions.lineage.StreamNames;
+import dev.penstock.broker.features.destinations.copies.CopyPlan;
 import dev.penstock.broker.features.destinations.types.Copy;
+import dev.penstock.broker.features.destinations.types.CopySettings;
 import dev.penstock.broker.features.destinations.types.Destination;
 import dev.penstock.broker.features.destinations.types.SinkConfig;
 import dev.penstock.broker.features.destinations.types.SinkPorts;
@@ -20,6 +22,8 @@ import dev.penstock.broker.features.destinations.types.SinkType;
 import dev.penstock.broker.features.destinations.types.StoredForm;
 import dev.penstock.broker.features.destinations.types.StoredSink;
 import dev.penstock.broker.features.destinations.webhook.EndpointRow;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.GroupConfig;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -133,8 +137,10 @@ public record SinkDestinations(List<SinkType> types, SinkPorts ports, SettingCod
             throw new Refused(ErrorCode.MASTER_KEY, String.join("; and ", opened.unreadable.values()));
         }
         return of(opened.type, new SinkConfig(sink.name(), cluster, sink.stream(), group, opened.values, () -> {
-try (MachineView view = ports.state().openView()) { return StreamNames.of(view.tables(sink.group().streamId())); }
-}));
+            try (MachineView view = ports.state().openView()) {
+                return StreamNames.of(view.tables(sink.group().streamId()));
+            }
+        }));
     }
 
     Destination of(SinkType type, SinkConfig config) {
@@ -145,6 +151,9 @@ try (MachineView view = ports.state().openView()) { return StreamNames.of(view.t
                         ErrorCode.INVALID_REQUEST,
                         "a sink of type " + type.name() + " needs the member '" + setting.name() + "'");
             }
+        }
+        if (type.settings().contains(CopySettings.MIRROR) && config.get(CopySettings.MIRROR)) {
+            requireMirrorable(type, config);
         }
         Destination made;
         try {
@@ -159,13 +168,30 @@ try (MachineView view = ports.state().openView()) { return StreamNames.of(view.t
                 made.place(),
                 made.limits(),
                 () -> new RedactingSink(made.sinks(), secrets),
-                made.copies());
+                made.copies(),
+                made.bookmarks());
+    }
+
+    private static void requireMirrorable(SinkType type, SinkConfig config) {
+        CopyPlan.obstacle(
+                        config.group(),
+                        type.expressions(config::find),
+                        List.of(Action.INSERT, Action.UPDATE, Action.DELETE, Action.TRUNCATE, Action.READ))
+                .or(() -> GroupSettings.REMOVE_UNMATCHED
+                        .in(config.group().settings())
+                        .filter(removes -> !removes)
+                        .map(off -> "remove_unmatched is off"))
+                .ifPresent(reason -> {
+                    throw new Refused(ErrorCode.INVALID_REQUEST, "the sink cannot be a mirror, because " + reason);
+                });
     }
 
     /** Returns a reader of the sink's copy that has not connected yet, if the sink keeps one. */
     public Optional<Copy> copy(StoredSink sink) {
-        return of(sink, sink.group().config(), open(sink, SettingValues.NONE))
-                .copies()
-                .map(Supplier::get);
+        return of(sink).copies().map(Supplier::get);
+    }
+
+    Destination of(StoredSink sink) {
+        return of(sink, sink.group().config(), open(sink, SettingValues.NONE));
     }
 }

@@ -2,6 +2,7 @@ package dev.penstock.broker.features.destinations;
 
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.engine.settings.SinkFields;
+import dev.penstock.sinks.BatchMemory;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Restore;
 import dev.penstock.sinks.Sink;
@@ -11,22 +12,43 @@ import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.TaggedFields;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Tells the sinks that keep a copy where their groups stand, also after a restore, and records their gaps. Thread-safe. */
-record SinkPositions(SinkService service, AppliedState state) {
+public record SinkPositions(SinkService service, AppliedState state) {
 
     private static final Outcome RESTORED = Outcome.misconfigured("the cluster was restored from a backup, and the"
             + " indexes ignore events with lower offsets than they have; if the source has a gap, or a backfill ran"
             + " after the backup, delete the indexes before you resume the sink, and then backfill them");
 
+    public SinkPositions(SinkService service) {
+        this(service, service.groups().appliedState());
+    }
+
+    /** Returns a batch without events, which tells a destination whose rows it is asked about. */
+    public SinkBatch emptyBatch(GroupState sink) {
+        return new SinkBatch(
+                List.of(),
+                sink.generation(),
+                1,
+                origins(sink).get(),
+                0,
+                BatchMemory.UNLIMITED,
+                new ClusterTables(service, sink, sink.generation(), Set.of()));
+    }
+
     Sink around(Sink sink, GroupState group) {
         return new PositionedSink(
-                CompletingSink.around(sink, group, service.destinations()),
+                CompletingSink.around(
+                        service.copies().status(group).isPresent() ? new CopyingSink(sink, group, service) : sink,
+                        group,
+                        service.destinations()),
                 refusal(group),
                 origins(group),
-                service.tablesOf(group),
+                generation -> new ClusterTables(service, group, generation, Set.of()),
                 generation -> lowWatermark(group.id(), generation),
                 gap -> service.write(group.name(), group.id(), SinkFields.recording(gap)));
     }

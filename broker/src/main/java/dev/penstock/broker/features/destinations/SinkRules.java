@@ -106,7 +106,7 @@ public final class SinkRules {
                         group.subject(),
                         "Sink " + group.name() + " is held at " + row.event() + ": " + Words.ending(sink.failure())
                                 + (row.key().isEmpty() ? "" : BEFORE_KEY + row.key() + "."),
-                        "Repair the cause, and the sink goes on by itself. To leave this event out, run `penstock sinks skip "
+                        "Repair the cause at the destination, unless the reason names the source, and the sink goes on by itself. To leave this event out, run `penstock sinks skip "
                                 + group.name() + "`.")
                 .since(sink.sinceWallMillis());
     }
@@ -128,7 +128,8 @@ public final class SinkRules {
                         group.subject(),
                         "A gap in source " + group.stream() + " has reached sink " + name
                                 + ", so its destination may lack changes.",
-                        "Correct a Postgres copy or a search index with `penstock sinks verify " + name
+                        "A copy, a search index or a cache is reconciled by itself, or with `penstock sinks verify "
+                                + name
                                 + " --repair`, which ends this alert. For another destination, run `penstock backfill start SCHEMA.TABLE --group "
                                 + name + "`, which deletes no rows, and then `penstock sinks accept-gap " + name + "`.")
                 .since(group.sink().orElseThrow().gapWallMillis().orElse(0));

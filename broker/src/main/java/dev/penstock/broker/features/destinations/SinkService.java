@@ -8,6 +8,7 @@ import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.base.ports.SourceView.Published;
 import dev.penstock.broker.engine.delivery.HeldEvents;
 import dev.penstock.broker.engine.settings.MigrationField;
+import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.broker.engine.settings.SettingValues;
 import dev.penstock.broker.engine.settings.SinkFields;
 import dev.penstock.broker.features.destinations.types.Destination;
@@ -19,7 +20,6 @@ import dev.penstock.broker.features.destinations.webhook.EndpointSettings;
 import dev.penstock.broker.features.destinations.webhook.SigningSecret;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.GroupWriter;
-import dev.penstock.sinks.SourceTables;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
@@ -69,7 +69,7 @@ public final class SinkService {
     private final GroupService groups;
     private final AppliedState state;
     private final SinkDestinations destinations;
-    private final FilteredCopies filtered;
+    private final CopyRecords copies;
     private final SinkTester tester = new SinkTester();
     private final Map<Integer, List<String>> warnings = new ConcurrentHashMap<>();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
@@ -78,7 +78,7 @@ public final class SinkService {
         this.groups = groups;
         this.state = destinations.ports().state();
         this.destinations = destinations;
-        this.filtered = new FilteredCopies(groups, destinations.types(), () -> listeners.forEach(Runnable::run));
+        this.copies = new CopyRecords(groups, destinations.ports().wallClock(), () -> listeners.forEach(Runnable::run));
         groups.beforeChange(this::checkChangeOfGroup);
     }
 
@@ -91,7 +91,7 @@ public final class SinkService {
     }
 
     /** The listener is called after each change that is made here. */
-    void onChange(Runnable listener) {
+    public void onChange(Runnable listener) {
         listeners.add(listener);
     }
 
@@ -139,7 +139,7 @@ public final class SinkService {
         GroupConfig config = sink.group.withSettings(sink.group.settings().changedBy(write.fields()));
         config = config.withSettings(
                 config.settings().changedBy(migrationMark(config).orElse(TaggedFields.NONE)));
-        config = filtered.mark(config).addedTo(config);
+        config = removals(config).addedTo(config);
         return groups.create(sink.name, sink.stream, start, config, new TreeMap<>(), write.parts())
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(explained(sink.name, failure)))
                 .thenApply(created -> {
@@ -153,10 +153,14 @@ public final class SinkService {
 
     /** Returns the configuration of a sink's group with what its type adds to the filter, for the warnings before it is stored. */
     public GroupConfig withDefaultsOfType(Wanted sink) {
-        return filtered.mark(sink.group.withSettings(sink.group
+        return removals(sink.group.withSettings(sink.group
                         .settings()
                         .changedBy(creation(sink, sink.values).fields())))
                 .addedTo(sink.group);
+    }
+
+    public boolean keepsCopy(Wanted sink) {
+        return destinations.of(sink.type, config(sink, sink.values)).copies().isPresent();
     }
 
     private StoredForm.Write creation(Wanted sink, SettingValues values) {
@@ -199,8 +203,14 @@ public final class SinkService {
                     StoredForm.Write write = destinations.form(sink.type()).change(sink, values);
                     warnings.remove(change.groupId);
                     mayRepair.set(write.mayRepair() || !change.group.settings().isEmpty());
+                    GroupChange all =
+                            change.group.withSettings(change.group.settings().followedBy(write.fields()));
+                    GroupConfig after = all.applyTo(sink.group().config());
                     return new GroupWriter.Edit(
-                            change.group.withSettings(change.group.settings().followedBy(write.fields())),
+                            keepsRows(after) == keepsRows(sink.group().config())
+                                    ? all
+                                    : all.withSettings(all.settings()
+                                            .followedBy(removals(after).stored())),
                             write.parts());
                 })
                 .thenCompose(index -> retryIf(mayRepair.get(), name, index));
@@ -237,10 +247,16 @@ public final class SinkService {
         return update(name, new Change(webhookNamed(name).group().id(), NO_CHANGE, values));
     }
 
+    /** Leaves the destination as it is, after a gap or with stale tables. */
     public CompletableFuture<Long> acceptGap(String name) {
         GroupState group = named(name).group();
-        TaggedFields mark = MigrationField.of(group.config()).isPresent() ? freshMark() : TaggedFields.NONE;
-        return write(name, group.id(), SinkFields.GAP_ACCEPTED.followedBy(mark));
+        return write(name, group.id(), SinkFields.GAP_ACCEPTED)
+                .thenCompose(index -> copies.change(
+                                group,
+                                status -> status.record()
+                                        .map((id, table) -> table.accepted())
+                                        .withNotes(List.of()))
+                        .thenApply(stored -> index));
     }
 
     /** Returns the change after which a sink's group gets the changes of tables exactly if its type follows them, unless none is needed. */
@@ -248,8 +264,8 @@ public final class SinkService {
         SinkFields fields = SinkFields.of(sink);
         boolean isMarked = MigrationField.of(sink).isPresent();
         return destinations.types().stream()
-                .filter(type ->
-                        type.name().equals(fields.type()) && type.followsMigrations(fields.settings()) != isMarked)
+                .filter(type -> type.name().equals(fields.type())
+                        && type.copyTraits(fields.settings()).isPresent() != isMarked)
                 .filter(type -> state.hasFeatureLevel(TableVersion.FEATURE_LEVEL))
                 .findFirst()
                 .map(type -> isMarked ? MigrationField.REMOVED : freshMark());
@@ -259,12 +275,26 @@ public final class SinkService {
         return new MigrationField("", destinations.ports().wallClock().millis()).stored();
     }
 
-    FilteredCopies filteredCopies() {
-        return filtered;
+    public GroupService groups() {
+        return groups;
     }
 
-    SourceTables tablesOf(GroupState sink) {
-        return new ClusterTables(groups, state, sink, found -> warnings.put(sink.id(), found));
+    public CopyRecords copies() {
+        return copies;
+    }
+
+    void warn(GroupState sink, List<String> found) {
+        warnings.put(sink.id(), found);
+    }
+
+    /** Only a request decides whether a sink removes rows by default, so an upgrade never turns that on. */
+    private RemovalField removals(GroupConfig sink) {
+        return RemovalField.of(sink).keepingRows(keepsRows(sink) && state.hasFeatureLevel(RemovalField.FEATURE_LEVEL));
+    }
+
+    private boolean keepsRows(GroupConfig sink) {
+        SinkFields fields = SinkFields.of(sink);
+        return sink.isSink() && destinations.type(fields.type()).keepsRows(fields.settings());
     }
 
     /** Returns what the sink has found at its destination while this node was leading, since its settings were last changed. */

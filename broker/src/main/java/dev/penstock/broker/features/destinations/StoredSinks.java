@@ -19,8 +19,6 @@ import dev.penstock.storage.model.ErrorText;
 import dev.penstock.storage.model.ForeignText;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
-import dev.penstock.storage.model.GroupState;
-import dev.penstock.storage.model.TaggedFields;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -54,14 +52,15 @@ public final class StoredSinks implements SinkCatalog {
     private final ReadWhenApplied<List<StoredSink>> stored;
     private final Map<String, Opened> opened = new ConcurrentHashMap<>();
     private final Map<String, SinkActivity> activities = new ConcurrentHashMap<>();
-    private final Set<Integer> marking = ConcurrentHashMap.newKeySet();
+    private final SinkPreparations preparations;
     private volatile Set<String> webhookNames = Set.of();
 
     /** Webhooks have metrics with names of their own, and so they have their own observer. */
     public StoredSinks(SinkService service, SinkObserver sinkObserver, SinkObserver webhookObserver) {
         SinkPorts ports = service.destinations().ports();
         this.service = service;
-        this.positions = new SinkPositions(service, ports.state());
+        this.positions = new SinkPositions(service);
+        this.preparations = new SinkPreparations(service);
         this.sinkObserver = sinkObserver;
         this.webhookObserver = webhookObserver;
         this.wallClock = ports.wallClock();
@@ -73,6 +72,7 @@ public final class StoredSinks implements SinkCatalog {
         List<StoredSink> sinks = leads ? stored.get() : List.of();
         Set<String> names = names(sinks, sink -> true);
         opened.keySet().retainAll(names);
+        preparations.retain(names);
         activities.entrySet().removeIf(one -> !names.contains(one.getKey()) && !one.getValue().hangs);
         names(sinks, sink -> sink.group().paused())
                 .forEach(name -> activity(name).forgetFailure());
@@ -85,21 +85,10 @@ public final class StoredSinks implements SinkCatalog {
                 names(sinks, sink -> !sink.isWebhook()),
                 names(sinks, sink -> !sink.isWebhook() && !sink.disabled().isEmpty()));
         return sinks.stream()
-                .filter(sink -> isMarked(sink.group())
-                        && service.filteredCopies().prepare(sink.group())
-                        && !sink.group().paused())
+                .filter(sink ->
+                        preparations.prepare(sink.group()) && !sink.group().paused())
                 .flatMap(sink -> opened(sink).spec.stream())
                 .toList();
-    }
-
-    /** After an upgrade or a change of its settings, a sink waits until its group gets the events that its type needs. */
-    private boolean isMarked(GroupState sink) {
-        Optional<TaggedFields> mark = service.migrationMark(sink.config());
-        if (mark.isPresent() && marking.add(sink.id())) {
-            CompletableFuture<?> unused = service.write(sink.name(), sink.id(), mark.get())
-                    .whenComplete((index, failure) -> marking.remove(sink.id()));
-        }
-        return mark.isEmpty();
     }
 
     private static Set<String> names(List<StoredSink> sinks, Predicate<StoredSink> wanted) {

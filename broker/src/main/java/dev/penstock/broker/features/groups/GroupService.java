@@ -33,6 +33,7 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Numbering;
+import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.StartPosition;
 import java.time.Clock;
 import java.util.List;
@@ -42,6 +43,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -159,6 +161,25 @@ public final class GroupService implements AutoCloseable {
             SortedMap<String, String> tags,
             GroupParts parts) {
         return writer.create(name, stream, start, config, tags, parts);
+    }
+
+    /** Replaces a record of a sink. The function is called again if another change has overtaken this one. */
+    public CompletableFuture<Long> record(
+            GroupState sink, SinkRecord.Kind kind, BiFunction<MachineView, GroupState, byte[]> value) {
+        return commands.onGroup(
+                sink.name(),
+                named -> {
+                    try (MachineView view = appliedState().openView()) {
+                        GroupState now = view.group(sink.id())
+                                .orElseThrow(() -> GroupCommandExecutor.unknownGroup(view, sink.name()));
+                        return new GroupCommand.RecordSink(
+                                now.id(), kind, view.record(now, kind).revision(), value.apply(view, now));
+                    }
+                },
+                (group, index, reply) -> {
+                    CommandExecutor.expect(Reply.Done.class, reply);
+                    return index;
+                });
     }
 
     /** Completes with the command's Raft index. */

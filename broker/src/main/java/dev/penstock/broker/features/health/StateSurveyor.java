@@ -5,8 +5,8 @@ import dev.penstock.broker.base.alerts.WithheldColumn;
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.status.DocumentStatus;
 import dev.penstock.broker.engine.delivery.HeldEvent;
+import dev.penstock.broker.features.destinations.CopyRecords;
 import dev.penstock.broker.features.destinations.SinkStatus;
-import dev.penstock.broker.features.destinations.StaleCopies;
 import dev.penstock.broker.features.destinations.types.StoredSink;
 import dev.penstock.broker.features.groups.AcceptedLoss;
 import dev.penstock.broker.features.sources.warnings.GroupNeeds;
@@ -98,7 +98,7 @@ public final class StateSurveyor {
 
     private static List<String> unlimited(MachineView view) {
         return view.streams().stream()
-                .filter(view::keepsEverything)
+                .filter(view.trims()::keepsEverything)
                 .map(StreamState::name)
                 .toList();
     }
@@ -110,7 +110,7 @@ public final class StateSurveyor {
             view.backfills(stream.id())
                     .forEach(one -> newest.put(new TableName(one.schema(), one.table()).text(), one));
             newest.forEach((table, one) -> {
-                if (one.phase() == BackfillState.Phase.FAILED && !StaleCopies.isObsolete(view, one)) {
+                if (one.phase() == BackfillState.Phase.FAILED && !CopyRecords.answersFor(view, one)) {
                     failed.add(new StateSurvey.FailedBackfill(
                             stream.name(), table, one.reason(), one.changedWallMillis(), false));
                 }
@@ -169,7 +169,7 @@ public final class StateSurveyor {
 
     private StateSurvey.Sink sink(MachineView view, StoredSink sink) {
         GroupState group = sink.group();
-        String stale = StaleCopies.reason(view, group).orElse("");
+        String stale = CopyRecords.trouble(view, group, wallClock.millis()).orElse("");
         SinkStatus status = leader.sinks.apply(sink);
         OptionalLong gap = sink.fields()
                 .gap()
@@ -185,7 +185,7 @@ public final class StateSurveyor {
                     status.hangs(),
                     gap,
                     stale,
-                    VerificationRules.survey(sink));
+                    VerificationRules.survey(view, sink));
         }
         String failure = status.fault().isEmpty() ? status.failure() : status.fault();
         return new StateSurvey.Sink(
@@ -197,6 +197,6 @@ public final class StateSurveyor {
                 status.hangs(),
                 gap,
                 stale,
-                VerificationRules.survey(sink));
+                VerificationRules.survey(view, sink));
     }
 }

@@ -1,5 +1,4 @@
 package dev.penstock.broker.features.history;
-import dev.penstock.storage.model.TableFilter;
 
 import dev.penstock.broker.engine.events.EventRenderer;
 import dev.penstock.broker.engine.events.ResponseMemory;
@@ -11,6 +10,7 @@ import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.StoredBatch;
+import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -139,7 +139,8 @@ final class RowSearch {
 
     /** The table's key columns as they were met, newest first. */
     List<List<String>> keyColumns() {
-        return Stream.concat(Stream.ofNullable(keyColumns), layouts.keySet().stream().map(EventSubject::keyColumns))
+        return Stream.concat(
+                        Stream.ofNullable(keyColumns), layouts.keySet().stream().map(EventSubject::keyColumns))
                 .distinct()
                 .toList();
     }
@@ -166,7 +167,8 @@ final class RowSearch {
     private boolean isWanted(EventSubject subject) {
         return subject.kind() == EventSubject.Type.SOURCE
                 || (subject.kind() == EventSubject.Type.TABLE
-                        && (table.names(new TableName(subject.schema(), subject.name())) || scan.names().selects(table, subject.version(), before - 1, before)));
+                        && (table.names(new TableName(subject.schema(), subject.name()))
+                                || scan.names().selects(table, subject.version(), before - 1, before)));
     }
 
     private void read(LogBatch batch, long first) {
@@ -184,8 +186,7 @@ final class RowSearch {
                 sawTable |= action == Action.TRUNCATE;
                 add(batch, RowChange.at(batch, i), false);
             } else if (wanted[subject]) {
-                known[subject] =
-                        known[subject] == null ? layout(subjects.get(subject), batch, i) : known[subject];
+                known[subject] = known[subject] == null ? layout(subjects.get(subject), batch, i) : known[subject];
                 look(known[subject], batch, i);
             }
             before -= beyondPage == null ? 1 : 0;
@@ -193,8 +194,8 @@ final class RowSearch {
     }
 
     private Layout layout(EventSubject subject, LogBatch batch, int i) {
-List<String> columns = subject.keyColumns();
-EventSubject ofAnyVersion = EventSubject.table(subject.schema(), subject.name(), columns);
+        List<String> columns = subject.keyColumns();
+        EventSubject ofAnyVersion = EventSubject.table(subject.schema(), subject.name(), columns);
         sawTable = true;
         Layout layout = layouts.get(ofAnyVersion);
         if (layout == null) {
@@ -217,8 +218,9 @@ EventSubject ofAnyVersion = EventSubject.table(subject.schema(), subject.name(),
 
     private void updateHashes() {
         layouts.forEach((subject, layout) -> {
-            List<Optional<Set<Long>>> ofKeys =
-                    keys.all(subject.keyColumns()).stream().map(layout.index::hashes).toList();
+            List<Optional<Set<Long>>> ofKeys = keys.all(subject.keyColumns()).stream()
+                    .map(layout.index::hashes)
+                    .toList();
             layout.hashes = !layout.isHashed || from.comparesAll() || ofKeys.contains(Optional.empty())
                     ? null
                     : ofKeys.stream()

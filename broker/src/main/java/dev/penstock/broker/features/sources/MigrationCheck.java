@@ -94,8 +94,7 @@ public final class MigrationCheck {
 
     /** A client of Prisma Pulse gets only the events that have the name of its model's table. */
     boolean followsTables(GroupState group) {
-        if (!GroupFilter.followsTablesOf(group)
-                || group.config().filter().tables().isEmpty()) {
+        if (!group.followsTables() || group.config().filter().tables().isEmpty()) {
             return false;
         }
         try (MachineView view = state.openView()) {

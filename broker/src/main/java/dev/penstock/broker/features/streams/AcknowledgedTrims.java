@@ -63,7 +63,7 @@ public final class AcknowledgedTrims {
     private List<StreamTrim> exceeded(MachineView view, long usableBytes, long total) {
         List<StreamTrim> trims = new ArrayList<>();
         for (StreamState stream : view.streams()) {
-            int percent = view.diskShare(stream.id());
+            int percent = view.trims().diskShare(stream.id());
             long limit = DiskShare.limitBytes(percent, usableBytes);
             if (percent != DiskShare.NONE && total > limit) {
                 trims.add(new StreamTrim(view, stream, limit, view.trims().oldestBatches(stream, MAX_BATCHES), cache));

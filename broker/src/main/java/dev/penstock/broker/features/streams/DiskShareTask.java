@@ -53,11 +53,11 @@ public final class DiskShareTask implements RepeatedProposal.Task {
             return List.of();
         }
         // Also a default of 0 is recorded: a cluster is new only until then.
-        if (!view.defaultDiskShare().equals(OptionalInt.of(inputs.defaultPercent()))) {
+        if (!view.trims().defaultDiskShare().equals(OptionalInt.of(inputs.defaultPercent()))) {
             return List.of(
                     new RetentionCommand.SetDefaultDiskShare(inputs.defaultPercent(), inputs.formedAtLevel() >= LEVEL));
         }
-        if (view.streams().stream().allMatch(stream -> view.diskShare(stream.id()) == DiskShare.NONE)) {
+        if (view.streams().stream().allMatch(stream -> view.trims().diskShare(stream.id()) == DiskShare.NONE)) {
             return List.of();
         }
         nextMillis = logTimeMillis + IDLE_PERIOD_MILLIS;

@@ -61,7 +61,10 @@ public final class StreamRetention {
             return commands.execute(command, (index, reply) -> {
                 CommandExecutor.expect(Reply.Done.class, reply);
                 try (MachineView view = state.openView()) {
-                    return new Retained(index, Streams.named(stream, state, view), view.diskShare(id));
+                    return new Retained(
+                            index,
+                            Streams.named(stream, state, view),
+                            view.trims().diskShare(id));
                 }
             });
         });

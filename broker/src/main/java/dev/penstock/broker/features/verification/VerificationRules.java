@@ -7,6 +7,7 @@ import dev.penstock.broker.base.alerts.StateSurvey;
 import dev.penstock.broker.base.alerts.Words;
 import dev.penstock.broker.engine.settings.VerificationField;
 import dev.penstock.broker.features.destinations.types.StoredSink;
+import dev.penstock.storage.machine.MachineView;
 import java.util.List;
 
 /** The alert rules for verifications. Pure. */
@@ -14,8 +15,8 @@ public final class VerificationRules {
 
     private VerificationRules() {}
 
-    public static StateSurvey.Verified survey(StoredSink sink) {
-        VerificationField field = VerificationField.of(sink.group().config());
+    public static StateSurvey.Verified survey(MachineView view, StoredSink sink) {
+        VerificationField field = VerificationField.of(view, sink.group());
         return new StateSurvey.Verified(
                 field.differences(),
                 field.last()

@@ -2,11 +2,11 @@ package dev.penstock.broker.features.verification;
 
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
-import dev.penstock.broker.engine.settings.MigrationField;
 import dev.penstock.broker.engine.settings.SinkFields;
 import dev.penstock.broker.engine.settings.VerificationField;
 import dev.penstock.broker.engine.settings.VerificationField.Result;
 import dev.penstock.broker.engine.settings.VerificationField.Verdict;
+import dev.penstock.broker.features.destinations.CopyRecords;
 import dev.penstock.broker.features.destinations.SinkService;
 import dev.penstock.broker.features.destinations.SinkTypes;
 import dev.penstock.broker.features.destinations.types.CopySettings;
@@ -15,11 +15,13 @@ import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.GroupWriter;
 import dev.penstock.broker.features.verification.compare.Comparability;
 import dev.penstock.broker.features.verification.compare.Comparison;
-import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.broker.features.verification.compare.Conclusion;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.TaggedFields;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 
 /** Stores the beginning and the end of verifications. Thread-safe; on a ready leader only. Each future may fail with {@link Refused}. */
 public record Verifications(GroupService groups, Comparison.Ports ports) {
@@ -34,95 +36,82 @@ public record Verifications(GroupService groups, Comparison.Ports ports) {
             throw new Refused(
                     ErrorCode.INVALID_REQUEST, "sink '" + sink.name() + "' cannot be verified, because " + reason);
         });
-        return change(sink, (field, group) -> {
+        return change(sink, field -> {
             boolean joins = field.running()
                     .filter(running -> running.isWhole()
                             && (running.repair() || !repair)
                             && rate.orElse(running.rate()) == running.rate())
                     .isPresent();
-            return (joins ? field : field.begun(repair, rate.orElse(rateOf(sink)), now())).stored();
+            return joins ? field : field.begun(repair, rate.orElse(rateOf(sink)), now());
         });
     }
 
     public CompletableFuture<Long> cancel(StoredSink sink) {
         return change(
                 sink,
-                (field, group) -> field.running()
-                        .map(running -> ended(
-                                field,
-                                group,
-                                new Result(
-                                        running,
-                                        Verdict.CANCELED,
-                                        VerificationField.Counts.NONE,
-                                        "it was canceled",
-                                        now())))
-                        .orElse(TaggedFields.NONE));
+                field -> field.running()
+                        .map(running -> field.ended(new Result(
+                                running, Verdict.CANCELED, VerificationField.Counts.NONE, "it was canceled", now())))
+                        .orElse(field));
     }
 
-    /** Returns whether a migration or the schedule asks for a verification. */
+    public VerificationField of(StoredSink sink) {
+        try (MachineView view = ports.state().openView()) {
+            return VerificationField.of(view, view.group(sink.group().id()).orElse(sink.group()));
+        }
+    }
+
+    /** Returns whether the schedule asks for a verification. */
     boolean isDue(StoredSink sink) {
-        VerificationField field = VerificationField.of(sink.group().config());
-        long lastMillis = field.last().map(Result::wallMillis).orElse(0L);
-        return field.running().isEmpty()
-                && !sink.group().paused()
-                && (!field.wanted().isEmpty()
-                        || interval(sink)
-                                .filter(millis -> now() >= lastMillis + millis)
-                                .isPresent());
+        return !sink.group().paused()
+                && interval(sink)
+                        .filter(millis -> of(sink).running().isEmpty()
+                                && now()
+                                        >= of(sink).last()
+                                                        .map(Result::wallMillis)
+                                                        .orElse(0L)
+                                                + millis)
+                        .isPresent();
     }
 
     CompletableFuture<Long> startDue(StoredSink sink) {
-        return change(
-                sink,
-                (field, group) -> (field.running().isPresent()
-                                ? field
-                                : field.wanted().isEmpty()
-                                        ? field.begun(false, rateOf(sink), now())
-                                        : field.begunForWanted(rateOf(sink), now()))
-                        .stored());
+        return change(sink, field -> field.running().isPresent() ? field : field.begun(false, rateOf(sink), now()));
     }
 
-    /** @param compared the sink when the last pass began, whose gap and stale copies an equal result has made up for */
-    CompletableFuture<Long> end(StoredSink compared, Result result) {
-        return change(compared, (field, group) -> {
-            if (!field.running().equals(Optional.of(result.request()))) {
-                return TaggedFields.NONE;
-            }
-            TaggedFields ended = ended(field, group, result);
-            return result.verdict() == Verdict.EQUAL && result.request().isWhole()
-                    ? ended.followedBy(endedAlerts(compared, group))
-                    : ended;
-        });
+    /** Stores what a comparison has found out about each table, and then the result of a verification. */
+    CompletableFuture<?> end(StoredSink sink, Conclusion conclusion) {
+        Result result = conclusion.result();
+        return ports.sinks()
+                .copies()
+                .change(sink.group(), conclusion::applyTo)
+                .thenCompose(stored -> endGap(sink, conclusion))
+                .thenCompose(ended -> Reconciliations.isOne(result.request())
+                        ? CompletableFuture.completedFuture(0L)
+                        : change(
+                                sink,
+                                field -> field.running().equals(Optional.of(result.request()))
+                                        ? field.ended(result)
+                                        : field));
     }
 
-    /** Nobody waits for the verification after a migration, so one without a result leaves an alert. */
-    private static TaggedFields ended(VerificationField field, GroupConfig group, Result result) {
-        boolean leavesDoubt = !result.request().isWhole()
-                && (result.verdict() == Verdict.FAILED || result.verdict() == Verdict.CANCELED);
-        return field.ended(result)
-                .stored()
-                .followedBy(MigrationField.of(group)
-                        .filter(mark -> leavesDoubt)
-                        .map(mark -> mark.reporting(
-                                        "a migration may have left surplus rows, and the copy was not compared: "
-                                                + result.reason())
-                                .stored())
-                        .orElse(TaggedFields.NONE));
-    }
-
-    private TaggedFields endedAlerts(StoredSink compared, GroupConfig now) {
-        TaggedFields gap =
-                compared.fields().gap().equals(SinkFields.of(now).gap()) ? SinkFields.GAP_ACCEPTED : TaggedFields.NONE;
-        Optional<MigrationField> mark = MigrationField.of(now);
-        boolean isDisproved = mark.isPresent()
-                && mark.equals(MigrationField.of(compared.group().config()))
-                && ports.sinks()
-                        .destinations()
-                        .copy(compared)
-                        .filter(copy -> copy.disproves(mark.get().stale()))
+    /** A gap makes all tables stale before it is recorded, so it is made up for when none is stale. */
+    private CompletableFuture<?> endGap(StoredSink sink, Conclusion conclusion) {
+        CopyRecords copies = ports.sinks().copies();
+        Optional<SinkFields.Gap> gap = sink.fields().gap();
+        boolean isMadeUp = gap.isPresent()
+                && copies.status(sink.group())
+                        .map(status -> copies.areStored() ? status.record() : conclusion.applyTo(status))
+                        .filter(record -> record.tables().values().stream()
+                                .allMatch(table -> table.doubt().isEmpty()))
                         .isPresent();
-        return isDisproved ? gap.followedBy(new MigrationField("", now()).stored()) : gap;
+        return isMadeUp
+                ? groups.update(
+                        sink.name(),
+                        now -> SinkService.NO_CHANGE.withSettings(
+                                SinkFields.of(now.config()).gap().equals(gap)
+                                        ? SinkFields.GAP_ACCEPTED
+                                        : TaggedFields.NONE))
+                : CompletableFuture.completedFuture(0);
     }
 
     /** Returns the time between two verifications, if the sink has a schedule. */
@@ -133,23 +122,28 @@ public record Verifications(GroupService groups, Comparison.Ports ports) {
         return hasSetting ? CopySettings.VERIFY_EVERY.in(sink.fields().settings()) : Optional.empty();
     }
 
-    private static int rateOf(StoredSink sink) {
+    static int rateOf(StoredSink sink) {
         return CopySettings.VERIFY_RATE.in(sink.fields().settings()).orElseThrow();
     }
 
-    private CompletableFuture<Long> change(
-            StoredSink sink, BiFunction<VerificationField, GroupConfig, TaggedFields> change) {
+    private CompletableFuture<Long> change(StoredSink sink, UnaryOperator<VerificationField> change) {
+        if (ports.sinks().copies().areStored()) {
+            return groups.record(
+                    sink.group(),
+                    SinkRecord.Kind.VERIFICATIONS,
+                    (view, now) -> change.apply(VerificationField.of(view, now)).encoded());
+        }
         return groups.update(sink.name(), group -> {
                     if (group.id() != sink.group().id()) {
                         throw new Refused(ErrorCode.UNKNOWN_GROUP, "sink '" + sink.name() + "' was deleted meanwhile");
                     }
                     return SinkService.NO_CHANGE.withSettings(
-                            change.apply(VerificationField.of(group.config()), group.config()));
+                            change.apply(of(sink)).stored());
                 })
                 .thenApply(GroupWriter.Updated::logIndex);
     }
 
-    private long now() {
+    long now() {
         return ports.wallClock().millis();
     }
 }

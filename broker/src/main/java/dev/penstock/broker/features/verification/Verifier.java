@@ -5,12 +5,16 @@ import dev.penstock.broker.base.ports.DaemonThreads;
 import dev.penstock.broker.base.ports.LeaderView;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.base.ports.RepeatedTask;
-import dev.penstock.broker.engine.settings.VerificationField;
 import dev.penstock.broker.engine.settings.VerificationField.Request;
-import dev.penstock.broker.engine.settings.VerificationField.Result;
+import dev.penstock.broker.features.destinations.CopyRecords;
+import dev.penstock.broker.features.destinations.Rewinds;
+import dev.penstock.broker.features.destinations.copies.CopyStatus;
 import dev.penstock.broker.features.destinations.types.StoredSink;
 import dev.penstock.broker.features.verification.compare.Comparison;
+import dev.penstock.broker.features.verification.compare.Conclusion;
+import dev.penstock.broker.features.verification.compare.Findings;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,11 +26,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the stored verifications while this node leads, each on a thread of its own, and starts those that are due. Thread-safe. */
+/** Runs the verifications and reconciliations while this node leads, each on a thread of its own, and starts those that are due. Thread-safe. */
 public final class Verifier implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Verifier.class);
@@ -36,10 +41,12 @@ public final class Verifier implements AutoCloseable {
 
     private static final long LOOK_MILLIS = 1_000;
 
-    private record Run(Request request, long term, Comparison comparison, CompletableFuture<Result> result) {}
+    private record Run(Request request, long term, Comparison comparison, CompletableFuture<Conclusion> result) {}
 
     private final Verifications verifications;
     private final LeaderView leader;
+    private final RewindWatch rewinds;
+    private final AtomicBoolean isWoken = new AtomicBoolean();
     private final ScheduledExecutorService looks =
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("penstock-verifier"));
     private final DaemonThreads threads = new DaemonThreads("penstock-verify");
@@ -49,9 +56,13 @@ public final class Verifier implements AutoCloseable {
 
     private final Map<Integer, Run> ended = new ConcurrentHashMap<>();
 
+    /** The sinks take turns. */
+    private final Map<Integer, Long> lastBegun = new HashMap<>();
+
     public Verifier(Verifications verifications, LeaderView leader) {
         this.verifications = verifications;
         this.leader = leader;
+        this.rewinds = new RewindWatch(new Rewinds(verifications.ports().sinks()), this::onNewThread);
     }
 
     public Verifications verifications() {
@@ -59,6 +70,7 @@ public final class Verifier implements AutoCloseable {
     }
 
     public void start() {
+        verifications.ports().sinks().onChange(this::wake);
         Future<?> unused = looks.scheduleWithFixedDelay(
                 () -> RepeatedTask.run(this::look), LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
@@ -66,7 +78,9 @@ public final class Verifier implements AutoCloseable {
     /** Looks at the stored verifications at once. */
     public void wake() {
         try {
-            looks.execute(() -> RepeatedTask.run(this::look));
+            if (!isWoken.getAndSet(true)) {
+                looks.execute(() -> RepeatedTask.run(this::look));
+            }
         } catch (RejectedExecutionException closed) {
             LOG.debug("The node stops, so no verification begins");
         }
@@ -82,7 +96,14 @@ public final class Verifier implements AutoCloseable {
                 .map(Run::comparison);
     }
 
+    public Optional<Findings> reconciliation(StoredSink sink) {
+        return Optional.ofNullable(running.get(sink.group().id()))
+                .filter(run -> Reconciliations.isOne(run.request))
+                .map(run -> run.comparison.findings());
+    }
+
     private void look() {
+        isWoken.set(false);
         LeaderView.Leadership now = leader.leadership();
         Map<Integer, StoredSink> sinks = new TreeMap<>();
         try {
@@ -99,51 +120,96 @@ public final class Verifier implements AutoCloseable {
             sinks.values().stream()
                     .filter(verifications::isDue)
                     .forEach(sink -> Ignored.outcome(verifications.startDue(sink)));
+            rewinds.look(sinks, verifications.now());
+            lastBegun.keySet().retainAll(sinks.keySet());
             sinks.values().stream()
-                    .filter(sink -> requestOf(sink).isPresent()
-                            && !running.containsKey(sink.group().id()))
-                    .sorted(Comparator.comparingLong(
-                            sink -> requestOf(sink).orElseThrow().wallMillis()))
-                    .limit(MAX_RUNNING - running.size())
-                    .forEach(sink -> begin(sink, now.term()));
+                    .sorted(Comparator.comparing(
+                            sink -> lastBegun.getOrDefault(sink.group().id(), 0L)))
+                    .forEach(sink -> next(sink)
+                            .filter(request -> running.size() < MAX_RUNNING
+                                    && !running.containsKey(sink.group().id()))
+                            .ifPresent(request -> begin(sink, request, now.term())));
         } catch (Refused e) {
             LOG.debug("The verifications are looked at again, because of {}", e.code());
         }
     }
 
+    /** Stale tables are reconciled before a verification, which would only find them different. */
+    private Optional<Request> next(StoredSink sink) {
+        CopyRecords copies = verifications.ports().sinks().copies();
+        Optional<CopyStatus> copy = copies.status(sink.group()).filter(status -> copies.areStored());
+        copy.filter(status -> !status.isStored())
+                .ifPresent(status -> Ignored.outcome(copies.change(sink.group(), CopyStatus::record)));
+        Optional<CopyStatus> ready = copy.filter(status -> isWriting(sink, status));
+        Optional<Request> asked = verifications.of(sink).running();
+        return asked.filter(Request::repair)
+                .or(() -> ready.flatMap(status -> Reconciliations.fresh(status, Verifications.rateOf(sink))))
+                .or(() -> asked)
+                .or(() -> ready.flatMap(status -> Reconciliations.retry(status, Verifications.rateOf(sink))));
+    }
+
+    /** A comparison waits for the sink and its backfills, and would keep others from their turn meanwhile. */
+    private boolean isWriting(StoredSink sink, CopyStatus copy) {
+        return !sink.group().paused()
+                && verifications.ports().stored().seen(sink).failure().isEmpty()
+                && copy.backfills().values().stream()
+                        .allMatch(one -> one.phase().isOver() || !one.isExclusive());
+    }
+
+    private boolean isWanted(Run run, StoredSink sink) {
+        Optional<Request> asked = verifications.of(sink).running();
+        return Reconciliations.isOne(run.request)
+                ? !sink.group().paused()
+                        && asked.filter(Request::repair).isEmpty()
+                        && verifications
+                                .ports()
+                                .sinks()
+                                .copies()
+                                .status(sink.group())
+                                .filter(copy -> Reconciliations.isStillNeeded(run.request, copy))
+                                .isPresent()
+                : next(sink).equals(Optional.of(run.request));
+    }
+
     /** A result is proposed at each look until the state has it. */
     private void tend(int id, Run run, Optional<StoredSink> sink) {
-        if (!sink.flatMap(Verifier::requestOf).equals(Optional.of(run.request))
-                || run.result.isCompletedExceptionally()) {
+        if (sink.filter(now -> isWanted(run, now)).isEmpty() || run.result.isCompletedExceptionally()) {
             run.comparison.stop();
             if (run.result.isDone()) {
                 running.remove(id);
             }
         } else if (run.result.isDone()) {
-            ended.put(id, run);
-            Ignored.outcome(verifications.end(run.comparison.compared(), run.result.join()));
+            if (!Reconciliations.isOne(run.request)) {
+                ended.put(id, run);
+            }
+            if (verifications
+                    .end(sink.orElseThrow(), run.result.join())
+                    .handle((stored, failure) -> failure == null)
+                    .join()) {
+                running.remove(id);
+                wake();
+            }
         }
     }
 
-    private void begin(StoredSink sink, long term) {
-        Request request = requestOf(sink).orElseThrow();
+    private void begin(StoredSink sink, Request request, long term) {
+        lastBegun.put(sink.group().id(), verifications.now());
         Comparison comparison = new Comparison(verifications.ports(), sink, request, term);
-        CompletableFuture<Result> result = CompletableFuture.supplyAsync(
-                comparison::run, work -> threads.newThread(work).start());
+        CompletableFuture<Conclusion> result = CompletableFuture.supplyAsync(comparison::run, this::onNewThread);
         running.put(sink.group().id(), new Run(request, term, comparison, result));
         Ignored.outcome(result.thenAccept(done -> {
             LOG.info(
-                    "Verification {} of sink {} has ended as {}, with {}",
-                    request.number(),
+                    "{} of sink {} has ended as {}, with {}",
+                    Reconciliations.isOne(request) ? "A reconciliation" : "Verification " + request.number(),
                     sink.name(),
-                    done.verdict(),
-                    done.counts());
+                    done.result().verdict(),
+                    done.result().counts());
             wake();
         }));
     }
 
-    private static Optional<Request> requestOf(StoredSink sink) {
-        return VerificationField.of(sink.group().config()).running();
+    private void onNewThread(Runnable work) {
+        threads.newThread(work).start();
     }
 
     @Override

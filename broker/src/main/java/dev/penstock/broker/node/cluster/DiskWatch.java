@@ -98,7 +98,7 @@ public final class DiskWatch implements AutoCloseable {
         long room = roomBytes(disk);
         long bounded = Math.max(0, disk.dataBytes() - total);
         for (StreamState stream : view.streams()) {
-            int share = view.diskShare(stream.id());
+            int share = view.trims().diskShare(stream.id());
             double finalBytes = finalBytes(view, stream);
             if (share != DiskShare.NONE
                     && total

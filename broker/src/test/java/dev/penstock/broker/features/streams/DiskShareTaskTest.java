@@ -99,7 +99,8 @@ class DiskShareTaskTest {
         Events.open(log, "crm");
 
         assertThat(stream("main").earliest()).isZero();
-        List<Integer> shares = read(view -> List.of(view.diskShare(1), view.diskShare(2)));
+        List<Integer> shares =
+                read(view -> List.of(view.trims().diskShare(1), view.trims().diskShare(2)));
         assertThat(shares).containsExactly(0, 50);
     }
 

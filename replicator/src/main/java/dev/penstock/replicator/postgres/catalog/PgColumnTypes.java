@@ -1,6 +1,4 @@
 package dev.penstock.replicator.postgres.catalog;
-import java.util.stream.Collectors;
-import java.util.Collection;
 
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.pgoutput.Relation;
@@ -11,9 +9,11 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Resolves the types of columns through domains and arrays. One thread. */
@@ -49,7 +49,7 @@ final class PgColumnTypes {
             from unnest(cast(? as oid[])) used
             """;
 
-private final Connection connection;
+    private final Connection connection;
 
     /** These never change. */
     private final Map<CatalogView.TypeUse, ColumnType> builtIn = new HashMap<>();
@@ -89,11 +89,23 @@ private final Connection connection;
     }
 
     Map<Integer, Long> composites(Collection<ColumnType> types) throws SQLException {
- List<Integer> oids = types.stream().filter(type -> type.kind() == ColumnType.Kind.COMPOSITE).map(ColumnType::oid).distinct().toList();
- return oids.isEmpty() ? Map.of() : Queries.list(connection, COMPOSITES, row -> Map.entry((int) row.getLong(1), row.getLong(2)), Queries.array(oids)).stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-}
+        List<Integer> oids = types.stream()
+                .filter(type -> type.kind() == ColumnType.Kind.COMPOSITE)
+                .map(ColumnType::oid)
+                .distinct()
+                .toList();
+        return oids.isEmpty()
+                ? Map.of()
+                : Queries.list(
+                                connection,
+                                COMPOSITES,
+                                row -> Map.entry((int) row.getLong(1), row.getLong(2)),
+                                Queries.array(oids))
+                        .stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
 
-private static ColumnType type(ResultSet row) throws SQLException {
+    private static ColumnType type(ResultSet row) throws SQLException {
         boolean isArray = row.getBoolean("is_array");
         return new ColumnType(
                 (int) row.getLong("oid"),

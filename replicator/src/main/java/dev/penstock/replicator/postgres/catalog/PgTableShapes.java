@@ -1,5 +1,4 @@
 package dev.penstock.replicator.postgres.catalog;
-import dev.penstock.storage.model.ColumnType;
 
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.Snapshot;
@@ -7,6 +6,7 @@ import dev.penstock.replicator.feed.SourceSession;
 import dev.penstock.replicator.feed.TableShape;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.postgres.connection.Queries;
+import dev.penstock.storage.model.ColumnType;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
@@ -148,7 +148,7 @@ public final class PgTableShapes {
                     .filter(one -> !one.isDropped())
                     .map(TableShape.Attribute::column);
             Map<CatalogView.TypeUse, ColumnType> used = types.of(Stream.concat(announced.stream(), columns));
-return new CatalogView(snapshot, walEnd, micros, database, tables, used, types.composites(used.values()));
+            return new CatalogView(snapshot, walEnd, micros, database, tables, used, types.composites(used.values()));
         }
     }
 
@@ -167,7 +167,8 @@ return new CatalogView(snapshot, walEnd, micros, database, tables, used, types.c
                 kind,
                 row.getBoolean("unlogged"),
                 row.getBoolean("relispartition"),
-                row.getBoolean("has_children"), row.getInt("keyed_ancestors"),
+                row.getBoolean("has_children"),
+                row.getInt("keyed_ancestors"),
                 membership(row, attributes),
                 row.getArray("ancestor_oids") == null ? List.of() : ancestors(row),
                 identity,

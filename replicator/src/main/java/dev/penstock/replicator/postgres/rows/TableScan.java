@@ -5,10 +5,12 @@ import dev.penstock.replicator.feed.RowReader;
 import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession;
+import dev.penstock.replicator.feed.TableShape;
 import dev.penstock.replicator.pgoutput.MalformedMessageException;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.pgoutput.Tuple;
 import dev.penstock.replicator.pgoutput.TypeDefinition;
+import dev.penstock.replicator.postgres.catalog.PgTableShapes;
 import dev.penstock.replicator.postgres.connection.PendingFrame;
 import dev.penstock.replicator.postgres.connection.PgConnections;
 import dev.penstock.replicator.postgres.connection.PgSettings;
@@ -18,8 +20,10 @@ import dev.penstock.replicator.render.TableRenderer;
 import dev.penstock.storage.json.EventTooLargeException;
 import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.ChangeEvent;
+import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -29,6 +33,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyOut;
@@ -40,6 +46,7 @@ import org.postgresql.copy.CopyOut;
 public final class TableScan implements AutoCloseable {
 
     private static final int CHUNK_BYTES = 512 << 10;
+    private static final int COPY_BYTES = 8 << 20;
     private static final int FIRST_ROWS = 200;
 
     private static final String ESTIMATE = """
@@ -103,7 +110,9 @@ public final class TableScan implements AutoCloseable {
             chunks.beforeRead();
             try {
                 if (table.key().isEmpty()) {
-                    readWithoutKey(next.get(), maxRows, chunks);
+                    readAtOnce(
+                            next.get(),
+                            (found, copy, pending) -> readWithoutKey(found, copy, pending, maxRows, chunks));
                     return;
                 }
                 next = readChunk(next.get(), maxRows, chunks);
@@ -140,8 +149,59 @@ public final class TableScan implements AutoCloseable {
         return row.bytes().length + 16L * row.size();
     }
 
-    private void readWithoutKey(RowReader.Request request, int maxRows, Chunks chunks)
-            throws SourceFault, BackfillRefused {
+    /**
+     * Passes on all rows of a table as lines of COPY, some at a time, for as long as they are taken. Returns whether all were. It ends early at a row
+     * that is too large for memory, and if the table has other columns than this version.
+     */
+    public boolean copy(TableVersion table, Predicate<List<byte[]>> takes) throws SourceFault, BackfillRefused {
+        return readAtOnce(
+                new RowReader.Request(table.name().schema(), table.name().table(), "", "", 1),
+                (found, copy, pending) -> {
+                    boolean goesOn = found.relation().oid() == table.origin().oid()
+                            && found.relation().columns().stream()
+                                    .map(Relation.Column::name)
+                                    .toList()
+                                    .equals(table.columns().stream()
+                                            .map(TableColumn::name)
+                                            .toList());
+                    List<byte[]> lines = new ArrayList<>();
+                    for (long bytes = 0; goesOn && pending.oversizedLength() == 0; ) {
+                        byte[] line = copy.readFromCopy();
+                        if (line == null) {
+                            return lines.isEmpty() || takes.test(lines);
+                        }
+                        lines.add(line);
+                        bytes += line.length + 32;
+                        if (bytes >= COPY_BYTES) {
+                            goesOn = takes.test(lines);
+                            lines.clear();
+                            bytes = 0;
+                        }
+                    }
+                    return false;
+                });
+    }
+
+    /** Returns the columns of these tables that the publication does not send, each with the name of its table. */
+    public List<String> unpublishedColumns(Set<Integer> oids) throws SourceFault {
+        try {
+            return new PgTableShapes(connection, settings.publication())
+                    .describe(oids, List.of()).published().stream()
+                            .flatMap(table ->
+                                    table.columns(column -> column.presence() != TableShape.Presence.PUBLISHED).stream()
+                                            .map(column -> table.name().text() + "." + column))
+                            .toList();
+        } catch (SQLException e) {
+            throw SqlFaults.of(e, settings, "describing tables");
+        }
+    }
+
+    private interface CopyReader {
+        boolean read(TableLookup.DatabaseState table, CopyOut copy, PendingFrame pending)
+                throws SQLException, IOException, BackfillRefused;
+    }
+
+    private boolean readAtOnce(RowReader.Request request, CopyReader rows) throws SourceFault, BackfillRefused {
         String name = new TableName(request.schema(), request.table()).sql();
         Connection own = PgConnections.rows(settings);
         try (Statement statement = own.createStatement()) {
@@ -156,26 +216,35 @@ public final class TableScan implements AutoCloseable {
             CopyOut copy = own.unwrap(PGConnection.class)
                     .getCopyAPI()
                     .copyOut("copy (" + sql + ") to stdout" + PgRowReader.encoding(own));
-            PendingFrame pending = PendingFrame.of(own);
-            List<Tuple> tuples = new ArrayList<>();
-            long bytes = 0;
-            for (Tuple row = PgRowReader.nextRow(copy, pending);
-                    row != null;
-                    row = PgRowReader.nextRow(copy, pending)) {
-                tuples.add(row);
-                bytes += weight(row);
-                if (bytes >= CHUNK_BYTES || tuples.size() == maxRows) {
-                    chunks.accept(render(table.relation(), table.key(), table.types(), tuples));
-                    tuples.clear();
-                    bytes = 0;
-                }
-            }
-            chunks.accept(render(table.relation(), table.key(), table.types(), tuples));
-        } catch (SQLException e) {
-            throw reader.refusedOrFault(e, request, "reading rows of table " + name);
+            return rows.read(table, copy, PendingFrame.of(own));
+        } catch (SQLException | IOException e) {
+            throw reader.refusedOrFault(
+                    e instanceof SQLException failure
+                            ? failure
+                            : new SQLException("the connection failed during a copy", "08006", e),
+                    request,
+                    "reading rows of table " + name);
         } finally {
             PgConnections.abort(own);
         }
+    }
+
+    private boolean readWithoutKey(
+            TableLookup.DatabaseState table, CopyOut copy, PendingFrame pending, int maxRows, Chunks chunks)
+            throws SQLException, BackfillRefused {
+        List<Tuple> tuples = new ArrayList<>();
+        long bytes = 0;
+        for (Tuple row = PgRowReader.nextRow(copy, pending); row != null; row = PgRowReader.nextRow(copy, pending)) {
+            tuples.add(row);
+            bytes += weight(row);
+            if (bytes >= CHUNK_BYTES || tuples.size() == maxRows) {
+                chunks.accept(render(table.relation(), table.key(), table.types(), tuples));
+                tuples.clear();
+                bytes = 0;
+            }
+        }
+        chunks.accept(render(table.relation(), table.key(), table.types(), tuples));
+        return true;
     }
 
     private List<ChangeEvent> render(

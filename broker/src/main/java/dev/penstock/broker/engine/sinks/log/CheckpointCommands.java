@@ -7,6 +7,7 @@ import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.settings.SinkSettings;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.DeadLetterCommand;
+import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BlockedKey;
@@ -17,12 +18,16 @@ import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.KeyPlan;
 import dev.penstock.storage.model.RedrivenOffset;
+import dev.penstock.storage.model.SinkRecord;
+import dev.penstock.storage.model.TableVersion;
 import dev.penstock.storage.model.UnsettledMessage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
@@ -83,13 +88,45 @@ public final class CheckpointCommands {
                     grant(group.readPosition(), NO_OFFSETS, new KeyPlan(List.of(), NO_OFFSETS, List.of(), keys), 0));
         }
         if (checkpoint.position() > group.readPosition()) {
-            return advance();
+            return recording(
+                    advance(),
+                    checkpoint.skipped().stream().filter(skip -> skip.message() >= group.readPosition()),
+                    batches);
         }
         return checkpoint
                 .dead()
                 .filter(dead -> dead.message() >= earliest)
-                .map(dead -> giveUp(dead, batches))
+                .map(dead ->
+                        recording(giveUp(dead, batches), Stream.of(new Course.Skip(dead.message(), false)), batches))
                 .orElse(List.of());
+    }
+
+    /** Adds the command that brings {@link Written} up to date. */
+    private List<Command> recording(List<Command> commands, Stream<Course.Skip> leftOut, BatchCache batches) {
+        if (commands.isEmpty() || view.featureLevel() < SinkRecord.FEATURE_LEVEL) {
+            return commands;
+        }
+        long revision = view.record(group, SinkRecord.Kind.WRITTEN).revision();
+        Written was = Written.of(view, group);
+        Map<Integer, Long> tables = new TreeMap<>(was.leftOut());
+        leftOut.forEach(skip -> tables.put(
+                batches.event(view, group, skip.message())
+                        .filter(event -> !skip.wholeTransaction())
+                        .flatMap(GroupEvent::version)
+                        .map(TableVersion::tableId)
+                        .orElse(Written.ANY_TABLE),
+                revision + 1));
+        Written now = checkpoint
+                .confirmed()
+                .map(last -> new Written(group.generation(), Written.placeOf(view, last.sink()), last.next(), tables))
+                .orElseGet(() -> new Written(was.generation(), was.place(), was.next(), tables));
+        return now.equals(was)
+                ? commands
+                : Stream.concat(
+                                commands.stream(),
+                                Stream.of(new GroupCommand.RecordSink(
+                                        group.id(), SinkRecord.Kind.WRITTEN, revision, now.encoded())))
+                        .toList();
     }
 
     /** Settles the {@link Leftovers} that have a message, and the redriven dead letters. */
@@ -122,7 +159,7 @@ public final class CheckpointCommands {
     /** A skipped event is granted and discarded, so that its trace does not call it acknowledged. */
     private List<Command> advance() {
         long[] skipped = checkpoint.skipped().stream()
-                .mapToLong(Long::longValue)
+                .mapToLong(Course.Skip::message)
                 .filter(offset -> offset >= group.readPosition())
                 .toArray();
         List<Command> commands = new ArrayList<>();
@@ -149,8 +186,7 @@ public final class CheckpointCommands {
                     .toList();
         }
         GroupEvent event = batches.event(view, group, dead.message()).orElseThrow();
-        KeyOrder order =
-                EventOrders.of(group).at(event.batch(), event.index(), EventOrders.subjects(event.batch()));
+        KeyOrder order = EventOrders.of(group).at(event.batch(), event.index(), EventOrders.subjects(event.batch()));
         long[] offset = {dead.message()};
         long after = dead.message() + 1;
         if (after <= group.readPosition()) {

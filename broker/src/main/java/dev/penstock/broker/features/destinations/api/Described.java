@@ -7,6 +7,7 @@ import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.broker.expressions.transforms.Transform;
 import dev.penstock.broker.features.destinations.SinkDestinations;
 import dev.penstock.broker.features.destinations.SinkStatus;
+import dev.penstock.broker.features.destinations.copies.CopyStatus;
 import dev.penstock.broker.features.destinations.types.StoredSink;
 import dev.penstock.broker.features.sources.BackfillRecipients;
 import dev.penstock.broker.features.sources.warnings.Warning;
@@ -22,6 +23,7 @@ import dev.penstock.broker.http.view.Withheld;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -34,8 +36,8 @@ record Described(
         SinkStatus status,
         SinkDestinations.Opened settings,
         List<Warning> warnings,
-        Made made) {
-
+        Made made,
+        Optional<CopyStatus> copy) {
     /** What the request has made beside the sink. */
     record Made(
             @Doc("The signing secret of a webhook, if this request has made it.")
@@ -77,6 +79,25 @@ record Described(
         @Override
         public void accept(ObjectNode sink) {
             Withheld.withhold(sink, "warnings");
+        }
+    }
+
+    /** How many tables of a copy have each state. */
+    record CopySummary(
+            @Safe long current,
+            @Safe long filling,
+            @Safe long stale,
+
+            @Safe @Doc("These may lack the existing rows, or have differences that were accepted.")
+            long partial) {
+        static CopySummary of(CopyStatus copy) {
+            List<CopyStatus.Shown> all =
+                    copy.tables().stream().map(CopyStatus.Table::shown).toList();
+            return new CopySummary(
+                    Collections.frequency(all, CopyStatus.Shown.CURRENT),
+                    Collections.frequency(all, CopyStatus.Shown.FILLING),
+                    Collections.frequency(all, CopyStatus.Shown.STALE),
+                    Collections.frequency(all, CopyStatus.Shown.PARTIAL));
         }
     }
 
@@ -135,6 +156,9 @@ record Described(
             @Safe @Doc("The last gap in the source that has reached the sink, until it is accepted.") @Nullable
             SinkGap gap,
 
+            @Safe @Doc("For a sink that keeps a copy, how many of its tables have each state.")
+            Optional<CopySummary> copy,
+
             @As(TransformCodec.class) Optional<Transform> transform,
             @JsonUnwrapped Progress progress) {}
 
@@ -150,6 +174,7 @@ record Described(
                 unlessEmpty(status.hangs() ? SinkStatus.HANGS : status.failure()),
                 status.held().map(HeldAt::of),
                 gap.orElse(null),
+                copy.map(CopySummary::of),
                 transform(),
                 progress());
     }

@@ -15,12 +15,14 @@ import dev.penstock.broker.engine.settings.SinkSettings;
 import dev.penstock.broker.engine.sinks.Attempt;
 import dev.penstock.broker.expressions.ValueExpression;
 import dev.penstock.broker.features.deadletters.api.Redriven;
+import dev.penstock.broker.features.destinations.CopyRecords;
 import dev.penstock.broker.features.destinations.Recovery;
 import dev.penstock.broker.features.destinations.SinkService;
 import dev.penstock.broker.features.destinations.SinkTypes;
-import dev.penstock.broker.features.destinations.StaleCopies;
 import dev.penstock.broker.features.destinations.StoredSinks;
 import dev.penstock.broker.features.destinations.api.Described.Made;
+import dev.penstock.broker.features.destinations.copies.TableState;
+import dev.penstock.broker.features.destinations.types.CopySettings;
 import dev.penstock.broker.features.destinations.types.StoredSink;
 import dev.penstock.broker.features.destinations.webhook.SigningSecret;
 import dev.penstock.broker.features.groups.GroupDescription;
@@ -49,6 +51,7 @@ import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.broker.http.route.Reply;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
+import dev.penstock.sinks.SourceTables;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
@@ -73,6 +76,8 @@ public record SinkApi(
         StoredSinks sinks,
         ReaderPool readers,
         DefaultStream defaultStream) {
+    /** A source queues no more backfills, so a copy of more tables is filled as a mirror is. */
+    private static final int MAX_BACKFILLS = 1_000;
 
     /**
      * One of the two paths, and the record in which it shows a sink.
@@ -210,11 +215,28 @@ public record SinkApi(
         }
         List<String> tables =
                 GroupBackfill.tables(backfills, sink.stream(), sink.group().filter(), at.noun);
+        if (sink.values().get(CopySettings.MIRROR).orElse(false)
+                || (tables.size() > MAX_BACKFILLS && service.copies().areStored() && service.keepsCopy(sink))) {
+            return service.create(sink, request.group().start())
+                    .thenCompose(created -> fill(created.group().group())
+                            .thenCompose(
+                                    stored -> created(at, created, List.of(), BackfillRecipients.NONE, List.of())));
+        }
         GroupBackfill backfill = new GroupBackfill(
                 backfills, sink.name(), sink.stream(), tables, wanted == GroupBackfill.Wanted.EXCLUSIVE);
         return backfill.others(readers)
                 .thenCompose(others -> service.create(sink, request.group().start())
                         .thenCompose(created -> withBackfill(at, created, backfill, others)));
+    }
+
+    private CompletableFuture<?> fill(GroupState sink) {
+        return service.copies()
+                .change(
+                        sink,
+                        status -> status.record()
+                                .map((id, table) -> table.phase() == TableState.Phase.PARTIAL
+                                        ? table.filling("the sink is new", SourceTables.Surplus.NONE, status.now())
+                                        : table));
     }
 
     /** A program that creates its sink at each start must still find the one that an earlier version has made of the same request. */
@@ -321,7 +343,9 @@ public record SinkApi(
         List<Warning> warnings = new ArrayList<>(backfills.filterCheck().warnings(sink.group(), sink.stream()));
         warnings.addAll(unknownColumns(sink));
         try (MachineView view = service.destinations().ports().state().openView()) {
-            StaleCopies.reason(view, sink.group()).map(Warning::new).ifPresent(warnings::add);
+            CopyRecords.trouble(view, sink.group(), service.copies().wallClock().millis())
+                    .map(Warning::new)
+                    .ifPresent(warnings::add);
         }
         service.warningsOf(sink.group()).forEach(text -> warnings.add(new Warning(text)));
         warnings.addAll(ofRequest);
@@ -331,7 +355,8 @@ public record SinkApi(
                 sinks.status(stored),
                 service.destinations().open(sink, SettingValues.NONE),
                 warnings,
-                made);
+                made,
+                service.copies().status(sink.group()));
     }
 
     private List<Warning> unknownColumns(StoredSink sink) {

@@ -6,6 +6,7 @@ import static dev.penstock.broker.features.destinations.postgres.ComparedTable.n
 import dev.penstock.broker.features.destinations.postgres.connection.NotWritten;
 import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings;
 import dev.penstock.broker.features.destinations.postgres.connection.Session;
+import dev.penstock.broker.features.destinations.postgres.rows.ForeignKeys;
 import dev.penstock.broker.features.destinations.postgres.tables.Feedback;
 import dev.penstock.broker.features.destinations.postgres.tables.Position;
 import dev.penstock.broker.features.destinations.postgres.tables.TargetTable;
@@ -39,6 +40,7 @@ final class CopyRepair {
     private final Session session;
     private final PostgresSettings settings;
     private final Feedback feedback;
+    private final ForeignKeys foreignKeys;
     private final List<Part> deletes = new ArrayList<>();
     private final List<Writes> writes = new ArrayList<>();
 
@@ -46,6 +48,7 @@ final class CopyRepair {
         this.session = session;
         this.settings = settings;
         this.feedback = feedback;
+        this.foreignKeys = new ForeignKeys(session);
     }
 
     /** Each transaction of the sink begins by locking or inserting the row of its position. */
@@ -60,6 +63,7 @@ final class CopyRepair {
     /** Deletes one row for each id. */
     void delete(ComparedTable table, List<String> ids) throws SQLException, NotWritten {
         feedback.refusePublished(List.of(table.table().name()));
+        foreignKeys.spareChildren(table.table());
         String from = table.table().onlySql();
         String sql = table.key().isEmpty()
                 ? "delete from " + from
@@ -87,6 +91,7 @@ final class CopyRepair {
         if (session.attempt(() -> run(false), UNIQUE_VIOLATION).isPresent()) {
             run(true);
         }
+        foreignKeys.resume();
     }
 
     private void run(boolean replaces) throws SQLException {

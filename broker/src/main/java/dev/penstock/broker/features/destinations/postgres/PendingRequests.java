@@ -4,22 +4,20 @@ import dev.penstock.sinks.Migration;
 import dev.penstock.sinks.SourceTables;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableName;
+import java.util.Collection;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
- * Keeps what a transaction asks of the cluster until just before its commit. So an attempt that is rolled back starts no backfill, and a
+ * Keeps what a transaction asks of the cluster until just before its commit. So an attempt that is rolled back makes no table stale, and a
  * leader that fails in between repeats the request and does not lose it. Only the sink's thread uses it.
  */
 final class PendingRequests implements SourceTables {
 
     private final SourceTables cluster;
-    private final Set<Integer> backfills = new LinkedHashSet<>();
-    private final Map<Integer, Boolean> comparisons = new LinkedHashMap<>();
+    private final Set<Stale> stale = new LinkedHashSet<>();
     private final Set<String> reports = new LinkedHashSet<>();
 
     PendingRequests(SourceTables cluster) {
@@ -27,19 +25,18 @@ final class PendingRequests implements SourceTables {
     }
 
     void send() {
-        backfills.forEach(cluster::backfill);
-        comparisons.forEach(cluster::verify);
+        cluster.invalidate(stale);
         reports.forEach(cluster::reportStale);
     }
 
     @Override
     public void backfill(int tableId) {
-        backfills.add(tableId);
+        cluster.backfill(tableId);
     }
 
     @Override
-    public void verify(int tableId, boolean repair) {
-        comparisons.merge(tableId, repair, Boolean::logicalOr);
+    public void invalidate(Collection<Stale> tables) {
+        stale.addAll(tables);
     }
 
     @Override
@@ -54,13 +51,13 @@ final class PendingRequests implements SourceTables {
 
     @Override
     public boolean wasBackfilling(Migration migration) {
-        return backfills.contains(migration.after().tableId()) || cluster.wasBackfilling(migration);
+        return cluster.wasBackfilling(migration);
     }
 
     @Override
     public Set<TableName> backfilling(long offset) {
         Set<TableName> all = new HashSet<>(cluster.backfilling(offset));
-        backfills.forEach(tableId -> versions().history(tableId).forEach(version -> all.add(version.name())));
+        stale.forEach(table -> versions().history(table.tableId()).forEach(version -> all.add(version.name())));
         return all;
     }
 

@@ -3,17 +3,20 @@ package dev.penstock.broker.features.destinations.postgres;
 import dev.penstock.broker.features.destinations.postgres.connection.NotWritten;
 import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings;
 import dev.penstock.broker.features.destinations.postgres.connection.Session;
-import dev.penstock.broker.features.destinations.postgres.connection.SqlFailures;
+import dev.penstock.broker.features.destinations.postgres.migrations.Route;
+import dev.penstock.broker.features.destinations.postgres.migrations.Routes;
 import dev.penstock.broker.features.destinations.postgres.source.Source;
 import dev.penstock.broker.features.destinations.postgres.tables.Feedback;
 import dev.penstock.broker.features.destinations.postgres.tables.Position;
 import dev.penstock.broker.features.destinations.postgres.tables.TableCatalog;
+import dev.penstock.broker.features.destinations.postgres.tables.TableDefinitions;
 import dev.penstock.broker.features.destinations.postgres.tables.Tables;
 import dev.penstock.broker.features.destinations.postgres.tables.TargetTable;
 import dev.penstock.broker.features.destinations.types.Copy;
 import dev.penstock.sinks.EventParts;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.codec.Digests;
 import dev.penstock.storage.model.TableColumn;
@@ -22,6 +25,7 @@ import dev.penstock.storage.model.TableVersion;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +37,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Reads the copies of a Postgres sink for a comparison. Only ids and digests come back from the destination. For one thread. */
 final class PostgresCopy implements Copy {
@@ -57,9 +59,10 @@ final class PostgresCopy implements Copy {
                 union select k.confrelid from pg_catalog.pg_constraint k join above on k.conrelid = above.oid and k.contype = 'f')
             select pg_catalog.count(*) from above""";
 
-    private interface Work<T> {
-        T in(Session session) throws SQLException, NotWritten;
-    }
+    private static final String OVERLAPPING = """
+            select nspname, relname from pg_catalog.to_regclass(?) t,
+                lateral (select relid from pg_catalog.pg_partition_ancestors(t) union select relid from pg_catalog.pg_partition_tree(t)) related
+            join pg_catalog.pg_class c on c.oid = relid join pg_catalog.pg_namespace n on n.oid = relnamespace""";
 
     private record Shape(TableName target, int version) {}
 
@@ -67,18 +70,21 @@ final class PostgresCopy implements Copy {
     private final Source source;
     private final Map<String, TableVersion> versions = new HashMap<>();
     private final Map<TableName, Optional<TargetTable>> tables = new HashMap<>();
-    private @Nullable Session reading;
-    private @Nullable Session writing;
+    private final CopySession reading;
+    private final CopySession writing;
     private boolean creates;
 
     PostgresCopy(PostgresSettings settings, Source source) {
         this.settings = settings;
         this.source = source;
+        this.reading = new CopySession(settings);
+        this.writing = new CopySession(settings);
     }
 
     @Override
     public String identity() {
-        return read(session -> session.query(IDENTITY, row -> row.getString(1)).get(0));
+        return reading.transaction(
+                session -> session.query(IDENTITY, row -> row.getString(1)).get(0));
     }
 
     @Override
@@ -119,22 +125,57 @@ final class PostgresCopy implements Copy {
 
     @Override
     public int depth(String target) {
-        return read(session -> session.query(
+        return reading.transaction(session -> session.query(
                         ANCESTORS, row -> row.getInt(1), TableName.parse(target).sql())
                 .get(0));
     }
 
     @Override
-    public void createTargets() {
+    public void prepare(SinkBatch of, List<SinkEvent> samples) {
         creates = settings.has(PostgresSettings.Option.CREATE_TABLES);
+        for (SinkEvent sample : creates ? samples : List.<SinkEvent>of()) {
+            Route unused = writing.transaction(session -> {
+                Feedback feedback = new Feedback(session, source);
+                feedback.refuseCopyOntoItself(settings);
+                new CopyRepair(session, settings, feedback).excludeSink();
+                Routes routes = new Routes(session, settings, source, new Tables(session, settings, feedback));
+                routes.prepare();
+                // The comparison that follows makes up for all that the migration asks for, so the requests are not
+                // sent.
+                return routes.of(sample, of.with(new PendingRequests(of.tables())));
+            });
+        }
+    }
+
+    @Override
+    public boolean exists(String target) {
+        return reading.transaction(session -> new TableDefinitions(session).exists(TableName.parse(target)));
+    }
+
+    @Override
+    public Set<String> overlapping(String target) {
+        Set<String> all = new HashSet<>(Set.of(target));
+        all.addAll(reading.transaction(session -> session.query(
+                OVERLAPPING,
+                row -> new TableName(row.getString(1), row.getString(2)).exactText(),
+                TableName.parse(target).sql())));
+        return all;
+    }
+
+    @Override
+    public Optional<Load> load(SinkEvent sample) {
+        return reading.transaction(session ->
+                        find(settings.target(sample), sample.version().orElseThrow(), session))
+                .filter(TableLoad::takesTexts)
+                .map(table -> new TableLoad(writing, settings, source, table));
     }
 
     @Override
     public List<Row> rows(List<SinkEvent> events) {
         Row[] rows = new Row[events.size()];
         for (List<Integer> page : pages(IntStream.range(0, rows.length).boxed().toList(), events::get)) {
-            List<Row> found =
-                    read(session -> rows(page.stream().map(events::get).toList(), session));
+            List<Row> found = reading.transaction(
+                    session -> rows(page.stream().map(events::get).toList(), session));
             for (int i = 0; i < page.size(); i++) {
                 rows[page.get(i)] = found.get(i);
             }
@@ -192,7 +233,7 @@ final class PostgresCopy implements Copy {
         Map<Place, Map<String, Long>> stored = new HashMap<>();
         for (List<Row> page : pages(rows, Row::event)) {
             // Two rows with one key equal no row of the source.
-            read(session -> stored(page, session))
+            reading.transaction(session -> stored(page, session))
                     .forEach(found -> stored.merge(found.getKey(), found.getValue(), (one, other) -> Map.of()));
         }
         return stored;
@@ -238,7 +279,7 @@ final class PostgresCopy implements Copy {
 
     @Override
     public void list(String target, Consumer<String> ids) {
-        boolean unused = read(session -> {
+        boolean unused = reading.transaction(session -> {
             Optional<ComparedTable> table = find(TableName.parse(target), version(target), session);
             if (table.isPresent()) {
                 list(table.get(), ids, session);
@@ -278,8 +319,8 @@ final class PostgresCopy implements Copy {
 
     @Override
     public void repair(Supplier<Repair> wanted) {
-        writing = connected(writing);
-        boolean unused = transaction(writing, session -> {
+
+        boolean unused = writing.transaction(session -> {
             CopyRepair statement = new CopyRepair(session, settings, new Feedback(session, source));
             statement.excludeSink();
             Repair repair = wanted.get();
@@ -314,41 +355,9 @@ final class PostgresCopy implements Copy {
         return table;
     }
 
-    private <T> T read(Work<T> work) {
-        reading = connected(reading);
-        return transaction(reading, work);
-    }
-
-    private Session connected(@Nullable Session session) {
-        try {
-            return session == null ? new Session(settings) : session;
-        } catch (NotWritten e) {
-            throw new Failed(e.outcome());
-        } catch (SQLException e) {
-            throw new Failed(SqlFailures.of(e));
-        }
-    }
-
-    private static <T> T transaction(Session session, Work<T> work) {
-        try {
-            try {
-                session.begin();
-                T result = work.in(session);
-                session.commit();
-                return result;
-            } finally {
-                session.rollback();
-            }
-        } catch (NotWritten e) {
-            throw new Failed(e.outcome());
-        } catch (SQLException e) {
-            Outcome outcome = SqlFailures.of(e);
-            throw SqlFailures.isOfEvent(outcome) ? new InvalidEventException(outcome.reason()) : new Failed(outcome);
-        }
-    }
-
     @Override
     public void close() {
-        Stream.of(reading, writing).filter(Objects::nonNull).forEach(Session::close);
+        reading.close();
+        writing.close();
     }
 }

@@ -15,6 +15,7 @@ import dev.penstock.broker.features.destinations.postgres.connection.Server;
 import dev.penstock.broker.features.destinations.postgres.source.PostgresSinkSource;
 import dev.penstock.broker.features.destinations.postgres.source.TransformedSource;
 import dev.penstock.broker.features.destinations.types.CopySettings;
+import dev.penstock.broker.features.destinations.types.CopyTraits;
 import dev.penstock.broker.features.destinations.types.Destination;
 import dev.penstock.broker.features.destinations.types.EventTexts;
 import dev.penstock.broker.features.destinations.types.SinkConfig;
@@ -122,6 +123,7 @@ public final class PostgresSinkType implements SinkType {
                 WRITE_MODE,
                 TARGET_SCHEMA,
                 TARGET_TABLE,
+                CopySettings.MIRROR,
                 CREATE_TABLES,
                 TRUNCATE,
                 SKIP_TRIGGERS,
@@ -151,8 +153,13 @@ public final class PostgresSinkType implements SinkType {
     }
 
     @Override
-    public boolean followsMigrations(TaggedFields settings) {
-        return WRITE_MODE.in(settings).orElseThrow().equals("copy");
+    public Optional<CopyTraits> copyTraits(TaggedFields settings) {
+        boolean isMirror = CopySettings.isMirror(settings);
+        return WRITE_MODE
+                .in(settings)
+                .filter("copy"::equals)
+                .map(copy -> new CopyTraits(
+                        isMirror, true, isMirror || TRUNCATE.in(settings).orElseThrow(), false, false));
     }
 
     @Override
@@ -162,7 +169,7 @@ public final class PostgresSinkType implements SinkType {
 
     @Override
     public boolean keepsEveryEvent(TaggedFields settings) {
-        return !followsMigrations(settings);
+        return copyTraits(settings).isEmpty();
     }
 
     @Override
@@ -182,6 +189,9 @@ public final class PostgresSinkType implements SinkType {
         Mode mode = config.get(WRITE_MODE).equals("audit") ? Mode.AUDIT : Mode.COPY;
         Transform transform = GroupSettings.transformOf(config.group());
         checkGroup(config.group(), mode, transform);
+        if (mode == Mode.AUDIT && config.get(CopySettings.MIRROR)) {
+            throw new IllegalArgumentException("'mirror' applies only to the write_mode copy");
+        }
         PostgresUrl url = PostgresUrl.parse(config.get(DATABASE));
         String password = config.find(PASSWORD).orElse("");
         Server server = url.server(
@@ -197,14 +207,15 @@ public final class PostgresSinkType implements SinkType {
                 options(config),
                 config.timeoutMillis());
         Destination destination = new Destination(
-                url.toString(),
-                config.limits(BATCH_BYTES, 1, true),
-                () -> new PostgresSink(
-                        settings,
-                        new TransformedSource(
-                                new PostgresSinkSource(ports.sources(), ports.state(), config.stream()),
-                                transform.columns()),
-                        () -> System.nanoTime() / 1_000_000));
+                        url.toString(),
+                        config.limits(BATCH_BYTES, 1, true),
+                        () -> new PostgresSink(
+                                settings,
+                                new TransformedSource(
+                                        new PostgresSinkSource(ports.sources(), ports.state(), config.stream()),
+                                        transform.columns()),
+                                () -> System.nanoTime() / 1_000_000))
+                .with(new PostgresBookmarks(settings));
         return mode == Mode.AUDIT
                 ? destination
                 : destination.withCopy(() -> new PostgresCopy(
@@ -233,10 +244,13 @@ public final class PostgresSinkType implements SinkType {
                         Option.APPLY_DROPS,
                         APPLY_DROPS,
                         Option.SKIP_TRIGGERS,
-                        SKIP_TRIGGERS)
+                        SKIP_TRIGGERS,
+                        Option.MIRROR,
+                        CopySettings.MIRROR)
                 .entrySet()
                 .stream()
-                .filter(option -> config.get(option.getValue()))
+                .filter(option -> config.get(option.getValue())
+                        || (config.get(CopySettings.MIRROR) && option.getKey() != Option.SKIP_TRIGGERS))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }

@@ -115,7 +115,6 @@ final class Transaction {
 
     void endBatch() {
         changes.clear();
-        routes.endBatch();
     }
 
     /** Returns what an event of the present batch has tried to do. */
@@ -233,7 +232,11 @@ final class Transaction {
         CopyPhase phase =
                 new CopyPhase(isReplay, requests.backfilling(events.get(0).offset()));
         if (isReplay && position.wasPassed(events.get(0))) {
-            reportRepeatedRows(wanted, phase);
+            wanted.stream()
+                    .filter(change -> !phase.isBackfilling(change))
+                    .flatMap(change -> change.route().version().stream())
+                    .forEach(table ->
+                            requests.invalidate(table, "its events were written again", SourceTables.Surplus.POSSIBLE));
         }
         new ChangeWriter(parts, batch, phase, deadline).write(wanted, suspension.applies(firstOffset, phase, wanted));
         // A cast to a column's former type can lose digits without an error. By now the tables are locked.
@@ -253,16 +256,6 @@ final class Transaction {
             standingWarnings = warnings.standing();
         }
         requests.warn(standingWarnings);
-    }
-
-    private void reportRepeatedRows(List<Change> replayed, CopyPhase phase) {
-        replayed.stream()
-                .filter(change -> change.findsByValues() || change.kind() == Change.Kind.APPEND)
-                .filter(change -> !phase.isBackfilling(change))
-                .map(change -> change.route().source())
-                .distinct()
-                .forEach(table -> requests.reportStale("a replay may have repeated changes of " + table.text()
-                        + ", which has no key; start a backfill of it for this sink"));
     }
 
     /** Pending checks keep Postgres from altering a table, and those of millions of rows would outlast the timeout at the commit. */

@@ -7,7 +7,6 @@ import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
-import dev.penstock.sinks.SourceTables;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
 import java.io.ByteArrayOutputStream;
@@ -149,12 +148,5 @@ record EventStreams(RedisConnection redis, RedisSettings settings, Routing routi
                         !groups.get(i).isError() && !groups.get(i).elements().isEmpty())
                 .mapToObj(i -> RedisCommand.of("XTRIM", keys.get(i), "MAXLEN", "~", maxLength, "ACKED"))
                 .toList();
-    }
-
-    @Override
-    public void reportLoss(long offset, SourceTables tables) {
-        throw new SinkFailure(Outcome.misconfigured(
-                "Redis has lost entries that it had confirmed; to write them again, seek the sink to "
-                        + (offset == 0 ? "earliest" : "the offset " + offset) + " before you resume it"));
     }
 }

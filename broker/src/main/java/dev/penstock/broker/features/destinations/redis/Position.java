@@ -34,10 +34,6 @@ record Position(String origin, long term, long generation, long nextOffset) {
         return new Position(origin, term, generation, offset);
     }
 
-    boolean isBehind(Position other) {
-        return origin.equals(other.origin) && generation == other.generation && nextOffset < other.nextOffset;
-    }
-
     String text() {
         return origin + " " + term + " " + generation + " " + nextOffset;
     }

@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -21,6 +22,9 @@ import redis.clients.jedis.exceptions.JedisException;
 /** A connection to a primary. It is for one thread; its methods block, and throw {@link SinkFailure}. */
 final class RedisConnection implements AutoCloseable {
 
+    static final String START = "0";
+
+    private static final int KEYS_IN_A_STEP = 5_000;
     private static final String VALUE_LIMIT = "proto-max-bulk-len";
 
     /** A server cannot be given a lower limit. */
@@ -107,6 +111,14 @@ final class RedisConnection implements AutoCloseable {
                         .reason());
             }
         }
+    }
+
+    /** Passes on some of the keys with a prefix, and returns the cursor for the next ones, which is {@link #START} at the end. */
+    String scan(String cursor, String prefix, Consumer<String> keys) {
+        List<RedisReply> page = call("SCAN", cursor, "MATCH", prefix + "*", "COUNT", KEYS_IN_A_STEP)
+                .elements();
+        page.get(1).elements().forEach(key -> keys.accept(key.text()));
+        return page.get(0).text();
     }
 
     RedisReply call(String command, Object... arguments) {

@@ -2,6 +2,24 @@ package dev.penstock.broker.features.destinations.redis;
 
 import dev.penstock.broker.features.destinations.queues.QueueOptions;
 import dev.penstock.broker.features.destinations.queues.Servers;
+import dev.penstock.broker.features.destinations.queues.SinkFailure;
+import dev.penstock.sinks.Outcome;
+import java.util.concurrent.locks.Lock;
 
-/** Where a sink connects, and what it takes as a confirmation. */
-record RedisSettings(Servers servers, String positionKey, int replicas, boolean fsync, QueueOptions options) {}
+/**
+ * Where a sink connects, and what it takes as a confirmation.
+ *
+ * @param writes is held by the sink during a transaction, and by a repair
+ */
+record RedisSettings(
+        Servers servers, String positionKey, int replicas, boolean fsync, QueueOptions options, Lock writes) {
+    /** Connects for a comparison or a look at the bookmarks. */
+    RedisConnection connect() {
+        try {
+            return RedisConnection.open(servers, options.waitMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SinkFailure(Outcome.unavailable("the node stops"), e);
+        }
+    }
+}

@@ -23,7 +23,7 @@ final class RedisSink implements Sink {
     private final Function<RedisConnection, Structure> structures;
     private long term;
     private @Nullable Session session;
-    private @Nullable Position confirmed;
+
     private boolean forgetsInRestart;
 
     RedisSink(RedisSettings settings, Function<RedisConnection, Structure> structures) {
@@ -69,8 +69,9 @@ final class RedisSink implements Sink {
         long deadlineNanos = settings.options().deadlineNanos();
         List<SinkEvent> events = batch.events();
         List<Outcome> outcomes = new ArrayList<>();
+        settings.writes().lockInterruptibly();
         try {
-            Session open = session(batch);
+            Session open = session();
             do {
                 outcomes.addAll(Collections.nCopies(
                         write(open, events.subList(outcomes.size(), events.size()), batch), Outcome.ACCEPTED));
@@ -83,25 +84,18 @@ final class RedisSink implements Sink {
         } catch (SinkFailure failure) {
             outcomes.add(failure.outcome());
             close();
+        } finally {
+            settings.writes().unlock();
         }
         return CompletableFuture.completedFuture(outcomes);
     }
 
-    /** A new connection may lead to a server that has restarted or failed over, and lacks the last writes. */
-    private Session session(SinkBatch batch) throws InterruptedException {
-        if (session != null) {
-            return session;
+    private Session session() throws InterruptedException {
+        if (session == null) {
+            RedisConnection redis = connect();
+            session = new Session(redis, structures.apply(redis));
         }
-        RedisConnection redis = connect();
-        Session open = new Session(redis, structures.apply(redis));
-        session = open;
-        Position stored = Position.resumed(watchPosition(redis), term, batch);
-        if (confirmed != null
-                && stored.isBehind(confirmed)
-                && !settings.options().allowsLoss()) {
-            open.structure.reportLoss(stored.nextOffset(), batch.tables());
-        }
-        return open;
+        return session;
     }
 
     private RedisConnection connect() throws InterruptedException {
@@ -111,6 +105,12 @@ final class RedisSink implements Sink {
     /** Makes one transaction, and returns how many of the events Redis has afterwards. */
     private int write(Session open, List<SinkEvent> events, SinkBatch batch) {
         Position before = Position.resumed(watchPosition(open.redis), term, batch);
+        Outcome resumed = settings.options().allowsLoss()
+                ? Outcome.ACCEPTED
+                : batch.tables().resumesAt(before.nextOffset());
+        if (!resumed.isAccepted()) {
+            throw new SinkFailure(resumed);
+        }
         boolean isRedriven = batch.sequence().redriven();
         int repeated = isRedriven
                 ? 0
@@ -125,7 +125,7 @@ final class RedisSink implements Sink {
                 : before.at(events.get(writes.events() - 1).offset() + 1);
         commit(open.redis, writes.commands(), before, after);
         awaitDurable(open.redis);
-        confirmed = after;
+
         return writes.events();
     }
 

@@ -10,12 +10,15 @@ import dev.penstock.broker.features.destinations.queues.QueueOptions;
 import dev.penstock.broker.features.destinations.queues.Routing;
 import dev.penstock.broker.features.destinations.queues.ServerSettings;
 import dev.penstock.broker.features.destinations.queues.Servers;
+import dev.penstock.broker.features.destinations.types.CopySettings;
+import dev.penstock.broker.features.destinations.types.CopyTraits;
 import dev.penstock.broker.features.destinations.types.Destination;
 import dev.penstock.broker.features.destinations.types.SinkConfig;
 import dev.penstock.broker.features.destinations.types.SinkPorts;
 import dev.penstock.broker.features.destinations.types.SinkType;
 import dev.penstock.storage.model.TaggedFields;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -96,7 +99,18 @@ public final class RedisSinkType implements SinkType {
 
     @Override
     public List<Setting<?>> settings() {
-        return SERVERS.with(STRUCTURE, PREFIX, KEY, MAX_LENGTH, FLATTEN, TTL, REPLICAS, FSYNC);
+        return SERVERS.with(
+                STRUCTURE,
+                PREFIX,
+                KEY,
+                MAX_LENGTH,
+                FLATTEN,
+                TTL,
+                REPLICAS,
+                FSYNC,
+                CopySettings.MIRROR,
+                CopySettings.VERIFY_EVERY,
+                CopySettings.VERIFY_RATE);
     }
 
     @Override
@@ -110,13 +124,17 @@ public final class RedisSinkType implements SinkType {
     }
 
     @Override
-    public boolean keepsRows(TaggedFields settings) {
-        return STRUCTURE.in(settings).orElseThrow().equals(CACHE);
-    }
-
-    @Override
-    public boolean followsMigrations(TaggedFields settings) {
-        return keepsRows(settings);
+    public Optional<CopyTraits> copyTraits(TaggedFields settings) {
+        boolean isMirror = CopySettings.isMirror(settings);
+        return STRUCTURE
+                .in(settings)
+                .filter(CACHE::equals)
+                .map(cache -> new CopyTraits(
+                        isMirror,
+                        false,
+                        true,
+                        TTL.in(settings).orElseThrow() > 0,
+                        KEY.in(settings).isEmpty()));
     }
 
     @Override
@@ -135,12 +153,24 @@ public final class RedisSinkType implements SinkType {
                 "penstock:" + config.cluster() + ":" + config.name(),
                 config.get(REPLICAS),
                 config.get(FSYNC),
-                QueueOptions.of(config));
+                QueueOptions.of(config),
+                ports.writes().of(config.name()));
         Routing routing = Routing.of(config, KEY, PREFIX, ':');
-        Function<RedisConnection, Structure> structure =
-                config.get(STRUCTURE).equals(CACHE) ? cache(config, routing) : streams(config, routing, settings);
+        boolean isCache = config.get(STRUCTURE).equals(CACHE);
+        if (config.get(CopySettings.MIRROR)
+                && (!isCache || config.get(TTL) > 0 || config.find(KEY).isPresent())) {
+            throw new IllegalArgumentException("'mirror' applies only to the structure cache, without 'ttl' and 'key'");
+        }
+        Destination destination = isCache
+                ? cache(config, routing, settings)
+                : destination(config, settings, streams(config, routing, settings));
+        return settings.options().allowsLoss() ? destination : destination.with(new RedisBookmarks(settings));
+    }
+
+    private static Destination destination(
+            SinkConfig config, RedisSettings settings, Function<RedisConnection, Structure> structures) {
         return new Destination(
-                servers.toString(), QueueOptions.limits(config), () -> new RedisSink(settings, structure));
+                settings.servers().toString(), QueueOptions.limits(config), () -> new RedisSink(settings, structures));
     }
 
     private static Function<RedisConnection, Structure> streams(
@@ -151,7 +181,7 @@ public final class RedisSinkType implements SinkType {
         return redis -> new EventStreams(redis, settings, routing, config.get(MAX_LENGTH), config.get(FLATTEN));
     }
 
-    private static Function<RedisConnection, Structure> cache(SinkConfig config, Routing routing) {
+    private static Destination cache(SinkConfig config, Routing routing, RedisSettings settings) {
         if (config.get(MAX_LENGTH) > 0 || config.get(FLATTEN)) {
             throw new IllegalArgumentException("'max_length' and 'flatten' apply only to the structure stream");
         }
@@ -164,6 +194,7 @@ public final class RedisSinkType implements SinkType {
                 config.find(PREFIX).orElse(config.name()), config.find(KEY).map(given -> routing.route()));
         Transform transform = GroupSettings.transformOf(config.group());
         boolean storesBody = transform.isShaped() && transform.shape() != Format.ROW;
-        return redis -> new RowCache(redis, keys, storesBody, config.get(TTL));
+        Function<RedisConnection, RowCache> caches = redis -> new RowCache(redis, keys, storesBody, config.get(TTL));
+        return destination(config, settings, caches::apply).withCopy(() -> new CacheCopy(settings, keys, caches));
     }
 }

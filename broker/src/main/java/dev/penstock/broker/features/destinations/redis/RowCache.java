@@ -6,6 +6,8 @@ import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.SourceTables;
 import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.TableName;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,15 +18,20 @@ final class RowCache implements Structure {
 
     private final RedisConnection redis;
     private final CacheKeys keys;
-    private final CacheTables tables;
+
     private final boolean storesBody;
     private final long ttlMillis;
+
+    /** How far the keys of the truncate at this offset are deleted. */
+    private String cursor = RedisConnection.START;
+
+    private long truncateOffset = -1;
 
     /** @param storesBody whether the value is what the transform builds, in place of the row */
     RowCache(RedisConnection redis, CacheKeys keys, boolean storesBody, long ttlMillis) {
         this.redis = redis;
         this.keys = keys;
-        this.tables = new CacheTables(redis, keys);
+
         this.storesBody = storesBody;
         this.ttlMillis = ttlMillis;
     }
@@ -43,13 +50,13 @@ final class RowCache implements Structure {
     /** Only the last state of each key is written, because nobody can see the others within a transaction. */
     @Override
     public Writes plan(List<SinkEvent> events, SinkBatch batch) {
-        if (concernsTable(events.get(0))) {
-            return tables.plan(events.get(0), batch.tables());
+        if (events.get(0).action() == Action.TRUNCATE) {
+            return truncate(events.get(0), batch.tables());
         }
         Map<String, RedisCommand> byKey = new LinkedHashMap<>();
         int planned = 0;
         try {
-            while (planned < events.size() && !concernsTable(events.get(planned))) {
+            while (planned < events.size() && events.get(planned).action() != Action.TRUNCATE) {
                 add(events.get(planned), byKey);
                 planned++;
             }
@@ -61,12 +68,24 @@ final class RowCache implements Structure {
         return new Writes(List.copyOf(byKey.values()), planned);
     }
 
-    private static boolean concernsTable(SinkEvent event) {
-        return event.action() == Action.TRUNCATE || event.action() == Action.SCHEMA;
+    /** Deletes the keys of a table in many small transactions. */
+    private Writes truncate(SinkEvent event, SourceTables tables) {
+        if (keys.expression().isPresent()) {
+            tables.reportStale("the cache may have former rows of " + TableName.text(event.schema(), event.table())
+                    + " after a truncate, because the sink cannot find the keys of an expression; delete them");
+            return new Writes(List.of(), 1);
+        }
+        List<RedisCommand> deletes = new ArrayList<>();
+        cursor = redis.scan(
+                truncateOffset == event.offset() ? cursor : RedisConnection.START,
+                keys.startOf(event.schema(), event.table()),
+                key -> deletes.add(delete(key)));
+        truncateOffset = event.offset();
+        return new Writes(deletes, cursor.equals(RedisConnection.START) ? 1 : 0);
     }
 
     private void add(SinkEvent event, Map<String, RedisCommand> byKey) {
-        if (event.table().isEmpty()) {
+        if (event.table().isEmpty() || event.action() == Action.SCHEMA) {
             return;
         }
         String key = keys.of(event);
@@ -81,22 +100,19 @@ final class RowCache implements Structure {
         byKey.put(key, write);
     }
 
-    private RedisCommand set(String key, SinkEvent event) {
-        byte[] value =
-                storesBody ? event.body() : new EventParts(event).wholeRecord().copy();
+    byte[] value(SinkEvent event) {
+        return storesBody ? event.body() : new EventParts(event).wholeRecord().copy();
+    }
+
+    RedisCommand set(String key, SinkEvent event) {
+        byte[] value = value(event);
         redis.requireLegalSize(value);
         return ttlMillis == 0
                 ? RedisCommand.of("SET", key, value)
                 : RedisCommand.of("SET", key, value, "PX", ttlMillis);
     }
 
-    private static RedisCommand delete(String key) {
+    static RedisCommand delete(String key) {
         return RedisCommand.of("UNLINK", key);
-    }
-
-    @Override
-    public void reportLoss(long offset, SourceTables source) {
-        source.reportStale("Redis has lost writes that it had confirmed; "
-                + (offset == 0 ? "start a backfill for the sink" : "seek the sink to the offset " + offset));
     }
 }

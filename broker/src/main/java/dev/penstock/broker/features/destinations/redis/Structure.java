@@ -4,7 +4,6 @@ import dev.penstock.broker.features.destinations.queues.SinkFailure;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
-import dev.penstock.sinks.SourceTables;
 import java.util.List;
 
 /** Turns events into the commands for streams or for a cache. It belongs to one connection, on which it only reads. */
@@ -25,7 +24,4 @@ interface Structure {
      * {@link InvalidEventException}.
      */
     Writes plan(List<SinkEvent> events, SinkBatch batch);
-
-    /** Tells the operator that Redis has lost confirmed writes. The offset is the first lost one, or 0 if all are lost. */
-    void reportLoss(long offset, SourceTables tables);
 }

@@ -173,10 +173,10 @@ final class SearchCopy implements Copy {
         halving(List.of(target), one -> reader.list(target, ids));
     }
 
-    /** No comparison looks at the types of fields, or at an index that the sink no longer writes to. */
+    /** No comparison looks at the types of fields. */
     @Override
     public boolean disproves(String staleReason) {
-        return !staleReason.contains(Migrations.MISFITS) && !staleReason.contains(Migrations.RENAMED);
+        return !staleReason.contains(FieldMisfits.BEGINNING);
     }
 
     @Override

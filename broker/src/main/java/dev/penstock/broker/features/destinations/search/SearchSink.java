@@ -125,7 +125,7 @@ final class SearchSink implements Sink {
                 return;
             }
             if (event.action() == Action.SCHEMA) {
-                new Migrations(server, mapper, batch.tables()).follow(event);
+                new FieldMisfits(server, mapper, batch.tables()).report(event);
             } else if (event.action() == Action.TRUNCATE && !mapper.emptiesIndex(event)) {
                 batch.tables().reportKeptRows(event);
             }

@@ -17,6 +17,7 @@ import dev.penstock.broker.features.destinations.search.SearchSettings.Credentia
 import dev.penstock.broker.features.destinations.search.SearchSettings.Mapping;
 import dev.penstock.broker.features.destinations.search.SearchSettings.Numbers;
 import dev.penstock.broker.features.destinations.types.CopySettings;
+import dev.penstock.broker.features.destinations.types.CopyTraits;
 import dev.penstock.broker.features.destinations.types.Destination;
 import dev.penstock.broker.features.destinations.types.EventTexts;
 import dev.penstock.broker.features.destinations.types.IamLogin;
@@ -97,7 +98,14 @@ public record SearchType(String name, String product, SearchEngine engine) imple
         if (engine == SearchEngine.ELASTICSEARCH) {
             all.addAll(List.of(USER, PASSWORD));
         }
-        all.addAll(List.of(apiKey(), INDEX, ID, TRUNCATE, CopySettings.VERIFY_EVERY, CopySettings.VERIFY_RATE));
+        all.addAll(List.of(
+                apiKey(),
+                INDEX,
+                ID,
+                CopySettings.MIRROR,
+                TRUNCATE,
+                CopySettings.VERIFY_EVERY,
+                CopySettings.VERIFY_RATE));
         if (engine == SearchEngine.MEILISEARCH) {
             all.add(NUMERIC);
         }
@@ -118,8 +126,10 @@ public record SearchType(String name, String product, SearchEngine engine) imple
     }
 
     @Override
-    public boolean followsMigrations(TaggedFields settings) {
-        return true;
+    public Optional<CopyTraits> copyTraits(TaggedFields settings) {
+        boolean isMirror = CopySettings.isMirror(settings);
+        return Optional.of(new CopyTraits(
+                isMirror, false, isMirror || TRUNCATE.in(settings).orElseThrow(), false, false));
     }
 
     private Setting<String> apiKey() {
@@ -158,7 +168,7 @@ public record SearchType(String name, String product, SearchEngine engine) imple
                 config.find(INDEX).map(index -> EventTexts.of(config, INDEX, index)),
                 config.find(ID).map(id -> EventTexts.of(config, ID, id)),
                 body(config),
-                config.get(TRUNCATE),
+                config.get(TRUNCATE) || config.get(CopySettings.MIRROR),
                 GroupSettings.transformOf(group).shape() instanceof MessageShape.Body body
                         ? body.expression()::copiedColumns
                         : Mapping.DEFAULT.layout(),
@@ -206,7 +216,7 @@ public record SearchType(String name, String product, SearchEngine engine) imple
     }
 
     private static Optional<Function<SinkEvent, byte[]>> body(SinkConfig config) {
-Transform transform = GroupSettings.transformOf(config.group());
+        Transform transform = GroupSettings.transformOf(config.group());
         if (!transform.hasBody()) {
             if (transform.isShaped() && transform.shape() != Format.ROW) {
                 throw new IllegalArgumentException(
@@ -216,7 +226,8 @@ Transform transform = GroupSettings.transformOf(config.group());
         }
         return Optional.of(event -> {
             try {
-                return transform.message(event.json(), new MessageContext("", 0, event.version(), config.namesIn(event)));
+                return transform.message(
+                        event.json(), new MessageContext("", 0, event.version(), config.namesIn(event)));
             } catch (TransformFailed failed) {
                 throw new InvalidEventException(String.valueOf(failed.getMessage()));
             }

@@ -1,6 +1,7 @@
 package dev.penstock.broker.features.destinations.types;
 
 import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
 import java.util.List;
 import java.util.Map;
@@ -82,8 +83,38 @@ public interface Copy extends AutoCloseable {
         return true;
     }
 
-    /** From now on, {@link #rows} creates a missing target if the sink would. */
-    default void createTargets() {}
+    /** Gives the targets of these samples their present columns, and from now on creates missing targets, if the sink would. */
+    default void prepare(SinkBatch of, List<SinkEvent> samples) {}
+
+    /** Returns false if a reader of this target would get an error. */
+    default boolean exists(String target) {
+        return true;
+    }
+
+    /** Returns a target and those that have rows in common with it, as a table and its partitions do. */
+    default Set<String> overlapping(String target) {
+        return Set.of(target);
+    }
+
+    /** Returns false if {@link #list} cannot find the rows. */
+    default boolean lists() {
+        return true;
+    }
+
+    /** Returns the quick way into the target of a sample, if that takes the values of the source as they are. */
+    default Optional<Load> load(SinkEvent sample) {
+        return Optional.empty();
+    }
+
+    /** Takes rows in the text format of COPY. */
+    interface Load {
+        boolean isEmpty();
+
+        boolean hasLeftOutRows();
+
+        /** Adds those of the rows that the target lacks. Returns false if it refuses one, and has then added none. */
+        boolean add(List<byte[]> lines, Runnable beforeCommit);
+    }
 
     /**
      * Keeps the sink from writing, and only then asks for the repair and writes it. The supplier may call the other methods.

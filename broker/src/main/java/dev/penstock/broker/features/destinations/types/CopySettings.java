@@ -3,6 +3,7 @@ package dev.penstock.broker.features.destinations.types;
 import dev.penstock.broker.engine.settings.Setting;
 import dev.penstock.broker.engine.settings.ValueType;
 import dev.penstock.broker.engine.settings.VerificationField;
+import dev.penstock.storage.model.TaggedFields;
 import java.util.concurrent.TimeUnit;
 
 /** The settings of each type of sink that has a {@link Copy}. Their tags are among those of the type. */
@@ -25,5 +26,17 @@ public final class CopySettings {
                     "The most rows that a comparison reads from the source in a second, or 0 for no limit.")
             .byDefault(50_000);
 
+    public static final Setting<Boolean> MIRROR = Setting.tagged(
+                    32,
+                    7,
+                    "mirror",
+                    ValueType.flag(),
+                    "Whether the destination is kept equal to the source: it gets the existing rows, follows truncates, drops and migrations, and loses any other row.")
+            .byDefault(false);
+
     private CopySettings() {}
+
+    public static boolean isMirror(TaggedFields settings) {
+        return MIRROR.in(settings).orElseThrow();
+    }
 }

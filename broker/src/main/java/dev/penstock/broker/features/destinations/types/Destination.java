@@ -14,10 +14,15 @@ import java.util.function.Supplier;
  * @param copies makes a reader of what the sink has written, if that can be compared with the source
  */
 public record Destination(
-        String address, Object place, SinkSpec.Limits limits, Supplier<Sink> sinks, Optional<Supplier<Copy>> copies) {
+        String address,
+        Object place,
+        SinkSpec.Limits limits,
+        Supplier<Sink> sinks,
+        Optional<Supplier<Copy>> copies,
+        Optional<Bookmarks> bookmarks) {
 
     public Destination(String address, Object place, SinkSpec.Limits limits, Supplier<Sink> sinks) {
-        this(address, place, limits, sinks, Optional.empty());
+        this(address, place, limits, sinks, Optional.empty(), Optional.empty());
     }
 
     public Destination(String address, SinkSpec.Limits limits, Supplier<Sink> sinks) {
@@ -25,6 +30,10 @@ public record Destination(
     }
 
     public Destination withCopy(Supplier<Copy> copy) {
-        return new Destination(address, place, limits, sinks, Optional.of(copy));
+        return new Destination(address, place, limits, sinks, Optional.of(copy), bookmarks);
+    }
+
+    public Destination with(Bookmarks stored) {
+        return new Destination(address, place, limits, sinks, copies, Optional.of(stored));
     }
 }

@@ -1,15 +1,15 @@
 package dev.penstock.broker.features.destinations.types;
-import dev.penstock.sinks.SinkEvent;
-import dev.penstock.broker.expressions.lineage.StreamNames;
-import dev.penstock.broker.expressions.lineage.ColumnNames;
-import java.util.function.Supplier;
 
 import dev.penstock.broker.engine.settings.Setting;
 import dev.penstock.broker.engine.settings.SettingValues;
 import dev.penstock.broker.engine.settings.SinkSettings;
 import dev.penstock.broker.engine.sinks.SinkSpec;
+import dev.penstock.broker.expressions.lineage.ColumnNames;
+import dev.penstock.broker.expressions.lineage.StreamNames;
+import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.model.GroupConfig;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The settings of one sink, as its type reads them.
@@ -18,12 +18,21 @@ import java.util.Optional;
  * @param cluster the id of the cluster
  * @param values the values of {@link SinkType#allSettings}, with the secrets in plain text
  */
-public record SinkConfig(String name, String cluster, String stream, GroupConfig group, SettingValues values, Supplier<StreamNames> names) {
-public SinkConfig(String name, String cluster, String stream, GroupConfig group, SettingValues values) { this(name, cluster, stream, group, values, () -> StreamNames.NONE); }
+public record SinkConfig(
+        String name,
+        String cluster,
+        String stream,
+        GroupConfig group,
+        SettingValues values,
+        Supplier<StreamNames> names) {
+    public SinkConfig(String name, String cluster, String stream, GroupConfig group, SettingValues values) {
+        this(name, cluster, stream, group, values, () -> StreamNames.NONE);
+    }
 
-/** Returns what the names in the sink's expressions mean in an event. */
-public ColumnNames namesIn(SinkEvent event) { return ColumnNames.shown(event.version(), names); }
-
+    /** Returns what the names in the sink's expressions mean in an event. */
+    public ColumnNames namesIn(SinkEvent event) {
+        return ColumnNames.shown(event.version(), names);
+    }
 
     /** Returns the value of one of the type's settings, or else its default. */
     public <T> Optional<T> find(Setting<T> setting) {

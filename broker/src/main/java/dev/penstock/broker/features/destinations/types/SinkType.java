@@ -77,17 +77,14 @@ public interface SinkType {
         return false;
     }
 
-    /**
-     * Returns whether a sink with these stored settings gets the events with the action schema, whatever its filter says. It can then keep its
-     * copies up to date through {@link dev.penstock.sinks.SinkBatch#tables}.
-     */
-    default boolean followsMigrations(TaggedFields settings) {
-        return false;
+    /** Returns how a sink with these stored settings keeps a {@link Copy}, if it does. It then gets schema events, whatever its filter says. */
+    default Optional<CopyTraits> copyTraits(TaggedFields settings) {
+        return Optional.empty();
     }
 
     /** Returns whether the destination keeps the present state of each row, so that a row which leaves the filter is removed by default. */
     default boolean keepsRows(TaggedFields settings) {
-        return followsMigrations(settings);
+        return copyTraits(settings).isPresent();
     }
 
     /** Returns what decides where a row is kept, so two sinks with equal results share their rows. It is empty if that is not known. */

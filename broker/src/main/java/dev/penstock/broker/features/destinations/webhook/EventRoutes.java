@@ -1,9 +1,8 @@
 package dev.penstock.broker.features.destinations.webhook;
-import dev.penstock.broker.expressions.lineage.ColumnNames;
-import java.util.function.Function;
 
 import dev.penstock.broker.expressions.ExpressionFailed;
 import dev.penstock.broker.expressions.ValueExpression;
+import dev.penstock.broker.expressions.lineage.ColumnNames;
 import dev.penstock.broker.features.destinations.types.SinkConfig;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.model.Action;
@@ -13,9 +12,11 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** The expressions by which each event chooses the path and headers of its request. Immutable and thread-safe. */
-record EventRoutes(Optional<ValueExpression> path, Map<String, ValueExpression> headers, Function<SinkEvent, ColumnNames> names) {
+record EventRoutes(
+        Optional<ValueExpression> path, Map<String, ValueExpression> headers, Function<SinkEvent, ColumnNames> names) {
 
     /**
      * What an event has chosen. Events with equal routes can share a request. It contains values of the row, so it is never
@@ -56,7 +57,8 @@ record EventRoutes(Optional<ValueExpression> path, Map<String, ValueExpression> 
                 config.find(EndpointSettings.PATH)
                         .filter(text -> !text.isEmpty())
                         .map(ValueExpression::compileText),
-                config.get(EndpointSettings.EVENT_HEADERS), config::namesIn);
+                config.get(EndpointSettings.EVENT_HEADERS),
+                config::namesIn);
     }
 
     /** A gap has no row, and must reach the endpoint all the same: if an expression fails, it goes to the plain URL. */
@@ -66,8 +68,8 @@ record EventRoutes(Optional<ValueExpression> path, Map<String, ValueExpression> 
         }
         String setting = EndpointSettings.PATH.name();
         try {
-            String chosen =
-                    path.map(expression -> expression.path(event.json(), names.apply(event))).orElse("");
+            String chosen = path.map(expression -> expression.path(event.json(), names.apply(event)))
+                    .orElse("");
             Map<String, String> values = new TreeMap<>();
             for (Map.Entry<String, ValueExpression> header : headers.entrySet()) {
                 setting = EndpointSettings.EVENT_HEADERS.name() + "." + header.getKey();

@@ -67,9 +67,7 @@ public record GroupBackfill(
             throw HttpFailure.invalid("expected \"read\" in 'filter.actions', by which existing rows come: without it"
                     + " 'backfill' gives the " + kind + " nothing");
         }
-        GroupFilter compiled = backfills
-                .filterCheck()
-                .today(FilterMembers.compiled(filter).followingTables(!kind.equals("sink")), stream);
+        GroupFilter compiled = backfills.filterCheck().today(FilterMembers.compiled(filter), stream);
         return backfills.tables(stream, compiled.tables()).stream()
                 .filter(table -> compiled.mayMatch(EventShape.of(Optional.of(TableName.parse(table)), Action.READ)))
                 .toList();

@@ -40,7 +40,7 @@ final class GroupVerdicts {
     Optional<Verdict> of(GroupState group) {
         EventFilter filter = group.config().filter();
         GroupConfig.Mode mode = group.config().mode();
-        boolean follows = GroupFilter.followsTablesOf(group);
+        boolean follows = group.followsTables();
         // These verdicts depend on the group's name or id.
         if (group.config().queue().isPresent() || event.batch().header().groupId() == group.id()) {
             return Optional.of(own(group));

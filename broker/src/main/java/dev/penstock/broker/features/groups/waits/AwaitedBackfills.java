@@ -34,11 +34,13 @@ final class AwaitedBackfills {
 
     /**
      * Names a backfill up to {@code lastId} that still has rows for the group. Throws {@link Refused} if the newest backfill of a table has
-     * failed, unless that was before the group was created or before an operator accepted the state of its copy.
+     * failed, unless that was before the group was created .
      */
     static Optional<String> unfinished(
             MachineView view, GroupState group, GroupFilter filter, long lastId, boolean ignoresFailures) {
-        if (RemovalField.of(group.config()).refillAfter().isPresent()) {
+        // The state of a copy answers for its failed backfills and for a new filter.
+        boolean isCopy = MigrationField.of(group.config()).isPresent();
+        if (!isCopy && RemovalField.of(group.config()).refillAfter().isPresent()) {
             return Optional.of("the backfills for its new filter have not started yet");
         }
         GroupFilter today = filter.today(view.tables(group.streamId()));
@@ -47,15 +49,14 @@ final class AwaitedBackfills {
                 .filter(one -> !AwaitedDocuments.areUnread(view, group, table(one)))
                 .filter(one -> today.mayMatch(EventShape.of(Optional.of(table(one)), Action.READ)))
                 .toList();
-        long sinceMillis = MigrationField.of(group.config())
-                .map(MigrationField::acceptedWallMillis)
-                .orElse(group.createdWallMillis());
+
         Map<TableName, BackfillState> newest = new LinkedHashMap<>();
         wanted.forEach(one -> newest.put(table(one), one));
         for (BackfillState one : newest.values()) {
             if (!ignoresFailures
+                    && !isCopy
                     && one.phase() == BackfillState.Phase.FAILED
-                    && one.changedWallMillis() >= sinceMillis) {
+                    && one.changedWallMillis() >= group.createdWallMillis()) {
                 throw new Refused(
                         ErrorCode.WAIT_FAILED,
                         "group '" + group.name() + "' lacks rows, because " + named(one)

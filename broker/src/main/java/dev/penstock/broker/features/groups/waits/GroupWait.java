@@ -34,6 +34,7 @@ final class GroupWait {
     private final Optional<Lsn> named;
     private final SourceCommits sources;
     private final StartLookup lookup;
+    private final GroupWaits.Copies copies;
     private final UnfinishedEvents unfinished;
     private final CompiledFilters filters = new CompiledFilters();
     private @Nullable WaitCursor cursor;
@@ -47,7 +48,9 @@ final class GroupWait {
             Optional<WaitCursor> cursor,
             SourceCommits sources,
             BatchCache batches,
-            boolean ignoresFailures) {
+            boolean ignoresFailures,
+            GroupWaits.Copies copies) {
+        this.copies = copies;
         this.ignoresFailures = ignoresFailures;
         this.name = name;
         this.named = named;
@@ -139,7 +142,11 @@ final class GroupWait {
                 if (!ignoresFailures) {
                     FailedEvents.requireNone(view, group, at);
                 }
-                yield unless(unfinished.first(view, group, filter, at.end()), () -> afterGroup(view, group, stream));
+                yield unless(
+                        unfinished
+                                .first(view, group, filter, at.end())
+                                .or(() -> ignoresFailures ? Optional.empty() : copies.awaited(view, group)),
+                        () -> afterGroup(view, group, stream));
             }
         };
     }
@@ -170,7 +177,7 @@ final class GroupWait {
 
     private WaitCursor afterGroup(MachineView view, GroupState group, StreamState stream) {
         WaitCursor at = cursor();
-        // A sink starts a backfill when it comes to a migration, and its copy is right only after that.
+        // A sink begins a backfill again when it comes to a rename, and its copy is right only after that.
         if (AwaitedBackfills.hasOwnAfter(view, group, at.lastBackfill())) {
             return at.forBackfillsUpTo(AwaitedBackfills.newest(view, group));
         }

@@ -9,6 +9,8 @@ import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.base.ports.SourceCommits;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Lsn;
 import java.util.Optional;
 import java.util.Set;
@@ -30,6 +32,12 @@ public final class GroupWaits implements AutoCloseable {
 
     private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** Says what a sink's copy still lacks when its events are written, or throws {@link Refused} if that needs an operator. */
+    @FunctionalInterface
+    public interface Copies {
+        Optional<String> awaited(MachineView view, GroupState group);
+    }
+
     public sealed interface Result {}
 
     /**
@@ -46,12 +54,19 @@ public final class GroupWaits implements AutoCloseable {
     private final SourceCommits sources;
     private final BatchCache batches;
     private final LargeEventTurn turn;
+    private final Copies copies;
     private final Set<Running> running = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("penstock-waits"));
 
     public GroupWaits(
-            AppliedState state, LeaderView leader, SourceCommits sources, BatchCache batches, LargeEventTurn turn) {
+            AppliedState state,
+            LeaderView leader,
+            SourceCommits sources,
+            BatchCache batches,
+            LargeEventTurn turn,
+            Copies copies) {
+        this.copies = copies;
         this.state = state;
         this.leader = leader;
         this.sources = sources;
@@ -73,12 +88,12 @@ public final class GroupWaits implements AutoCloseable {
      */
     public CompletableFuture<Result> await(
             String group, long timeoutMillis, Optional<Lsn> lsn, Optional<WaitCursor> cursor) {
-        return start(new GroupWait(group, lsn, cursor, sources, batches, false), timeoutMillis);
+        return start(new GroupWait(group, lsn, cursor, sources, batches, false, copies), timeoutMillis);
     }
 
     /** Waits only until nothing is in flight, so that dead letters, lost messages and failed backfills are no failure. */
     public CompletableFuture<Result> awaitPassed(String group, long timeoutMillis, Optional<WaitCursor> cursor) {
-        return start(new GroupWait(group, Optional.empty(), cursor, sources, batches, true), timeoutMillis);
+        return start(new GroupWait(group, Optional.empty(), cursor, sources, batches, true, copies), timeoutMillis);
     }
 
     private CompletableFuture<Result> start(GroupWait wanted, long timeoutMillis) {

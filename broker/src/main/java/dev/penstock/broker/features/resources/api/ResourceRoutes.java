@@ -197,7 +197,7 @@ public final class ResourceRoutes {
 
     private boolean hasDefaultRetention() {
         try (MachineView view = state.openView()) {
-            return view.defaultDiskShare().isPresent();
+            return view.trims().defaultDiskShare().isPresent();
         }
     }
 

@@ -61,7 +61,8 @@ public final class GoneNames {
         return table.namesFrom(rules.start()).stream()
                 .filter(name -> lineage.named(name).stream()
                         .noneMatch(other -> !other.isDropped() && other.name().equals(name)))
-                .filter(name -> (!today.followsTables() && config.keyColumns().containsKey(name.text())
+                .filter(name -> (!today.followsTables()
+                                && config.keyColumns().containsKey(name.text())
                                 && KeyColumns.of(config.keyColumns(), table.name())
                                         .isEmpty())
                         || (isAskedFor(name) && !isAskedFor(table.name())));
@@ -79,7 +80,13 @@ public final class GoneNames {
                                         .map(name -> today.columnIn(table.name(), name))
                                         .toList())
                                 .stream(),
-                        KeyColumns.of(config.keyColumns(), table.name()).map(names -> today.followsTables() ? names.stream().map(today.namesIn(table.name())::column).toList() : names).stream())
+                        KeyColumns.of(config.keyColumns(), table.name())
+                                .map(names -> today.followsTables()
+                                        ? names.stream()
+                                                .map(today.namesIn(table.name())::column)
+                                                .toList()
+                                        : names)
+                                .stream())
                 .flatMap(List::stream)
                 .filter(column -> hasGone(column, table, version -> version));
     }
@@ -87,8 +94,11 @@ public final class GoneNames {
     private Stream<String> ofTransformedEvents(TableLineage table) {
         return expressions.stream()
                 .flatMap(expression -> expression.columnsOf(table.name()).stream())
-                .map(column -> rules.shown(table.last().version()).column(column).isPresent() ? column : today.namesIn(table.name()).column(column))
-.filter(column -> hasGone(column, table, rules::shown));
+                .map(column ->
+                        rules.shown(table.last().version()).column(column).isPresent()
+                                ? column
+                                : today.namesIn(table.name()).column(column))
+                .filter(column -> hasGone(column, table, rules::shown));
     }
 
     private boolean hasGone(String column, TableLineage table, UnaryOperator<TableVersion> asRead) {

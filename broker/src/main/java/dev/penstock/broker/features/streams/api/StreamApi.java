@@ -151,7 +151,7 @@ public record StreamApi(AppliedState state, StreamRetention retention, ReaderPoo
         try (MachineView view = state.openView()) {
             return Reply.ok(new StreamList(view.streams().stream()
                     .filter(stream -> identity.sees(Scope.READ, stream.name()))
-                    .map(stream -> described(stream, view.diskShare(stream.id())))
+                    .map(stream -> described(stream, view.trims().diskShare(stream.id())))
                     .toList()));
         }
     }
@@ -160,7 +160,9 @@ public record StreamApi(AppliedState state, StreamRetention retention, ReaderPoo
         try (MachineView view = state.openView()) {
             StreamState stream = Streams.named(name, state, view);
             return follow.withEnd(
-                    Reply.ok(described(stream, view.diskShare(stream.id()))).toResponse(), stream);
+                    Reply.ok(described(stream, view.trims().diskShare(stream.id())))
+                            .toResponse(),
+                    stream);
         }
     }
 

@@ -46,7 +46,9 @@ public record StreamResources(AppliedState state, StreamRetention retention, Sou
             return view.streams().stream()
                     .<ObjectNode>map(stream -> Member.object()
                             .put("name", stream.name())
-                            .set("retention", json(stream.retention(), view.diskShare(stream.id()))))
+                            .set(
+                                    "retention",
+                                    json(stream.retention(), view.trims().diskShare(stream.id()))))
                     .toList();
         }
     }

@@ -112,8 +112,8 @@ record TableDescription(
             case TABLE_DROPPED ->
                 hasSuccessor ? "An earlier table with this name was dropped." : "The table was dropped.";
             case TABLE_PUBLISHED -> "The table was published anew, so rows may have come or gone without events.";
-case TABLE_UNPUBLISHED -> "The publication has stopped sending changes under this table's name.";
-case PARTITION_ATTACHED -> "A partition was attached, so rows may have come without events.";
+            case TABLE_UNPUBLISHED -> "The publication has stopped sending changes under this table's name.";
+            case PARTITION_ATTACHED -> "A partition was attached, so rows may have come without events.";
             case PARTITION_REMOVED ->
                 "A partition was detached, dropped, truncated or rewritten, so rows may have gone without events.";
             case TABLE_REWRITTEN -> "The table was rewritten, so values may have changed without events.";

@@ -4,6 +4,8 @@ import dev.penstock.broker.engine.settings.VerificationField;
 import dev.penstock.broker.engine.settings.VerificationField.Counts;
 import dev.penstock.broker.engine.settings.VerificationField.Request;
 import dev.penstock.broker.engine.settings.VerificationField.Result;
+import dev.penstock.broker.features.destinations.copies.CopyStatus;
+import dev.penstock.broker.features.destinations.copies.TableState;
 import dev.penstock.broker.features.destinations.types.StoredSink;
 import dev.penstock.broker.features.verification.Verifier;
 import dev.penstock.broker.features.verification.compare.Comparability;
@@ -29,7 +31,37 @@ record SinkVerification(
         @Safe @Nullable VerificationRun running,
 
         @Safe @Doc("The verification that has ended last.") @Nullable
-        VerificationRun last) {
+        VerificationRun last,
+
+        @Safe @Doc("The state of each table of the copy.") List<CopiedTable> tables,
+
+        @Safe @Doc("How far the sink is with the tables that are stale or filling.")
+        Optional<Reconciling> reconciling) {
+    record CopiedTable(
+            @Safe String table,
+            @Safe CopyStatus.Shown state,
+            @Doc("Why it is not current.") Optional<List<String>> reasons,
+
+            @Doc("Why the last reconciliation has not made it current.")
+            Optional<String> obstacle,
+
+            @Safe @Doc("When it was last found equal to its source.") @Nullable
+            Instant equalAt) {
+        static CopiedTable of(CopyStatus.Table table) {
+            long equalMillis = table.state().proof().equalMillis();
+            return new CopiedTable(
+                    table.name().text(),
+                    table.shown(),
+                    Optional.of(table.reasons()),
+                    table.state().setback().map(TableState.Setback::cause),
+                    equalMillis == 0 ? null : Instant.ofEpochMilli(equalMillis));
+        }
+    }
+
+    record Reconciling(
+            @Safe long rows,
+            @Safe long estimatedRows,
+            @Doc("What it is doing.") Optional<String> activity) {}
 
     record VerificationRun(
             @Safe long number,
@@ -67,7 +99,10 @@ record SinkVerification(
             Optional<List<String>> problems,
 
             @Doc("The fields that are not compared, because the body makes them of the event and not of the row.")
-            Optional<List<String>> ignoredFields) {}
+            Optional<List<String>> ignoredFields,
+
+            @Doc("The columns and tables of the source that the copy lacks, and that do not count as differences.")
+            Optional<List<String>> notCompared) {}
 
     record RowDifference(
             Findings.Kind kind,
@@ -94,7 +129,7 @@ record SinkVerification(
     }
 
     static SinkVerification of(StoredSink sink, Verifier verifier) {
-        VerificationField field = VerificationField.of(sink.group().config());
+        VerificationField field = verifier.verifications().of(sink);
         return new SinkVerification(
                 Comparability.obstacle(verifier.verifications().ports(), sink).orElse(null),
                 field.equalWallMillis() == 0 ? null : Instant.ofEpochMilli(field.equalWallMillis()),
@@ -105,7 +140,14 @@ record SinkVerification(
                         .map(result -> ended(
                                 result,
                                 verifier.comparison(sink, result.request()).map(Comparison::findings)))
-                        .orElse(null));
+                        .orElse(null),
+                verifier.verifications().ports().sinks().copies().status(sink.group()).stream()
+                        .flatMap(copy -> copy.tables().stream())
+                        .map(CopiedTable::of)
+                        .toList(),
+                verifier.reconciliation(sink)
+                        .map(found -> new Reconciling(
+                                found.counts().rows(), found.estimate(), Optional.of(found.activity()))));
     }
 
     private static VerificationRun running(Request request, Optional<Comparison> comparison) {
@@ -130,6 +172,7 @@ record SinkVerification(
                 counts.surplus(),
                 counts.repaired(),
                 Optional.of(activity),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
@@ -159,6 +202,7 @@ record SinkVerification(
                 findings.map(found ->
                         found.differences().stream().map(RowDifference::of).toList()),
                 Optional.of(problems),
-                findings.map(Findings::ignoredFields));
+                findings.map(Findings::ignoredFields),
+                findings.map(Findings::uncompared));
     }
 }

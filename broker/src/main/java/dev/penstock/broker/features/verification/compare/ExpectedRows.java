@@ -6,10 +6,11 @@ import dev.penstock.broker.engine.events.StoredTransforms;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
 import dev.penstock.broker.engine.planning.LogBatch;
+import dev.penstock.broker.engine.sinks.log.SinkReader;
 import dev.penstock.broker.expressions.EventShape;
 import dev.penstock.broker.expressions.FilterResult;
 import dev.penstock.broker.expressions.transforms.TransformFailed;
-import dev.penstock.broker.features.destinations.SinkTypes;
+import dev.penstock.broker.features.destinations.copies.CopyPlan;
 import dev.penstock.broker.features.destinations.types.Copy;
 import dev.penstock.broker.features.destinations.types.StoredSink;
 import dev.penstock.sinks.InvalidEventException;
@@ -31,20 +32,19 @@ import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Says what a copy should have for rows of the source. They pass the same filter, renderer and routing as the sink's events. For one thread. */
 final class ExpectedRows {
 
     /** Finding each row that the destination cannot hold takes many requests, so the search in one list ends after this many failures. */
     private static final int MAX_FAILURES = 100;
-
-    /** The only expression among the settings of a copy that does not name the target. */
-    private static final String ID_SETTING = "id";
 
     /** Hears of a row that has no place in the copy, although the filter selects it. */
     interface Refusals {
@@ -53,17 +53,20 @@ final class ExpectedRows {
         void add(String reason, String row);
     }
 
-    /** What an event has beside its row. */
-    private record Occasion(Action action, int number, long commitMicros) {}
+    /** What an event has beside its row, and whether the rows are wanted that the filter selects or the others. */
+    private record Occasion(Action action, int number, long commitMicros, boolean matches) {}
 
     private final Comparison.Ports ports;
     private final StoredSink sink;
     private final Copy copy;
+    private final CopyPlan plan;
+    private final Map<Integer, Optional<String>> homes = new HashMap<>();
     private final GroupFilter filter;
     private final StoredTransforms transforms = new StoredTransforms();
     private int failures;
 
-    ExpectedRows(Comparison.Ports ports, StoredSink sink, Copy copy) {
+    ExpectedRows(Comparison.Ports ports, StoredSink sink, CopyPlan plan, Copy copy) {
+        this.plan = plan;
         this.ports = ports;
         this.sink = sink;
         this.copy = copy;
@@ -72,13 +75,19 @@ final class ExpectedRows {
 
     /** Returns the target of a table, unless it depends on the row. */
     Optional<String> home(TableVersion table) {
+        EventShape shape = EventShape.of(Optional.of(plan.nameOf(table)), Action.INSERT);
+        return homes.computeIfAbsent(
+                table.number(),
+                first -> plan.target()
+                                .filter(target -> !target.members(shape).isEmpty())
+                                .isPresent()
+                        ? Optional.empty()
+                        : copy.home(sample(table)));
+    }
+
+    /** Returns an event of the table that has no values. */
+    SinkEvent sample(TableVersion table) {
         TableName name = table.name();
-        EventShape shape = EventShape.of(Optional.of(name), Action.INSERT);
-        if (SinkTypes.expressions(sink.group().config()).entrySet().stream()
-                .anyMatch(setting -> !setting.getKey().equals(ID_SETTING)
-                        && !setting.getValue().members(shape).isEmpty())) {
-            return Optional.empty();
-        }
         EventSubject subject =
                 EventSubject.table(name.schema(), name.table(), table.key()).withVersion(table.number());
         ChangeEvent sample = new ChangeEvent.Builder(SourcePosition.ORIGIN, Action.INSERT, subject)
@@ -89,14 +98,20 @@ final class ExpectedRows {
             EventRenderer renderer = transforms.of(sink.group()).hasBody()
                     ? new EventRenderer(sink.stream())
                     : EventRenderer.forGroup(view, sink.group(), transforms);
-            return copy.home(ofSink(
-                    renderer.render(batch(view, List.of(sample), new Occasion(Action.INSERT, 0, 1)), 0)));
+            return ofSink(renderer.render(batch(view, List.of(sample), new Occasion(Action.INSERT, 0, 1, true)), 0));
         }
     }
 
     /** Returns an element for each row, which is empty if the row does not belong into the copy. */
     List<Optional<Copy.Row>> of(List<ChangeEvent> rows, Refusals refusals) {
-        return of(rows, new Occasion(Action.INSERT, 0, ports.wallClock().millis() * 1_000), refusals);
+        return of(rows, new Occasion(Action.INSERT, 0, ports.wallClock().millis() * 1_000, true), refusals);
+    }
+
+    /** Returns where the copy would have those of the rows that the filter does not select. */
+    Stream<Copy.Place> placesOfUnmatched(List<ChangeEvent> rows) {
+        return of(rows, new Occasion(Action.INSERT, 0, 1, false), Refusals.IGNORED).stream()
+                .flatMap(Optional::stream)
+                .map(Copy.Row::place);
     }
 
     /** Returns the fields that a body makes of the event and not of the row, such as the time of the commit. */
@@ -104,7 +119,7 @@ final class ExpectedRows {
         if (!transforms.of(sink.group()).hasBody()) {
             return Set.of();
         }
-        return of(List.of(row), new Occasion(Action.UPDATE, 1_000_000, 1), Refusals.IGNORED).get(0).stream()
+        return of(List.of(row), new Occasion(Action.UPDATE, 1_000_000, 1, true), Refusals.IGNORED).get(0).stream()
                 .flatMap(other -> Suspect.differing(expected.digests(), other.digests()))
                 .collect(Collectors.toSet());
     }
@@ -150,8 +165,9 @@ final class ExpectedRows {
             for (int i = 0; i < rows.size(); i++) {
                 try {
                     // The filter may need a large value that an update lacks.
-                    if (!RowStates.isWhole(rows.get(i))
-                            || filter.evaluate(batch, i).verdict() != FilterResult.Verdict.DOES_NOT_MATCH) {
+                    boolean matches = !RowStates.isWhole(rows.get(i))
+                            || filter.evaluate(batch, i).verdict() != FilterResult.Verdict.DOES_NOT_MATCH;
+                    if (matches == occasion.matches) {
                         SinkEvent event = ofSink(renderer.render(batch, batch.baseOffset() + i));
                         // For an event of the log only the place of the row matters.
                         if (RowStates.omitsValues(rows.get(i))
@@ -170,18 +186,8 @@ final class ExpectedRows {
         return events;
     }
 
-    private static SinkEvent ofSink(RenderedEvent event) {
-        return new SinkEvent(
-                event.offset(),
-                event.ulid(),
-                event.action(),
-                event.schema(),
-                event.table(),
-                event.commitMicros(),
-                event.key(),
-                event.json(),
-                event.body(),
-                event.version());
+    private SinkEvent ofSink(RenderedEvent event) {
+        return plan.named(SinkReader.sinkEvent(event));
     }
 
     /** Makes a batch that is never stored. */

@@ -1,27 +1,26 @@
 package dev.penstock.broker.features.verification.compare;
 
-import dev.penstock.broker.engine.planning.GroupFilter;
-import dev.penstock.broker.expressions.EventShape;
+import dev.penstock.broker.base.ports.SourceView;
+import dev.penstock.broker.features.destinations.copies.CopyPlan;
 import dev.penstock.broker.features.destinations.types.Copy;
 import dev.penstock.broker.features.destinations.types.StoredSink;
-import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
-import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** All that goes into a copy through one sink during a pass: the rows of its tables, and their events. For one thread. */
@@ -39,54 +38,67 @@ final class Feed implements AutoCloseable {
     final StoredSink sink;
     final Copy copy;
     final ExpectedRows expected;
+    final SourceRows source;
 
     private final Comparison.Ports ports;
     private final Ledger ledger;
     private final Pace pace;
-    private final SourceRows source;
+    private final CopyPlan plan;
     private final LogTail log;
     private final Map<TableName, TableVersion> tables = new LinkedHashMap<>();
-    private final List<TableName> unknown = new ArrayList<>();
+    private final Map<Integer, TableName> uncovered = new HashMap<>();
+    private final Set<Integer> changed = new HashSet<>();
     private final Map<List<Object>, Suspect> watched = new HashMap<>();
+    private boolean hasMovedValues;
 
     /** Does not connect. */
-    Feed(Comparison.Ports ports, StoredSink sink, Copy copy, Ledger ledger, Pace pace) {
+    Feed(Comparison.Ports ports, StoredSink sink, CopyPlan plan, Ledger ledger, Pace pace) {
         this.ports = ports;
         this.sink = sink;
-        this.copy = copy;
+        this.plan = plan;
+        this.copy = ports.sinks().destinations().copy(sink).orElseThrow();
         this.ledger = ledger;
         this.pace = pace;
-        this.expected = new ExpectedRows(ports, sink, copy);
+        this.expected = new ExpectedRows(ports, sink, plan, copy);
         this.source = new SourceRows(ports, sink, pace);
-        GroupFilter filter = GroupFilter.compile(sink.group().config());
-        Map<TableName, Boolean> selected = new HashMap<>();
-        Predicate<TableName> isSelected = name -> selected.computeIfAbsent(
-                name,
-                first -> Stream.of(Action.INSERT, Action.UPDATE, Action.READ)
-                        .anyMatch(action -> filter.mayMatch(EventShape.of(Optional.of(name), action))));
-        this.log = new LogTail(ports, sink.group(), isSelected);
-        List<TableName> names = source.tables().stream().filter(isSelected).toList();
-        try (MachineView view = ports.state().openView()) {
-            StreamTables versions = view.tables(sink.group().streamId());
-            for (TableName name : names) {
-                versions.named(name)
-                        .filter(table -> !table.isDropped())
-                        .ifPresentOrElse(table -> tables.put(name, table), () -> unknown.add(name));
-            }
-        }
+        this.log = new LogTail(ports, plan, this::concerns);
     }
 
-    List<TableVersion> tables() {
-        return List.copyOf(tables.values());
+    /** Returns the tables of the sink. Below feature level 7 only the source knows which of them are still published. */
+    List<TableVersion> selected() {
+        SourceView.Published published = ports.sources().published(sink.stream());
+        return plan.tables().stream()
+                .filter(table -> table.origin().terms().membership() > 0
+                        || table.isDerived()
+                        || !published.known()
+                        || published.columns().containsKey(table.name().text()))
+                .sorted(Comparator.comparing(table -> table.name().text()))
+                .toList();
     }
 
-    /** Returns the tables that the filter selects, and of which the stream knows nothing. */
-    List<TableName> unknownTables() {
-        return unknown;
+    /** Says which tables the pass reads. */
+    void cover(List<TableVersion> read) {
+        plan.tables().forEach(table -> uncovered.put(table.tableId(), plan.nameOf(table)));
+        read.forEach(table -> {
+            tables.put(table.name(), table);
+            uncovered.remove(table.tableId());
+        });
     }
 
-    long estimate() {
-        return source.estimate(tables());
+    /** A table that is new or has another name may bring rows into a compared target, where they would look surplus. */
+    private boolean concerns(TableVersion table, boolean isSelected) {
+        return isSelected && plan.mayMatch(table.name())
+                ? !plan.nameOf(table).equals(uncovered.get(table.tableId()))
+                : tables.values().stream().anyMatch(read -> read.tableId() == table.tableId());
+    }
+
+    boolean hasChanged(TableVersion table) {
+        return changed.contains(table.tableId());
+    }
+
+    /** Returns whether a row has got another key without its large values, which can take it past the scan. */
+    boolean hasMovedValues() {
+        return hasMovedValues;
     }
 
     /** Reads all rows of a table. A chunk of a table with a key is at least as new as the events that have been followed. */
@@ -97,7 +109,7 @@ final class Feed implements AutoCloseable {
         });
     }
 
-    private void prepareRead() {
+    void prepareRead() {
         follow();
         for (long waited = 0; !log.isSeenBy(source.snapshot()); waited += POLL_MILLIS) {
             if (waited > VISIBLE_WITHIN_MILLIS) {
@@ -144,6 +156,8 @@ final class Feed implements AutoCloseable {
 
     private List<Step> steps(ChangeEvent event) {
         Step plain = new Step(event, null, true);
+        changed.add(table(event).tableId());
+        hasMovedValues |= !RowStates.isWhole(event) && !identity(event).equals(identity(RowStates.before(event)));
         if (table(event).key().isEmpty()) {
             return event.action() == Action.UPDATE
                     ? List.of(new Step(RowStates.before(event), null, true), plain)

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.verification.compare;
 
+import dev.penstock.broker.base.alerts.Words;
 import dev.penstock.broker.engine.settings.VerificationField;
 import dev.penstock.broker.features.destinations.types.Copy;
 import dev.penstock.sinks.EventParts;
@@ -8,12 +9,17 @@ import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.TableName;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 
 /** What one pass has done and found so far. Thread-safe. */
 public final class Findings {
@@ -41,6 +47,12 @@ public final class Findings {
     private final Map<String, String> problems = new LinkedHashMap<>();
 
     private final Set<String> ignoredFields = new TreeSet<>();
+    private final Set<String> uncompared = new TreeSet<>();
+    private final Map<String, Map<Kind, Long>> ofTarget = new HashMap<>();
+    private final Map<Optional<String>, String> problemOfTarget = new HashMap<>();
+    private final Set<String> repairedTargets = new HashSet<>();
+    private List<Scope.Unit> units = List.of();
+    private boolean isUncertain;
     private long rows;
     private long estimate;
     private long repaired;
@@ -73,13 +85,16 @@ public final class Findings {
     }
 
     private synchronized void add(Difference difference) {
+        ofTarget.computeIfAbsent(difference.target, first -> new EnumMap<>(Kind.class))
+                .merge(difference.kind, 1L, Long::sum);
         if (counts.merge(difference.kind, 1L, Long::sum) <= MAX_NAMED) {
             named.add(difference);
         }
     }
 
-    /** Notes that something was not compared or not repaired. */
-    synchronized void problem(String reason, String row) {
+    /** Notes that something was not compared or not repaired, in one target or in any. */
+    synchronized void problem(Optional<String> target, String reason, String row) {
+        problemOfTarget.putIfAbsent(target, reason);
         if (problems.size() < MAX_PROBLEMS) {
             problems.putIfAbsent(reason, cut(row));
         }
@@ -97,8 +112,70 @@ public final class Findings {
         estimate += more;
     }
 
-    synchronized void repaired(long more) {
-        repaired += more;
+    synchronized void repaired(Copy.Place place) {
+        repaired++;
+        repairedTargets.add(place.target());
+    }
+
+    /** Notes that some row may have escaped this pass. */
+    synchronized void doubt() {
+        isUncertain = true;
+    }
+
+    synchronized boolean needsAnotherPass() {
+        return repaired > 0 || isUncertain;
+    }
+
+    synchronized void differAgain() {
+        repairedTargets.forEach(target -> problem(
+                Optional.of(target),
+                "rows differ again after their repair; look for a trigger, a narrower column or another writer at the destination, and for rows of the source with the same id",
+                ""));
+    }
+
+    synchronized void leaveOut(String what) {
+        if (uncompared.size() < MAX_NAMED) {
+            uncompared.add(what);
+        }
+    }
+
+    /** Returns what the source has, and the copy lacks without being wrong. */
+    public synchronized List<String> uncompared() {
+        return List.copyOf(uncompared);
+    }
+
+    synchronized void cover(List<Scope.Unit> compared) {
+        units = compared;
+    }
+
+    synchronized Map<Integer, Conclusion.OfTable> ofTables() {
+        Map<Integer, Conclusion.OfTable> all = new HashMap<>();
+        units.forEach(unit -> unit.answers()
+                .forEach(id ->
+                        all.merge(id, of(unit), BinaryOperator.maxBy(Comparator.comparing(Conclusion.OfTable::kind)))));
+        return all;
+    }
+
+    private Conclusion.OfTable of(Scope.Unit unit) {
+        Optional<String> problem = unit.target().isEmpty()
+                ? problemOfTarget.values().stream().findFirst()
+                : Optional.ofNullable(
+                        problemOfTarget.getOrDefault(unit.target(), problemOfTarget.get(Optional.<String>empty())));
+        Map<Kind, Long> found = unit.target()
+                .map(target -> ofTarget.getOrDefault(target, Map.of()))
+                .orElse(counts);
+        if (!found.isEmpty()) {
+            return new Conclusion.OfTable(
+                    Conclusion.Kind.DIFFERENT,
+                    problem.orElseGet(() -> unit.target().orElse("the copy") + " at the destination has "
+                            + Words.count(found.getOrDefault(Kind.SURPLUS, 0L), "surplus row")
+                            + ", which the sink does not delete unasked"));
+        }
+        return new Conclusion.OfTable(
+                problem.isPresent()
+                        ? Conclusion.Kind.HINDERED
+                        : unit.searches() ? Conclusion.Kind.EQUAL : Conclusion.Kind.COMPLETE,
+                problem.orElse(""));
     }
 
     synchronized void doing(String now) {

@@ -1,25 +1,24 @@
 package dev.penstock.broker.features.verification.compare;
 
+import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
 import dev.penstock.broker.engine.planning.LogBatch;
+import dev.penstock.broker.features.destinations.copies.CopyPlan;
 import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
-import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.StreamState;
-import dev.penstock.storage.model.TableFilter;
-import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /** Reads the events of some tables that are appended to the log during a pass. For one thread. */
 final class LogTail {
@@ -31,17 +30,25 @@ final class LogTail {
 
     private final Comparison.Ports ports;
     private final GroupState sink;
-    private final Predicate<TableName> isCompared;
+    private final BiPredicate<TableVersion, Boolean> isCompared;
     private final ArrayDeque<Integer> unseenXids = new ArrayDeque<>();
-    private final Set<TableName> named;
+    private final GroupFilter filter;
     private long next;
 
-    LogTail(Comparison.Ports ports, GroupState sink, Predicate<TableName> isCompared) {
+    /** @param isCompared takes a table, and whether the filter selects it */
+    LogTail(Comparison.Ports ports, CopyPlan plan, BiPredicate<TableVersion, Boolean> isCompared) {
         this.ports = ports;
-        this.sink = sink;
+        this.sink = plan.sink();
         this.isCompared = isCompared;
-        this.named = Set.copyOf(new TableFilter(sink.config().filter().tables()).named());
+        this.filter = GroupFilter.of(sink);
         this.next = stream().end();
+        try (MachineView view = ports.state().openView()) {
+            // The log is read from the first migration that the plan does not know.
+            next = view.tables(sink.streamId())
+                    .stored(plan.versions().lastNumber() + 1)
+                    .map(stored -> Math.min(next, stored.offset()))
+                    .orElse(next);
+        }
         ports.turn().run(() -> {}, this::noteRecentTransactions);
     }
 
@@ -114,20 +121,18 @@ final class LogTail {
     }
 
     private void collect(LogBatch batch, List<ChangeEvent> events) {
+        boolean[] selected = filter.subjects(batch);
         for (int i = 0; i < batch.size(); i++) {
             Action action = batch.columns().action(i);
-            EventSubject subject = batch.header().subjects().get(batch.columns().subject(i));
+
             if (action == Action.GAP) {
                 throw NotCompared.forNow("the source had a gap meanwhile");
             }
-            TableName table = new TableName(subject.schema(), subject.name());
-            if (subject.kind() != EventSubject.Type.TABLE || (subject.derived() && !named.contains(table))) {
-                continue;
-            }
-            if (isCompared.test(table)
-                    || subject.formerName().filter(isCompared).isPresent()) {
+            TableVersion table = batch.version(i).orElse(null);
+            if (table != null && isCompared.test(table, selected[batch.columns().subject(i)])) {
                 if (action == Action.SCHEMA || action == Action.TRUNCATE) {
-                    throw NotCompared.forNow("the table " + table.text() + " was altered or truncated meanwhile");
+                    throw NotCompared.forNow(
+                            "the table " + table.name().text() + " was altered or truncated meanwhile");
                 }
                 events.add(batch.decoded().event(i));
             }
@@ -136,7 +141,7 @@ final class LogTail {
 
     private StreamState stream() {
         try (MachineView view = ports.state().openView()) {
-            return view.stream(sink.streamId()).orElseThrow(() -> NotCompared.because("the stream was deleted"));
+            return view.stream(sink.streamId()).orElseThrow(() -> NotCompared.forNow("a stream was deleted meanwhile"));
         }
     }
 }

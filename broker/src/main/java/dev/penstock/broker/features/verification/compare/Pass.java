@@ -1,5 +1,7 @@
 package dev.penstock.broker.features.verification.compare;
 
+import dev.penstock.broker.features.destinations.SinkPositions;
+import dev.penstock.broker.features.destinations.copies.CopyPlan;
 import dev.penstock.broker.features.destinations.types.Copy;
 import dev.penstock.broker.features.destinations.types.StoredSink;
 import dev.penstock.storage.model.ChangeEvent;
@@ -9,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,17 +20,20 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Compares all tables of a sink with their copies once. It is used once, by one thread. */
+/** Compares tables of a sink with their copies once. It is used once, by one thread. */
 final class Pass implements AutoCloseable {
 
     private static final long MAX_SUSPECT_BYTES = 4 << 20;
+    private static final long START_MILLIS = 10_000;
     private static final int MAX_TARGETS = 10_000;
 
     /** An id of the copy costs far less than a row of the source, so this many count as one row for the rate. */
     private static final int IDS_PER_ROW = 10;
 
     private final Comparison.Ports ports;
+    private final Scope scope;
     private final Pace pace;
+    private final Fill fill;
     private final Findings findings;
     private final Ledger ledger;
     private final Feed own;
@@ -36,82 +42,194 @@ final class Pass implements AutoCloseable {
     private final List<Suspect> suspects = new ArrayList<>();
     private final Map<TableName, Set<String>> ignoredFields = new HashMap<>();
     private final Targets targets = new Targets();
+    private final Set<String> keeping = new HashSet<>();
     private long suspectBytes;
     private long listed;
 
-    /** @param confirmLeader is present if the pass repairs */
-    Pass(Comparison.Ports ports, StoredSink sink, Pace pace, Findings findings, Optional<Runnable> confirmLeader) {
+    Pass(Comparison.Ports ports, StoredSink sink, Scope scope, Pace pace, Findings findings, Runnable confirmLeader) {
         this.ports = ports;
+        this.scope = scope;
         this.pace = pace;
         this.findings = findings;
         this.ledger = new Ledger(ports.scratch());
-        this.own = new Feed(ports, sink, Comparability.copyOf(ports, sink), ledger, pace);
+        this.own = new Feed(ports, sink, scope.copy().plan(), ledger, pace);
         this.others = new OtherWriters(ports, own, ledger, pace, findings);
-        this.repairs = confirmLeader.map(confirm -> new Repairs(own, ledger, findings, () -> {
-            confirm.run();
-            follow();
-        }));
+        this.fill = new Fill(own, scope, pace, findings, this::catchUp, confirmLeader);
+        this.repairs = Optional.of(new Repairs(own, ledger, findings, () -> {
+                    confirmLeader.run();
+                    follow();
+                }))
+                .filter(any -> scope.request().repair());
     }
 
-    /** @param only the ids of the tables to compare, or none for all */
-    void run(List<Integer> only) throws IOException {
-        if (repairs.isPresent()) {
-            own.copy.createTargets();
+    long offset() {
+        return own.offset();
+    }
+
+    List<String> disprovable() {
+        return scope.copy().record().notes().stream()
+                .filter(own.copy::disproves)
+                .toList();
+    }
+
+    static String unknown(String column) {
+        return "the filter reads the column " + column + ", which the table does not have";
+    }
+
+    void run() throws IOException {
+        List<Scope.Unit> units = new ArrayList<>(parentsFirst());
+        begin(units);
+        units.removeAll(fill.run(units));
+        for (Scope.Unit unit : units) {
+            unit.target().ifPresent(target -> targets.add(target, 0));
+            unit.tables().forEach(table -> compare(table, unit));
         }
-        List<TableVersion> tables = parentsFirst(only.isEmpty() ? allTables() : withSameTargets(only));
-        findings.expect(own.estimate());
-        for (TableVersion table : tables) {
-            findings.doing("compares " + table.name().text());
-            ExpectedRows.Refusals refusals = targets.refusals(own, table, findings);
-            own.scan(table, refusals, chunk -> compare(table, chunk, refusals));
-            judgeSuspects();
-        }
-        others.addRows(targets);
-        catchUp();
-        findings.doing("looks for surplus rows");
-        List<String> childrenFirst = new ArrayList<>(targets.complete());
-        Collections.reverse(childrenFirst);
-        for (String target : childrenFirst) {
-            findSurplus(target);
-        }
-        for (TableVersion table : tables) {
-            findMissingWithoutKey(table);
+        units.removeIf(unit -> !unit.searches());
+        if (!units.isEmpty()) {
+            search(units);
         }
         repairs.ifPresent(Repairs::finish);
         follow();
-    }
-
-    private List<TableVersion> allTables() {
-        own.unknownTables()
-                .forEach(name -> findings.problem(
-                        "the table " + name.text() + " is not compared, because the source does not publish it", ""));
-        if (own.tables().isEmpty() && own.unknownTables().isEmpty()) {
-            throw NotCompared.because("the sink's filter selects no table that the source publishes");
+        if (repairs.isPresent() && own.hasMovedValues()) {
+            findings.doubt();
         }
-        return own.tables();
     }
 
-    /** The rows of another table in the same target would look surplus. */
-    private List<TableVersion> withSameTargets(List<Integer> ids) {
-        Map<Optional<String>, List<TableVersion>> byHome =
-                own.tables().stream().collect(Collectors.groupingBy(own.expected::home));
-        return byHome.values().stream()
-                .filter(some -> byHome.containsKey(Optional.<String>empty())
-                        || some.stream().anyMatch(table -> ids.contains(table.tableId())))
+    private List<Scope.Unit> parentsFirst() {
+        return scope
+                .units(
+                        own.selected(),
+                        own.expected::home,
+                        Comparability.obstacle(ports, own.sink).isEmpty())
+                .stream()
+                .collect(Collectors.groupingBy(
+                        unit -> unit.target().map(own.copy::depth).orElse(0), TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
                 .flatMap(List::stream)
                 .toList();
     }
 
-    private List<TableVersion> parentsFirst(List<TableVersion> unordered) {
-        Map<Integer, List<TableVersion>> byDepth = unordered.stream()
-                .collect(Collectors.groupingBy(
-                        table -> own.expected.home(table).map(own.copy::depth).orElse(0),
-                        TreeMap::new,
-                        Collectors.toList()));
+    private void begin(List<Scope.Unit> units) {
         List<TableVersion> tables =
-                byDepth.values().stream().flatMap(List::stream).toList();
-        tables.forEach(table -> own.expected.home(table).ifPresent(target -> targets.add(target, 0)));
-        return tables;
+                units.stream().flatMap(unit -> unit.tables().stream()).toList();
+        own.cover(tables);
+        findings.cover(List.copyOf(units));
+        findings.expect(own.source.estimate(tables));
+        if (repairs.isPresent()) {
+            own.copy.prepare(
+                    new SinkPositions(ports.sinks()).emptyBatch(own.sink.group()),
+                    tables.stream()
+                            .filter(table -> own.expected.home(table).isPresent())
+                            .map(own.expected::sample)
+                            .toList());
+        }
+        if (scope.request().isWhole()) {
+            nameUncompared(tables);
+        }
+    }
+
+    private void nameUncompared(List<TableVersion> tables) {
+        CopyPlan plan = scope.copy().plan();
+        Set<TableName> known = tables.stream().map(TableVersion::name).collect(Collectors.toSet());
+        List<TableName> unknown = plan.today().tables().named().stream()
+                .filter(name -> !known.contains(name) && plan.mayMatch(name))
+                .toList();
+        if (tables.isEmpty() && unknown.isEmpty()) {
+            throw NotCompared.because("the sink's filter selects no table that the source publishes");
+        }
+        unknown.forEach(name -> findings.problem(
+                Optional.of(name.text()),
+                "the table " + name.text() + " is not compared, because the source does not publish it",
+                ""));
+        own.source
+                .unpublishedColumns(tables)
+                .forEach(column -> findings.leaveOut("the column " + column + ", which the publication does not send"));
+        tables.stream()
+                .flatMap(table -> own.expected.home(table).stream())
+                .distinct()
+                .filter(target -> !own.copy.exists(target))
+                .forEach(target -> findings.leaveOut("the table " + target + ", which the destination does not have"));
+    }
+
+    private void compare(TableVersion table, Scope.Unit unit) {
+        findings.doing("compares " + table.name().text());
+        own.expected.home(table).ifPresent(target -> targets.add(target, 0));
+        ExpectedRows.Refusals refusals = refusals(table);
+        Optional<String> unknown = scope.copy().plan().unknownColumn(table);
+        if (unknown.isPresent()) {
+            refusals.add(unknown(unknown.get()), "");
+            return;
+        }
+        boolean removes = unit.searches()
+                && !scope.request().isWhole()
+                && scope.copy().plan().today().removals().isPresent();
+        own.scan(table, refusals, chunk -> {
+            compare(table, chunk, refusals);
+            if (removes) {
+                own.expected.placesOfUnmatched(chunk).forEach(place -> {
+                    targets.add(place.target(), 0);
+                    ledger.add(unmatched(place), 1);
+                });
+            }
+        });
+        judgeSuspects();
+    }
+
+    private ExpectedRows.Refusals refusals(TableVersion table) {
+        return targets.refusals(own.expected.home(table), table, findings);
+    }
+
+    /** Returns where the ledger notes that the row of a place does not match the filter. */
+    private static Copy.Place unmatched(Copy.Place place) {
+        return new Copy.Place("\0" + place.target(), place.id());
+    }
+
+    private void search(List<Scope.Unit> units) throws IOException {
+        if (!own.copy.lists()) {
+            findings.problem(
+                    Optional.empty(), "the sink cannot find the keys of an expression, so former rows may stay", "");
+            return;
+        }
+        others.addRows(targets);
+        catchUp();
+        findings.doing("looks for surplus rows");
+        Map<Optional<String>, Scope.Unit> byTarget =
+                units.stream().collect(Collectors.toMap(Scope.Unit::target, unit -> unit));
+        List<String> childrenFirst = new ArrayList<>(targets.complete());
+        Collections.reverse(childrenFirst);
+        for (String target : childrenFirst) {
+            Scope.Unit unit = byTarget.getOrDefault(Optional.of(target), byTarget.get(Optional.<String>empty()));
+            if (unit != null) {
+                findSurplus(target, unit.deletes() && (scope.request().isWhole() || !targets.isShared(target)));
+            }
+        }
+        for (Scope.Unit unit : units) {
+            if (isBusyWithoutKey(unit)) {
+                pace.await(
+                        ports.sinks()
+                                .groups()
+                                .backfills()
+                                .restart(own.sink.group(), unit.tables().get(0).name()),
+                        START_MILLIS);
+                findings.doubt();
+            } else {
+                unit.tables().forEach(this::findMissingWithoutKey);
+            }
+        }
+    }
+
+    /** Equal rows cannot be counted while they change. A backfill can replace them, because it has a place in the log. */
+    private boolean isBusyWithoutKey(Scope.Unit unit) {
+        CopyPlan plan = scope.copy().plan();
+        return scope.isMirrored()
+                && plan.target().isEmpty()
+                && unit.tables().size() == 1
+                && !plan.isPart(unit.tables().get(0))
+                && own.hasChanged(unit.tables().get(0))
+                && unit.target()
+                        .filter(target -> own.copy.isKeyless(target) && !targets.isShared(target))
+                        .isPresent();
     }
 
     private void compare(TableVersion table, List<ChangeEvent> chunk, ExpectedRows.Refusals refusals) {
@@ -161,7 +279,12 @@ final class Pass implements AutoCloseable {
     private void lookUp(List<Suspect> some) {
         Map<Copy.Place, Map<String, Long>> stored =
                 own.copy.stored(some.stream().map(Suspect::row).toList());
-        some.forEach(suspect -> suspect.found(stored.get(suspect.row().place())));
+        boolean expires = scope.copy().plan().traits().expires();
+        some.forEach(suspect -> suspect.found(
+                expires
+                        ? stored.getOrDefault(
+                                suspect.row().place(), suspect.row().digests())
+                        : stored.get(suspect.row().place())));
     }
 
     /** A sink may complete an event with a newer large value of the source, so a row that changes gets a second look. */
@@ -191,7 +314,7 @@ final class Pass implements AutoCloseable {
         suspects.removeIf(isCleared);
     }
 
-    private void findSurplus(String target) throws IOException {
+    private void findSurplus(String target, boolean deletes) throws IOException {
         boolean counts = own.copy.isKeyless(target);
         try (IdQueue unknown = new IdQueue(ports.scratch())) {
             own.copy.list(target, id -> {
@@ -211,7 +334,11 @@ final class Pass implements AutoCloseable {
                 if (ledger.balance(place) + ledger.touches(place) < (counts ? 0 : 1)) {
                     ledger.add(place, 1);
                     findings.addSurplus(place);
-                    repairs.ifPresent(writer -> writer.delete(place));
+                    if (deletes || ledger.balance(unmatched(place)) > 0) {
+                        repairs.ifPresent(writer -> writer.delete(place));
+                    } else {
+                        keeping.add(target);
+                    }
                 }
             });
         }
@@ -229,14 +356,16 @@ final class Pass implements AutoCloseable {
             return;
         }
         findings.doing("looks for the missing rows of " + table.name().text());
-        ExpectedRows.Refusals refusals = targets.refusals(own, table, findings);
+        ExpectedRows.Refusals refusals = refusals(table);
         own.scan(table, refusals, chunk -> {
             for (Suspect candidate : candidates(table, chunk, refusals)) {
                 Copy.Place place = candidate.row().place();
                 if (lacking.contains(place.target()) && ledger.balance(place) > ledger.touches(place)) {
                     ledger.add(place, -1);
                     findings.add(Findings.Kind.MISSING, candidate.row(), List.of());
-                    repairs.ifPresent(writer -> writer.write(candidate));
+                    // A surplus row that stays may be an outdated form of this one.
+                    repairs.filter(any -> !keeping.contains(place.target()))
+                            .ifPresent(writer -> writer.write(candidate));
                 }
             }
         });

@@ -4,6 +4,7 @@ import dev.penstock.broker.features.destinations.types.Copy;
 import dev.penstock.sinks.InvalidEventException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,7 +88,7 @@ final class Repairs {
     private void attempt(List<Correction> corrections) {
         try {
             feed.copy.repair(() -> stillNeeded(corrections));
-            findings.repaired(corrections.size());
+            corrections.forEach(correction -> findings.repaired(correction.place));
             corrections.forEach(this::forget);
         } catch (InvalidEventException e) {
             if (corrections.size() > 1 && ++splits <= MAX_SPLITS) {
@@ -127,7 +128,9 @@ final class Repairs {
     private void giveUp(Refusal refusal) {
         Copy.Place place = refusal.correction.place;
         findings.problem(
-                "the destination has refused a repair: " + refusal.reason, place.id() + " of " + place.target());
+                Optional.of(place.target()),
+                "the destination has refused a repair: " + refusal.reason,
+                place.id() + " of " + place.target());
         forget(refusal.correction);
     }
 

@@ -18,21 +18,18 @@ import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.TableColumn;
-import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the tables and the documents of a sink's source, with the source's own role. It connects at its first use. For one thread. */
 final class SourceRows implements AutoCloseable {
 
-    private static final long PUBLICATION_MILLIS = 30_000;
     private static final long LOCK_PAUSE_MILLIS = 800;
     private static final int MAX_LOCK_PAUSES = 60;
 
@@ -45,24 +42,6 @@ final class SourceRows implements AutoCloseable {
         this.ports = ports;
         this.sink = sink;
         this.pace = pace;
-    }
-
-    /** Returns the tables that the sink's filter names, and all published ones. While the source does not stream, their versions tell these. */
-    Set<TableName> tables() {
-        Set<TableName> tables = new TreeSet<>(Comparator.comparing(TableName::text));
-        tables.addAll(new TableFilter(sink.group().config().filter().tables()).named());
-        boolean isFresh = ports.sources().published(sink.stream()).known()
-                && pace.await(ports.sources().refreshPublished(sink.stream()), PUBLICATION_MILLIS);
-        Set<String> published =
-                ports.sources().published(sink.stream()).columns().keySet();
-        published.forEach(name -> tables.add(TableName.parse(name)));
-
-        try (MachineView view = ports.state().openView()) {
-            view.tables(sink.group().streamId()).latest().stream()
-                    .filter(table -> !table.isDropped() && !table.isDerived() && !isFresh)
-                    .forEach(table -> tables.add(table.name()));
-        }
-        return tables;
     }
 
     Snapshot snapshot() {
@@ -97,6 +76,27 @@ final class SourceRows implements AutoCloseable {
             }
         } catch (BackfillRefused refused) {
             refusals.add(String.valueOf(refused.getMessage()), "");
+        } catch (SourceFault fault) {
+            throw unavailable(fault);
+        }
+    }
+
+    /** Returns whether all lines of the table were taken. A comparison names the cause if it cannot be read. */
+    boolean copy(TableVersion table, Predicate<List<byte[]>> takes) {
+        try {
+            return connected().copy(table, takes);
+        } catch (BackfillRefused refused) {
+            return false;
+        } catch (SourceFault fault) {
+            throw unavailable(fault);
+        }
+    }
+
+    List<String> unpublishedColumns(List<TableVersion> tables) {
+        try {
+            return connected()
+                    .unpublishedColumns(
+                            tables.stream().map(table -> table.origin().oid()).collect(Collectors.toSet()));
         } catch (SourceFault fault) {
             throw unavailable(fault);
         }

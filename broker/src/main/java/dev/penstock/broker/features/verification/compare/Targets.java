@@ -15,10 +15,24 @@ final class Targets {
     private final Map<String, Long> unseenRows = new LinkedHashMap<>();
 
     private final Set<String> incomplete = new HashSet<>();
+    private final Set<String> shared = new HashSet<>();
     private boolean allIncomplete;
 
     void add(String target, long rows) {
         unseenRows.merge(target, rows, Long::sum);
+    }
+
+    Set<String> all() {
+        return unseenRows.keySet();
+    }
+
+    /** Notes that another sink writes to these targets too. */
+    void share(Set<String> targets) {
+        shared.addAll(targets);
+    }
+
+    boolean isShared(String target) {
+        return shared.contains(target);
     }
 
     boolean has(String target) {
@@ -41,10 +55,9 @@ final class Targets {
     }
 
     /** A row that cannot be read or placed may have a copy, which must not be deleted as surplus. */
-    ExpectedRows.Refusals refusals(Feed feed, TableVersion table, Findings findings) {
-        Optional<String> home = feed.expected.home(table);
+    ExpectedRows.Refusals refusals(Optional<String> home, TableVersion table, Findings findings) {
         return (reason, row) -> {
-            findings.problem("the table " + table.name().text() + " is not compared in full: " + reason, row);
+            findings.problem(home, "the table " + table.name().text() + " is not compared in full: " + reason, row);
             home.ifPresentOrElse(incomplete::add, () -> allIncomplete = true);
         };
     }

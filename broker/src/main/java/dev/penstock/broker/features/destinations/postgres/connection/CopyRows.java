@@ -1,6 +1,7 @@
 package dev.penstock.broker.features.destinations.postgres.connection;
 
 import java.sql.SQLException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.copy.CopyIn;
 
@@ -40,6 +41,14 @@ public final class CopyRows {
             length = 0;
         }
         buffer[length++] = (byte) b;
+    }
+
+    /** Sends whole lines, and ends the copy. */
+    public void all(List<byte[]> lines) throws SQLException {
+        for (byte[] line : lines) {
+            copy.writeToCopy(line, 0, line.length);
+        }
+        copy.endCopy();
     }
 
     public void end() throws SQLException {

@@ -45,6 +45,8 @@ public record PostgresSettings(
         APPLY_TRUNCATES,
         /** Drops the columns and tables that the source has dropped. */
         APPLY_DROPS,
+        /** Owns its tables, so it also drops the columns that it does not write any more. */
+        MIRROR,
         /** Writes as a logical subscription does, without triggers and without checks of foreign keys. */
         SKIP_TRIGGERS
     }

@@ -25,8 +25,7 @@ import java.util.Set;
 
 /**
  * Brings a copy that the sink has created to the version of an event. It finds the copy, gives it its name, and runs the statements of the
- * {@link MigrationPlanner}. It is used once, within one transaction. It asks for a backfill before the caller commits, so a leader that
- * fails in between repeats the request and does not lose it.
+ * {@link MigrationPlanner}. It is used once, within one transaction.
  */
 final class CopyMigration {
 
@@ -38,7 +37,7 @@ final class CopyMigration {
     private final VersionedEvent event;
     private final TableVersion version;
     private final SourceTables cluster;
-    private boolean backfill;
+    private boolean isStale;
 
     CopyMigration(Session session, PostgresSettings settings, Source source, Tables tables, VersionedEvent event) {
         this.settings = settings;
@@ -79,8 +78,8 @@ final class CopyMigration {
             states.save(state);
             tables.forget(state.target());
         }
-        if (backfill || event.interruptsBackfill()) {
-            cluster.backfill(version.tableId());
+        if (isStale) {
+            cluster.invalidate(version, "its copy was altered or made anew", SourceTables.Surplus.NONE);
         }
         return Optional.of(state);
     }
@@ -92,8 +91,8 @@ final class CopyMigration {
             return stored;
         }
         CopyState state = stored.get();
-        backfill = !definitions.exists(state.target());
-        if (backfill || !(state.setAside() || homeOf(state.source()).equals(Optional.of(state.target())))) {
+        isStale = !definitions.exists(state.target());
+        if (isStale || !(state.setAside() || homeOf(state.source()).equals(Optional.of(state.target())))) {
             states.delete(state.tableId());
             return Optional.empty();
         }
@@ -167,18 +166,18 @@ final class CopyMigration {
             states.save(rival.get().at(aside, true));
         }
         // The table may have got its rows before the sink got its events.
-        backfill |= copy.isEmpty() || rival.isEmpty() || !version.key().isEmpty();
+        isStale |= copy.isEmpty() || rival.isEmpty() || !version.key().isEmpty();
         return Optional.of(moveOrCreate(copy, home));
     }
 
     private CopyState moveOrCreate(Optional<CopyState> copy, TableName name) throws SQLException, NotWritten {
         if (copy.isEmpty()) {
             definitions.create(name, Source.Table.of(version), source.hasDeferrableKey(version));
-            backfill |= event.isSchema();
+            isStale |= event.isSchema();
             return CopyState.of(version, name);
         }
         move(copy.get().target(), name);
-        backfill |= event.replacesTable() && !version.key().isEmpty();
+        isStale |= event.replacesTable() && !version.key().isEmpty();
         return copy.get().at(name, false);
     }
 
@@ -193,7 +192,7 @@ final class CopyMigration {
         tables.refusePublished(name);
         Optional<Migration> migration = event.migration().filter(one -> state.version() < version.number());
         // The sink's filter has left out the table while it had another name.
-        backfill |= migration
+        isStale |= migration
                 .filter(one -> !one.before().name().equals(state.source()))
                 .isPresent();
         MigrationPlanner.Planned plan = MigrationPlanner.plan(facts(state, migration));
@@ -205,13 +204,13 @@ final class CopyMigration {
             for (Ddl statement : plan.newKey()) {
                 definitions.run(statement);
             }
-        } else if (migration.isPresent() && event.mayRewriteKeys()) {
-            cluster.verify(version.tableId(), event.isRewriteOfKey());
+        } else if (event.isRewriteOfKey()) {
+            cluster.invalidate(version, "its keys were rewritten", SourceTables.Surplus.OBSOLETE);
         }
         if (!plan.statements().isEmpty() || !plan.newKey().isEmpty()) {
             tables.forget(name);
         }
-        backfill |= plan.backfill();
+        isStale |= plan.isStale();
         return plan.state();
     }
 
@@ -223,8 +222,9 @@ final class CopyMigration {
         if (state.key().equals(plan.state().key())) {
             return false;
         }
-        // The columns of the new key may still wait for the backfill of an earlier migration.
-        return state.validSince() != TableVersion.NONE && cluster.wasBackfilling(migration.get());
+        // The columns of the new key may still wait for the values of an earlier migration.
+        return state.validSince() != TableVersion.NONE
+                && cluster.backfilling(event.event().offset()).contains(version.name());
     }
 
     private MigrationPlanner.Facts facts(CopyState state, Optional<Migration> migration)
@@ -246,13 +246,20 @@ final class CopyMigration {
             }
         }
         return new MigrationPlanner.Facts(
-                state, table, version, types, unconvertible, migration, settings.has(Option.APPLY_DROPS));
+                state,
+                table,
+                version,
+                types,
+                unconvertible,
+                migration,
+                settings.has(Option.APPLY_DROPS),
+                settings.has(Option.MIRROR));
     }
 
-    /** Sets aside the rows that a backfill could not find by their keys. The table stays, with its views and privileges. */
+    /** Sets aside the rows that a repair could not find by their keys. The table stays, with its views and privileges. */
     private void empty(TableName name) throws SQLException, NotWritten {
         definitions.run(Ddl.of("CREATE TABLE " + definitions.asideName(name).sql() + " AS TABLE " + name.sql()));
         definitions.run(Ddl.of("TRUNCATE " + name.sql()));
-        backfill = true;
+        isStale = true;
     }
 }

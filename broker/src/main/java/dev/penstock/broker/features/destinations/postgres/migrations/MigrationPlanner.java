@@ -43,7 +43,8 @@ final class MigrationPlanner {
             Map<Long, String> types,
             Set<Long> unconvertible,
             Optional<Migration> migration,
-            boolean drops) {
+            boolean drops,
+            boolean dropsHidden) {
 
         String type(TableColumn column) {
             return Objects.requireNonNull(types.get(column.id()));
@@ -53,10 +54,10 @@ final class MigrationPlanner {
     /**
      * @param statements do all but add a new key
      * @param newKey the statements that do that; they fail if the copy's rows do not fit it
-     * @param backfill whether the rows need a backfill afterwards
-     * @param keyUnknown whether the rows lack the values of the new key, so that no backfill can find them
+     * @param isStale whether the rows must be reconciled afterwards
+     * @param keyUnknown whether the rows lack the values of the new key, so that no repair can find them
      */
-    record Planned(List<Ddl> statements, List<Ddl> newKey, boolean backfill, boolean keyUnknown, CopyState state) {}
+    record Planned(List<Ddl> statements, List<Ddl> newKey, boolean isStale, boolean keyUnknown, CopyState state) {}
 
     private final Facts facts;
     private final TableName table;
@@ -69,7 +70,7 @@ final class MigrationPlanner {
 
     private final Set<String> retired = new LinkedHashSet<>();
     private final Set<Long> unfilled = new HashSet<>();
-    private boolean backfill;
+    private boolean isStale;
     private boolean outdatesEvents;
 
     private MigrationPlanner(Facts facts) {
@@ -85,7 +86,7 @@ final class MigrationPlanner {
 
     private Planned run() {
         CopyState state = facts.state;
-        backfill = isRewritten();
+        isStale = isRewritten();
         boolean changesKey = changesKey();
         if (changesKey) {
             dropKey();
@@ -95,17 +96,17 @@ final class MigrationPlanner {
                 .filter(column -> present.containsKey(column.name()))
                 .forEach(this::keepOrRetire);
         facts.version.columns().forEach(this::follow);
-        // Rows without a key may have missed an earlier migration, because no backfill could reach them.
+        // Rows without a key may have missed an earlier migration, because no repair could reach them.
         boolean keyUnknown = !next.key().isEmpty()
                 && (!Collections.disjoint(unfilled, next.key())
                         || (changesKey
                                 && (isRewritten()
                                         || (state.key().isEmpty() && state.validSince() != TableVersion.NONE))));
-        int validSince = backfill || outdatesEvents || changesKey ? next.version() : state.validSince();
+        int validSince = isStale || outdatesEvents || changesKey ? next.version() : state.validSince();
         return new Planned(
                 statements,
                 changesKey ? newKey() : List.of(),
-                backfill,
+                isStale,
                 keyUnknown,
                 next.at(table, state.setAside()).with(validSince, List.copyOf(retired)));
     }
@@ -163,7 +164,8 @@ final class MigrationPlanner {
     private void keepOrRetire(CopyState.Column column) {
         if (facts.version.column(column.id()).isPresent() && !facts.unconvertible.contains(column.id())) {
             kept.put(column.id(), column.name());
-        } else if (facts.drops && (isDroppedAtSource(column.id()) || facts.unconvertible.contains(column.id()))) {
+        } else if (facts.drops
+                && (facts.dropsHidden || isDroppedAtSource(column.id()) || facts.unconvertible.contains(column.id()))) {
             statements.add(Ddl.alter(table, "DROP COLUMN " + TableName.quoted(column.name())));
             present.remove(column.name());
         } else {
@@ -193,7 +195,7 @@ final class MigrationPlanner {
         }
         if (former == null) {
             // Somebody else has made the column, so its values are unknown.
-            backfill = true;
+            isStale = true;
         } else if (!former.equals(name)) {
             rename(former, name);
         }
@@ -234,7 +236,7 @@ final class MigrationPlanner {
             case UNKNOWN -> {
                 statements.add(add);
                 unfilled.add(column.id());
-                backfill = true;
+                isStale = true;
             }
         }
     }
@@ -264,8 +266,8 @@ final class MigrationPlanner {
         if (wanted.widens(has) || (!now.equals(before) && !wanted.equals(has))) {
             statements.add(Ddl.changeType(table, column.name(), wanted.sql()));
             // The copy may have rounded values.
-            backfill |= !has.holds(before);
+            isStale |= !has.holds(before);
         }
-        backfill |= !now.holds(before) || !(now.name().equals(before.name()) || now.isText());
+        isStale |= !now.holds(before) || !(now.name().equals(before.name()) || now.isText());
     }
 }

@@ -29,35 +29,68 @@ import java.util.stream.Stream;
 
 /**
  * Routes events to tables whose columns are matched by name: the user's own, and those that hold more or less than one table of the source.
- * It renames and removes nothing in them, and brings their rows up to date with backfills.
+ * It renames and drops columns only in a mirror, and in the copy of a partitioned table that the sink has made.
  */
 record NamedTargets(Session session, PostgresSettings settings, Tables tables) {
 
     /** @param home empty if the target depends on the row */
     void migrate(VersionedEvent event, Optional<TableName> home) throws SQLException, NotWritten {
-        TableVersion version = event.version();
-        SourceTables cluster = event.batch().tables();
         Optional<TargetTable> table = home.isEmpty() ? Optional.empty() : tables.find(home.get());
-        if (table.isPresent()) {
-            if (event.mayRewriteKeys()) {
-                cluster.verify(version.tableId(), false);
+        if (table.isPresent() && settings.has(Option.CREATE_TABLES)) {
+            if (settings.has(Option.MIRROR)
+                    ? settings.table().isEmpty()
+                    : event.isPart()
+                            && new CopyStates(session, settings, event.batch())
+                                    .looksMadeBySink(table.get().name())) {
+                followColumns(event, table.get());
             }
-            if (settings.has(Option.CREATE_TABLES)) {
-                Route unused = route(event, table.get().name());
-            }
-        }
-        boolean mayHaveRows = settings.table().isPresent() || table.isPresent();
-        if (mayHaveRows && event.replacesTable()) {
-            cluster.reportStale("another table has taken the name "
-                    + version.name().text() + " at the source; delete the rows of the copy that this table lacks");
+            Route unused = route(event, table.get().name());
         }
         boolean moves = event.renamesTable()
+                && !event.isPart()
                 && (home.isEmpty() || !home.equals(settings.home(event.before().name(), event.event())));
-        boolean outdates = event.replacesTable()
-                || event.migration().filter(Migration::outdatesRows).isPresent();
-        if (moves || (mayHaveRows && outdates) || event.interruptsBackfill()) {
-            cluster.backfill(version.tableId());
+        if (moves
+                || event.replacesTable()
+                || event.migration().filter(Migration::outdatesRows).isPresent()) {
+            event.batch()
+                    .tables()
+                    .invalidate(
+                            event.version(),
+                            "its copy knows tables and columns only by their names",
+                            SourceTables.Surplus.NONE);
         }
+    }
+
+    /** Each partition announces the same migration, so a statement runs only while the copy still needs it. */
+    private void followColumns(VersionedEvent event, TargetTable table) throws SQLException, NotWritten {
+        TableDefinitions definitions = new TableDefinitions(session);
+        TableVersion newest = event.history().isEmpty()
+                ? event.version()
+                : event.history().get(event.history().size() - 1);
+        tables.refusePublished(table.name());
+        for (TableColumn was : event.before().columns()) {
+            TableColumn now = event.version().column(was.id()).orElse(null);
+            if (!table.columns().containsKey(was.name())) {
+                continue;
+            }
+            if (now == null) {
+                if (settings.has(Option.APPLY_DROPS)
+                        && newest.column(was.name()).isEmpty()) {
+                    definitions.run(Ddl.alter(table.name(), "DROP COLUMN " + TableName.quoted(was.name())));
+                }
+                continue;
+            }
+            String type = tables.typeFor(now.type());
+            if (!was.type().sql().equals(now.type().sql())
+                    && !table.column(was.name()).storedType().holds(SqlType.of(type))
+                    && definitions.canCast(table, was.name(), type)) {
+                definitions.run(Ddl.changeType(table.name(), was.name(), type));
+            }
+            if (!table.columns().containsKey(now.name())) {
+                definitions.run(Ddl.renameColumn(table.name(), was.name(), now.name()));
+            }
+        }
+        tables.forget(table.name());
     }
 
     Route route(VersionedEvent event, TableName target) throws SQLException, NotWritten {

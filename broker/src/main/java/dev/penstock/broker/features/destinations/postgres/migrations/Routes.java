@@ -8,9 +8,9 @@ import dev.penstock.broker.features.destinations.postgres.source.Source;
 import dev.penstock.broker.features.destinations.postgres.tables.Tables;
 import dev.penstock.broker.features.destinations.postgres.tables.TargetTable;
 import dev.penstock.broker.features.destinations.postgres.values.SqlType;
-import dev.penstock.sinks.Migration;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
+import dev.penstock.sinks.SourceTables;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableColumn;
@@ -18,10 +18,8 @@ import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
 import java.sql.SQLException;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -42,10 +40,6 @@ public final class Routes {
     private final Tables tables;
     private final NamedTargets named;
     private final Map<Key, Route> known = new HashMap<>();
-    /** The generation in which a backfill was asked for to make up for a replay, by table. */
-    private final Map<Integer, Long> replayed = new HashMap<>();
-    /** The tables for which the present batch has asked for a backfill. */
-    private final Set<Integer> repaired = new HashSet<>();
 
     /** For the names in events without a version, the table whose copy has been migrated since. */
     private final Map<TableName, Optional<Integer>> migratedTables = new HashMap<>();
@@ -65,16 +59,10 @@ public final class Routes {
         hasStates = CopyStates.prepare(session, settings);
     }
 
-    public void endBatch() {
-        repaired.clear();
-    }
-
     /** Forgets what a rollback may have undone. */
     public void forgetAll() {
         tables.forgetAll();
         migratedTables.clear();
-        replayed.clear();
-        repaired.clear();
     }
 
     /** Returns whether the copy of an event's table is known to have the rows of other tables or sinks too. */
@@ -117,9 +105,7 @@ public final class Routes {
         VersionedEvent event = new VersionedEvent(schema, batch);
         if (event.hidesKey()) {
             // The sink's filter may leave out all rows of this table. If it does not, the first row stops the sink.
-            if (event.migration().filter(Migration::outdatesRows).isPresent()) {
-                batch.tables().backfill(event.version().tableId());
-            }
+
             return;
         }
         Optional<TableName> home = settings.home(event.version().name(), schema);
@@ -142,14 +128,13 @@ public final class Routes {
                 known.put(key, route);
             }
         }
-        TableVersion version = event.version().orElseThrow();
-        if (route.outdated() || (batch.sequence().redriven() && isSuperseded(version, batch))) {
-            repair(version.tableId(), batch);
+        if (route.outdated()) {
+            outdated(event.version().orElseThrow().tableId(), batch);
         }
         return route;
     }
 
-    /** Returns whether an event without a version is older than a migration of its copy. A backfill then makes up for the event. */
+    /** Returns whether an event without a version is older than a migration of its copy. A reconciliation then makes up for the event. */
     public boolean skipsUnversioned(SinkEvent event, SinkBatch batch) throws SQLException {
         if (!hasStates) {
             return false;
@@ -160,7 +145,7 @@ public final class Routes {
             migrated = findMigrated(name, batch);
             migratedTables.put(name, migrated);
         }
-        migrated.ifPresent(tableId -> repair(tableId, batch));
+        migrated.ifPresent(tableId -> outdated(tableId, batch));
         return migrated.isPresent();
     }
 
@@ -229,7 +214,7 @@ public final class Routes {
     }
 
     private Optional<CopyState> follow(VersionedEvent event, TableName home) throws SQLException, NotWritten {
-        if (!hasStates) {
+        if (!hasStates || event.isPart()) {
             return Optional.empty();
         }
 
@@ -238,24 +223,10 @@ public final class Routes {
         return state;
     }
 
-    private static boolean isSuperseded(TableVersion version, SinkBatch batch) {
-        StreamTables all = batch.tables().versions();
-        List<TableVersion> history = all.history(version.tableId());
-        return all.version(version.number())
-                .filter(stored -> new Migration(stored, history.get(history.size() - 1)).outdatesRows())
-                .isPresent();
-    }
-
-    /** The rows of a backfill come after all events of a replay, so one is enough for it. A dead letter can come at any time. */
-    private void repair(int tableId, SinkBatch batch) {
-        boolean isDone = batch.sequence().redriven()
-                ? repaired.contains(tableId)
-                : Objects.equals(replayed.get(tableId), batch.generation());
-        if (!isDone) {
-            batch.tables().backfill(tableId);
-            repaired.add(tableId);
-            replayed.put(tableId, batch.generation());
-        }
+    private static void outdated(int tableId, SinkBatch batch) {
+        batch.tables()
+                .invalidate(List.of(new SourceTables.Stale(
+                        tableId, "events from before a migration came again", SourceTables.Surplus.NONE)));
     }
 
     public static NotWritten hiddenKey(TableName from) {

@@ -1,6 +1,5 @@
 package dev.penstock.broker.features.destinations.postgres.migrations;
 
-import dev.penstock.broker.features.destinations.postgres.values.SqlType;
 import dev.penstock.sinks.Migration;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
@@ -31,6 +30,11 @@ record VersionedEvent(SinkEvent event, TableVersion version, Optional<Migration>
         return event.action() == Action.SCHEMA;
     }
 
+    /** Returns whether it is of a partition, and has the name of the partitioned table. */
+    boolean isPart() {
+        return !stored().name().equals(version.name());
+    }
+
     boolean renamesTable() {
         return migration.filter(Migration::renamesTable).isPresent();
     }
@@ -41,30 +45,11 @@ record VersionedEvent(SinkEvent event, TableVersion version, Optional<Migration>
                 .orElse(isSchema() && !version.replaces().isEmpty());
     }
 
-    /**
-     * Returns whether rows may have got other keys without events, so that a backfill would leave the old rows beside the new ones. Postgres
-     * does not tell which columns a rewrite has changed, and a source that lags sees a new type before the rewrite.
-     */
-    boolean mayRewriteKeys() {
-        return migration
-                .filter(one -> !one.after().key().isEmpty() && (one.rewritesValues() || retypesKey(one)))
-                .isPresent();
-    }
-
-    private static boolean retypesKey(Migration migration) {
-        return migration.after().key().stream()
-                .flatMap(name -> migration.after().column(name).stream())
-                .anyMatch(now -> migration
-                        .before()
-                        .column(now.id())
-                        .filter(was -> !was.type().name().equals(now.type().name())
-                                && !SqlType.of(was.type().sql()).isText())
-                        .isPresent());
-    }
-
     /** Returns whether the key is the likely subject of a rewrite, because its type has changed or no other column explains the rewrite. */
     boolean isRewriteOfKey() {
-        if (!mayRewriteKeys()) {
+        if (migration
+                .filter(one -> !one.after().key().isEmpty() && one.rewritesValues())
+                .isEmpty()) {
             return false;
         }
         Migration rewrite = migration.orElseThrow();
@@ -76,10 +61,6 @@ record VersionedEvent(SinkEvent event, TableVersion version, Optional<Migration>
                 .map(TableColumn::name)
                 .toList();
         return causes.isEmpty() || !Collections.disjoint(causes, rewrite.after().key());
-    }
-
-    boolean interruptsBackfill() {
-        return migration.filter(batch.tables()::interruptsBackfill).isPresent();
     }
 
     /** Returns the table's versions without the transform, also those after this event. */

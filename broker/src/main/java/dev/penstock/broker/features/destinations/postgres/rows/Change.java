@@ -72,6 +72,15 @@ public record Change(
         return route.table();
     }
 
+    /** Returns whether it deletes a row that the source still has. */
+    boolean isRemoval() {
+        return action == Action.UPDATE && (kind == Kind.DELETE || kind == Kind.DELETE_ONE);
+    }
+
+    Change asRemoval() {
+        return new Change(kind, Action.UPDATE, route, match, row, unchanged);
+    }
+
     public boolean findsByValues() {
         return kind == Kind.UPDATE_ONE || kind == Kind.DELETE_ONE;
     }

@@ -13,6 +13,7 @@ import dev.penstock.broker.features.destinations.postgres.values.Value;
 import dev.penstock.sinks.BatchMemory;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SinkBatch;
+import dev.penstock.sinks.SourceTables;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.TableName;
 import java.sql.SQLException;
@@ -29,6 +30,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes changes of one batch within a transaction of the session. */
 public final class ChangeWriter {
+
+    /** A query has at most 1,664 columns, and an update by values needs two for each of the table's. */
+    private static final int MAX_VALUES = 1_650;
+
+    private static final String HIDES_ROWS = "select where pg_catalog.row_security_active(pg_catalog.to_regclass(?))";
 
     /** What outlasts a batch. */
     public record Parts(
@@ -92,7 +98,11 @@ public final class ChangeWriter {
         for (List<Change> set : Plan.of(changes)) {
             isSuspended =
                     suspendsForeignKeys && parts.foreignKeys.suspend(set.get(0).table());
-            if (conflicts.areExpected(set.get(0))) {
+            if (set.get(0).isRemoval() && !isSuspended) {
+                parts.foreignKeys.spareChildren(set.get(0).table());
+                writeSet(set);
+                parts.foreignKeys.resume();
+            } else if (conflicts.areExpected(set.get(0))) {
                 writeOverConflicts(set);
             } else {
                 writeSet(set);
@@ -131,11 +141,11 @@ public final class ChangeWriter {
         switch (first.kind()) {
             case APPEND -> append(first.action() == Action.READ ? parts.earlyDeletes.survivors(set) : set);
             case INSERT, UPSERT -> upsert(set);
-            case DELETE -> run(set, Statements::delete);
+            case DELETE -> delete(set);
             case TRUNCATE -> truncate(set);
             case PATCH -> complete(notFound(set, Statements::patch));
             case MOVE -> move(set);
-            case UPDATE_ONE -> withoutOldRows(notFound(set, Statements::updateOne));
+            case UPDATE_ONE -> updateByValues(set);
             case DELETE_ONE -> withoutOldRows(notFound(set, Statements::deleteOne));
         }
     }
@@ -156,6 +166,30 @@ public final class ChangeWriter {
         if (!set.isEmpty() && !parts.bulk.tryToInsert(set)) {
             run(set, Statements::append);
         }
+    }
+
+    /** A policy hides rows from a delete without an error, and from a comparison too. */
+    private void delete(List<Change> set) throws SQLException {
+        Statements sql = new Statements(set);
+        TableName table = set.get(0).table().name();
+        if (session.update(sql.delete(), sql.parameters()) < set.size() && session.hasRows(HIDES_ROWS, table.sql())) {
+            batch.tables()
+                    .reportStale("a delete has not found its row in " + table.text()
+                            + ", which the destination's row-level security may hide; give the sink's role BYPASSRLS");
+        }
+    }
+
+    private void updateByValues(List<Change> set) throws SQLException, NotWritten {
+        if (set.get(0).row().size() + set.get(0).match().size() <= MAX_VALUES) {
+            withoutOldRows(notFound(set, Statements::updateOne));
+            return;
+        }
+        writeSet(set.stream()
+                .map(one -> new Change(Kind.DELETE_ONE, one.action(), one.route(), one.match(), Map.of(), List.of()))
+                .toList());
+        append(set.stream()
+                .map(one -> new Change(Kind.APPEND, one.action(), one.route(), Map.of(), one.row(), List.of()))
+                .toList());
     }
 
     private void upsert(List<Change> set) throws SQLException {
@@ -259,7 +293,11 @@ public final class ChangeWriter {
                                             "ADD PRIMARY KEY (" + Ddl.names(route.key()) + ") DEFERRABLE")
                                     .shown());
         }
-        batch.tables().backfill(route.version().get().tableId());
+        batch.tables()
+                .invalidate(
+                        route.version().get(),
+                        "two of its rows had the same key for a moment",
+                        SourceTables.Surplus.NONE);
     }
 
     /**

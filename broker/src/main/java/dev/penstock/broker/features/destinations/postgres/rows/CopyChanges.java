@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.destinations.postgres.rows;
 
+import dev.penstock.broker.engine.events.EventId;
 import dev.penstock.broker.features.destinations.postgres.connection.NotWritten;
 import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings;
 import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings.Option;
@@ -17,6 +18,7 @@ import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkColumn;
 import dev.penstock.sinks.SinkEvent;
+import dev.penstock.sinks.SourceTables;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.TableName;
@@ -99,12 +101,16 @@ public final class CopyChanges {
     public Optional<Change> of(SinkEvent event, SinkBatch batch, boolean isReplay) throws SQLException, NotWritten {
         TableName from = new TableName(event.schema(), event.table());
         return switch (event.action()) {
-            case INSERT, READ, UPDATE, DELETE -> ofRow(event, from, batch, isReplay);
+            case INSERT, READ, UPDATE -> ofRow(event, from, batch, isReplay);
+            case DELETE ->
+                ofRow(event, from, batch, isReplay)
+                        .map(change ->
+                                EventId.isRemoval(event.id(), event.commitMicros()) ? change.asRemoval() : change);
             case TRUNCATE -> beginsBackfill(event) ? ofBackfill(event, batch) : ofTruncate(event, from, batch);
             case MESSAGE, GAP -> Optional.empty();
             case SCHEMA -> {
                 routes.migrate(event, batch);
-                batch.tables().migration(event).ifPresent(batch.tables()::followPartitions);
+
                 yield Optional.empty();
             }
         };
@@ -138,6 +144,14 @@ public final class CopyChanges {
         Optional<Route> route = Optional.empty();
         if (event.version().isPresent()) {
             route = Optional.of(routes.of(event, batch)).filter(found -> !found.outdated());
+            if (route.isPresent() && settings.has(Option.MIRROR) && routes.isShared(route.get(), event, batch)) {
+                batch.tables()
+                        .invalidate(
+                                event.version().get(),
+                                "it was truncated, and its copy has other rows too",
+                                SourceTables.Surplus.POSSIBLE);
+                return Optional.empty();
+            }
         } else if (!routes.skipsUnversioned(event, batch)) {
             route = tables.existing(settings.target(event)).map(table -> new Route(from, table));
         }
@@ -155,7 +169,7 @@ public final class CopyChanges {
                 event.version().isPresent() ? routes.of(event, batch) : unversioned(event, from, columns, eventKey);
         Set<String> key = new LinkedHashSet<>();
         eventKey.forEach(column -> Optional.ofNullable(route.name(column)).ifPresent(key::add));
-        // A backfill makes up for outdated events, but it deletes nothing.
+        // A reconciliation makes up for outdated events, but it may not be allowed to delete.
         if (route.outdated() && (event.action() != Action.DELETE || key.isEmpty() || key.size() < eventKey.size())) {
             return Optional.empty();
         }

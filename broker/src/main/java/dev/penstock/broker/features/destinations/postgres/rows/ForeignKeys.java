@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.postgresql.util.ServerErrorMessage;
 
 /**
@@ -73,6 +74,20 @@ public final class ForeignKeys {
         return true;
     }
 
+    /** Prepares for the delete of rows whose children must stay. These lack their parents on purpose, so nothing is checked afterwards. */
+    public void spareChildren(TargetTable table) throws SQLException, NotWritten {
+        Optional<ForeignKey> cascading = table.constraints().fromChildren().stream()
+                .filter(ForeignKey::cascades)
+                .findFirst();
+        Set<String> before = Set.copyOf(unchecked.keySet());
+        if (cascading.isPresent() && !suspend(table)) {
+            throw NotWritten.needsRepair("the removal of a row would change its children through the foreign key "
+                    + cascading.get().text()
+                    + "; drop that constraint at the destination, or let the sink's role set session_replication_role");
+        }
+        unchecked.keySet().retainAll(before);
+    }
+
     private void skipTriggers(boolean skips) throws SQLException {
         if (skips != skipsTriggers) {
             session.execute("set local session_replication_role = " + (skips ? "replica" : "default"));
@@ -89,7 +104,7 @@ public final class ForeignKeys {
     }
 
     /** Puts all constraints into force again for the next statements. */
-    void resume() throws SQLException {
+    public void resume() throws SQLException {
         skipTriggers(false);
         for (ForeignKey key : dropped.values()) {
             alter(

@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 final class Plan {
 
     /** What the changes of one statement have in common. */
-    private record Shape(Kind kind, boolean isBackfill, TableName table, Set<String> match, Set<String> row) {}
+    private record Shape(
+            Kind kind, boolean isBackfill, boolean isRemoval, TableName table, Set<String> match, Set<String> row) {}
 
     private record Place(int set, int index) {}
 
@@ -137,6 +138,7 @@ final class Plan {
         Shape shape = new Shape(
                 kind,
                 change.action() == Action.READ,
+                change.isRemoval(),
                 change.table().name(),
                 change.match().keySet(),
                 change.row().keySet());

@@ -4,6 +4,7 @@ import dev.penstock.broker.features.destinations.postgres.connection.NotWritten;
 import dev.penstock.broker.features.destinations.postgres.connection.Session;
 import dev.penstock.broker.features.destinations.postgres.migrations.Route;
 import dev.penstock.broker.features.destinations.postgres.tables.Constraints;
+import dev.penstock.sinks.SourceTables;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.OptionalLong;
@@ -51,7 +52,10 @@ record UniqueConflicts(Session session, PresentRows source, CopyPhase phase) {
         }
         if (phase.isReplay()) {
             // The replay itself brings the rows back, unless the index is younger than its events.
-            first.route().version().ifPresent(version -> source.cluster().backfill(version.tableId()));
+            first.route()
+                    .version()
+                    .ifPresent(version -> source.cluster()
+                            .invalidate(version, "a replay has displaced some of its rows", SourceTables.Surplus.NONE));
         }
         return true;
     }

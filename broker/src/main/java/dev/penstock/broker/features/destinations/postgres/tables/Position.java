@@ -3,6 +3,7 @@ package dev.penstock.broker.features.destinations.postgres.tables;
 import dev.penstock.broker.features.destinations.postgres.connection.NotWritten;
 import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings;
 import dev.penstock.broker.features.destinations.postgres.connection.Session;
+import dev.penstock.broker.features.destinations.types.Bookmarks;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Restore;
 import dev.penstock.sinks.SinkBatch;
@@ -64,6 +65,9 @@ public final class Position {
 
     /** Ends the group of a row with the offset of a refused event. Such an event can be settled without being written. */
     private static final String REFUSED = "/refused";
+
+    /** Ends the group of a row whose last offset is the stamp of the last repair. */
+    private static final String REPAIRED = "/repaired";
 
     private static final String EXISTS = "select from pg_catalog.pg_tables where schemaname = ? and tablename = ?";
 
@@ -132,6 +136,10 @@ public final class Position {
                         "a later leader has written to the destination, or the sink has written there after a seek")));
         boolean continues = stored.group.equals(group) && stored.generation == batch.generation();
         settledBelow = continues ? stored.settledBelow : 0;
+        Outcome resumed = batch.tables().resumesAt(settledBelow);
+        if (!resumed.isAccepted()) {
+            throw new NotWritten(resumed);
+        }
         if (!continues) {
             session.update(
                     "insert into " + batches.sql() + " values (?, ?, 0, 0, ?, '{}') on conflict do nothing",
@@ -142,6 +150,37 @@ public final class Position {
         if (!hasMarks || !continues || listedBelow > 0 || settledBelow == 0) {
             readMarks(batch);
         }
+    }
+
+    public Bookmarks.Stored bookmarks(SinkBatch of) throws SQLException {
+        if (!session.hasRows(EXISTS, sinks.schema(), sinks.table())) {
+            return new Bookmarks.Stored(0, 0);
+        }
+        long next = session.query(
+                        "select coalesce(pg_catalog.max(settled_below), 0) from " + sinks.sql()
+                                + " where sink = ? and stream = ? and groups[1] = ? and generation = ?",
+                        row -> row.getLong(1),
+                        sink,
+                        stream(of),
+                        of.origin().group(),
+                        of.generation())
+                .get(0);
+        return new Bookmarks.Stored(next, Math.max(0, endOfListed(of.origin().group() + REPAIRED) - 1));
+    }
+
+    public void stamp(SinkBatch of, long stamp) throws SQLException {
+        prepare();
+        String group = of.origin().group() + REPAIRED;
+        session.update(
+                "delete from " + batches.sql() + " where sink = ? and of_group = ? and last_offset < ?",
+                sink,
+                group,
+                stamp);
+        session.update(
+                "insert into " + batches.sql() + " values (?, ?, 0, 0, ?, '{}') on conflict do nothing",
+                sink,
+                group,
+                stamp);
     }
 
     private void readMarks(SinkBatch batch) throws SQLException {

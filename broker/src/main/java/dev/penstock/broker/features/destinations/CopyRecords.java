@@ -1,0 +1,123 @@
+package dev.penstock.broker.features.destinations;
+
+import dev.penstock.broker.base.ports.ErrorCode;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.engine.settings.MigrationField;
+import dev.penstock.broker.engine.settings.SinkFields;
+import dev.penstock.broker.features.destinations.copies.CopyRecord;
+import dev.penstock.broker.features.destinations.copies.CopyRecordCodec;
+import dev.penstock.broker.features.destinations.copies.CopyStatus;
+import dev.penstock.broker.features.groups.GroupService;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.BackfillState;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.SinkRecord;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads and stores the states of copies. Thread-safe; only a ready leader stores. */
+public record CopyRecords(GroupService groups, Clock wallClock, Runnable changed) {
+    private static final int NAMED_TROUBLES = 3;
+
+    /** Returns nothing unless the group is that of a sink which keeps a copy. */
+    public static Optional<CopyStatus> status(MachineView view, GroupState sink, long wallMillis) {
+        String type = SinkFields.of(sink.config()).type();
+        return SinkTypes.ALL.stream()
+                .filter(one -> one.name().equals(type))
+                .findFirst()
+                .flatMap(one -> CopyStatus.of(view, sink, one, wallMillis));
+    }
+
+    public Optional<CopyStatus> status(GroupState sink) {
+        try (MachineView view = groups.appliedState().openView()) {
+            return view.group(sink.id()).flatMap(now -> status(view, now, wallClock.millis()));
+        }
+    }
+
+    /** Returns the cause of the alert {@code sink_stale}. */
+    public static Optional<String> trouble(MachineView view, GroupState sink, long wallMillis) {
+        List<String> all =
+                status(view, sink, wallMillis).map(CopyStatus::troubles).orElse(List.of());
+        String more = all.size() > NAMED_TROUBLES
+                ? "; penstock sinks show has " + (all.size() - NAMED_TROUBLES) + " more"
+                : "";
+        return all.isEmpty()
+                ? SharedRows.conflict(view, sink)
+                : Optional.of(all.stream().limit(NAMED_TROUBLES).collect(Collectors.joining("; also, ", "", more)));
+    }
+
+    /** Returns what a wait for this group lacks beside its events. Any key may see the texts. */
+    public static Optional<String> awaited(MachineView view, GroupState group) {
+        Optional<CopyStatus> copy = status(view, group, 0);
+        List<CopyStatus.Table> due = copy.map(CopyStatus::due).orElse(List.of());
+        if (!due.isEmpty()) {
+            return Optional.of("the copy of " + due.get(0).name().text()
+                    + (group.paused()
+                            ? " is not current, and the sink is paused"
+                            : " is being reconciled with its source"));
+        }
+        copy.flatMap(CopyStatus::failed).ifPresent(table -> {
+            throw new Refused(
+                    ErrorCode.WAIT_FAILED,
+                    "the copy of " + table.name().text() + " is not current; penstock sinks show " + group.name()
+                            + " says why");
+        });
+        return Optional.empty();
+    }
+
+    /** Returns whether the state of a copy answers for the rows of a backfill, so that its failure needs no alert of its own. */
+    public static boolean answersFor(MachineView view, BackfillState backfill) {
+        return backfill.isExclusive()
+                && backfill.where().isEmpty()
+                && view.group(backfill.groupId())
+                        .flatMap(group -> MigrationField.of(group.config()))
+                        .isPresent();
+    }
+
+    public boolean areStored() {
+        return groups.appliedState().hasFeatureLevel(SinkRecord.FEATURE_LEVEL);
+    }
+
+    /** Stores the present state after a change. The function must be pure, because it is called more than once. */
+    public CompletableFuture<?> change(GroupState sink, Function<CopyStatus, CopyRecord> change) {
+        Optional<CopyStatus> present = status(sink);
+        if (present.filter(status -> !status.isStored() || !change.apply(status).equals(status.record()))
+                .isEmpty()) {
+            return CompletableFuture.completedFuture(0);
+        }
+        if (!areStored()) {
+            return keepUntilUpgraded(sink, change.apply(present.orElseThrow()));
+        }
+        return groups.record(
+                        sink,
+                        SinkRecord.Kind.TABLES,
+                        (view, now) -> CopyRecordCodec.encode(change.apply(status(view, now, wallClock.millis())
+                                .or(() -> present)
+                                .orElseThrow())))
+                .thenRun(changed);
+    }
+
+    /** Below feature level 7 there is only a reason for the whole sink, which a leader of any version shows. */
+    private CompletableFuture<?> keepUntilUpgraded(GroupState sink, CopyRecord record) {
+        String reason = Stream.concat(
+                        record.notes().stream(),
+                        record.tables().values().stream()
+                                .flatMap(state -> state.doubt().stream())
+                                .map(doubt -> doubt.reasons().get(0)))
+                .findFirst()
+                .orElse("");
+        return groups.state(sink.name())
+                .flatMap(now -> MigrationField.of(now.config()))
+                .filter(field -> field.stale().isEmpty() != reason.isEmpty())
+                .<CompletableFuture<?>>map(field -> groups.update(
+                        sink.name(),
+                        now -> SinkService.NO_CHANGE.withSettings(
+                                new MigrationField(reason, field.acceptedWallMillis()).stored())))
+                .orElse(CompletableFuture.completedFuture(0));
+    }
+}

@@ -1,0 +1,162 @@
+package dev.penstock.broker.features.destinations;
+
+import dev.penstock.broker.features.destinations.copies.CopyPlan;
+import dev.penstock.broker.features.destinations.copies.CopyStatus;
+import dev.penstock.broker.features.destinations.copies.TableState;
+import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.Sink;
+import dev.penstock.sinks.SinkBatch;
+import dev.penstock.sinks.SinkEvent;
+import dev.penstock.sinks.SourceTables;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.SinkRecord;
+import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives a sink that keeps a copy its events as the states of its tables ask: a partition under the name of its table, and nothing that is older
+ * than the copy. Only the sink's thread calls it.
+ */
+final class CopyingSink implements Sink {
+    private record Known(List<Long> revisions, CopyStatus status, Set<TableName> due) {}
+
+    private final Sink sink;
+    private final GroupState group;
+    private final SinkService service;
+    private @Nullable Known known;
+
+    CopyingSink(Sink sink, GroupState group, SinkService service) {
+        this.sink = sink;
+        this.group = group;
+        this.service = service;
+    }
+
+    @Override
+    public Outcome open(long term) throws Exception {
+        return sink.open(term);
+    }
+
+    @Override
+    public CompletableFuture<Outcome> check() throws Exception {
+        return sink.check();
+    }
+
+    @Override
+    public CompletableFuture<List<Outcome>> send(SinkBatch batch) throws Exception {
+        Known now = known(batch.generation());
+        Set<SourceTables.Stale> stale = new LinkedHashSet<>();
+        List<SinkEvent> events = new ArrayList<>(batch.events().size());
+        for (SinkEvent event : batch.events()) {
+            events.add(written(event, batch, now.status, stale));
+        }
+        batch.tables().invalidate(stale);
+        Set<TableName> due = stale.isEmpty() ? now.due : known(batch.generation()).due;
+        return sink.send(new SinkBatch(
+                events,
+                batch.generation(),
+                batch.deliveries(),
+                batch.origin(),
+                batch.lowWatermark(),
+                batch.memory(),
+                new ClusterTables(service, group, batch.generation(), due),
+                batch.sequence()));
+    }
+
+    /** Stores the state first, because a sink without one is judged by the versions that it has passed. */
+    private Known known(long generation) {
+        List<Long> revisions;
+        try (MachineView view = service.groups().appliedState().openView()) {
+            revisions = List.of(
+                    generation,
+                    view.record(group, SinkRecord.Kind.TABLES).revision(),
+                    view.tables(group.streamId()).revision());
+        }
+        if (known == null || !known.revisions.equals(revisions)) {
+            ClusterTables.await(service.copies().change(group, CopyStatus::record));
+            CopyStatus status = service.copies().status(group).orElseThrow();
+            known = new Known(
+                    revisions,
+                    status,
+                    status.due().stream()
+                            .flatMap(table ->
+                                    status
+                                            .plan()
+                                            .versions()
+                                            .history(status.versionOf(table.state())
+                                                    .tableId())
+                                            .stream())
+                            .map(status.plan()::nameOf)
+                            .collect(Collectors.toSet()));
+        }
+        return known;
+    }
+
+    private SinkEvent written(SinkEvent event, SinkBatch batch, CopyStatus status, Set<SourceTables.Stale> stale) {
+        CopyPlan plan = status.plan();
+        TableVersion table = event.version().orElse(null);
+        if (event.action() == Action.GAP && plan.isReconcilable()) {
+            status.record()
+                    .tables()
+                    .keySet()
+                    .forEach(id -> stale.add(
+                            new SourceTables.Stale(id, "the source had a gap", SourceTables.Surplus.POSSIBLE)));
+        }
+        if (table == null) {
+            return event;
+        }
+        if (event.action() == Action.SCHEMA) {
+            batch.tables()
+                    .migration(event)
+                    .filter(batch.tables()::interruptsBackfill)
+                    .ifPresent(migration -> batch.tables().backfill(table.tableId()));
+            return plan.named(event);
+        }
+        TableState state = status.record().tables().get(table.tableId());
+        if (state != null && event.offset() < state.proof().validFrom()) {
+            return passedOver(event);
+        }
+        if (batch.sequence().redriven()) {
+            stale.add(new SourceTables.Stale(
+                    table.tableId(), "a dead letter was redriven", SourceTables.Surplus.POSSIBLE));
+        }
+        // The truncate of a target would take the rows of other tables with it.
+        if (event.action() == Action.TRUNCATE
+                && (plan.isPart(table)
+                        || (plan.traits().isMirror() && plan.target().isPresent()))) {
+            stale.add(new SourceTables.Stale(
+                    table.tableId(),
+                    table.name().text() + " was truncated",
+                    plan.traits().appliesTruncates() ? SourceTables.Surplus.OBSOLETE : SourceTables.Surplus.KEPT));
+            return passedOver(event);
+        }
+        return plan.named(event);
+    }
+
+    /** A copy writes nothing for a message, but moves its position. */
+    private static SinkEvent passedOver(SinkEvent event) {
+        return new SinkEvent(
+                event.offset(),
+                event.id(),
+                Action.MESSAGE,
+                "",
+                "",
+                event.commitMicros(),
+                new byte[0],
+                event.json(),
+                event.body());
+    }
+
+    @Override
+    public void close() throws Exception {
+        sink.close();
+    }
+}

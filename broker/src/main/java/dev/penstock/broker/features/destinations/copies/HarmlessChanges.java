@@ -1,0 +1,107 @@
+package dev.penstock.broker.features.destinations.copies;
+
+import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.sinks.Migration;
+import dev.penstock.sinks.SourceTables;
+import dev.penstock.storage.model.ColumnType;
+import dev.penstock.storage.model.TableChange;
+import dev.penstock.storage.model.TableColumn;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Lists the changes after which a copy is known to be as right as before. All others make it stale. Pure. */
+final class HarmlessChanges {
+    private static final Set<String> SETTINGS = Set.of(
+            "user",
+            "iam",
+            "region",
+            "tls_ca",
+            "tls_certificate",
+            "verify_every",
+            "verify_rate",
+            "create_tables",
+            "truncate",
+            "apply_drops",
+            "skip_triggers",
+            "replicas",
+            "fsync",
+            "allow_loss");
+
+    private static final Set<String> TEXTS = Set.of("text", "varchar");
+
+    /** After these, a row with a key is still where it was. */
+    private static final Set<TableChange.Kind> KEEP_PLACES = EnumSet.of(
+            TableChange.Kind.COLUMN_ADDED,
+            TableChange.Kind.COLUMN_DROPPED,
+            TableChange.Kind.COLUMN_RENAMED,
+            TableChange.Kind.COLUMN_IN_DOUBT,
+            TableChange.Kind.PARTITION_ATTACHED);
+
+    private HarmlessChanges() {}
+
+    static boolean includes(Setting<?> setting) {
+        return setting.isSecret() || SETTINGS.contains(setting.name());
+    }
+
+    /** Returns what a migration means for the copy, unless it is harmless. */
+    static Optional<SourceTables.Stale> harm(Migration migration, CopyPlan plan) {
+        int id = migration.after().tableId();
+        if (!plan.decidingColumns(migration.before()).equals(plan.decidingColumns(migration.after()))) {
+            return Optional.of(new SourceTables.Stale(
+                    id,
+                    "a migration has changed a column that selects or places its rows",
+                    SourceTables.Surplus.POSSIBLE));
+        }
+        List<TableChange.Kind> kinds = TableChange.between(migration.before(), migration.after()).stream()
+                .filter(change -> !includes(change, migration, plan))
+                .map(TableChange::kind)
+                .distinct()
+                .toList();
+        SourceTables.Surplus surplus = kinds.contains(TableChange.Kind.PARTITION_REMOVED)
+                ? SourceTables.Surplus.KEPT
+                : KEEP_PLACES.containsAll(kinds) ? SourceTables.Surplus.NONE : SourceTables.Surplus.POSSIBLE;
+        return kinds.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new SourceTables.Stale(
+                        id,
+                        kinds.stream()
+                                .map(TableChange.Kind::word)
+                                .collect(Collectors.joining(", ", "a migration has changed it (", ")")),
+                        surplus));
+    }
+
+    private static boolean includes(TableChange change, Migration migration, CopyPlan plan) {
+        boolean alters = plan.traits().hasColumns();
+        Optional<TableColumn> now = migration.after().column(change.column());
+        return switch (change.kind()) {
+            case NULLABILITY_CHANGED, REPLICA_IDENTITY_CHANGED, ANCESTORS_CHANGED -> true;
+            case COLUMN_DROPPED, COLUMN_RENAMED, KEY_CHANGED -> alters;
+            case TABLE_RENAMED ->
+                (alters || plan.isPart(migration.after())) && plan.selectsAlike(migration.before(), migration.after());
+            case LABELS_CHANGED -> !migration.rewritesValues();
+            case COLUMN_ADDED ->
+                switch (now.orElseThrow().oldRows().kind()) {
+                    case NULL -> true;
+                    case VALUE -> alters;
+                    case UNKNOWN -> false;
+                };
+            case TYPE_CHANGED ->
+                migration
+                        .before()
+                        .column(now.orElseThrow().id())
+                        .filter(was ->
+                                hasSameTexts(was.type(), now.orElseThrow().type()))
+                        .isPresent();
+            default -> false;
+        };
+    }
+
+    /** Postgres rewrites the table if another length or precision changes a value. */
+    private static boolean hasSameTexts(ColumnType was, ColumnType now) {
+        return was.array() == now.array()
+                && (was.name().equals(now.name()) || (TEXTS.contains(was.name()) && TEXTS.contains(now.name())));
+    }
+}

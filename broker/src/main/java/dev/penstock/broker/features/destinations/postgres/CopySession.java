@@ -1,0 +1,54 @@
+package dev.penstock.broker.features.destinations.postgres;
+
+import dev.penstock.broker.features.destinations.postgres.connection.NotWritten;
+import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings;
+import dev.penstock.broker.features.destinations.postgres.connection.Session;
+import dev.penstock.broker.features.destinations.postgres.connection.SqlFailures;
+import dev.penstock.broker.features.destinations.types.Copy;
+import dev.penstock.sinks.InvalidEventException;
+import dev.penstock.sinks.Outcome;
+import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
+
+/** A session that connects at its first use, and whose failures are those of a {@link Copy}. For one thread. */
+final class CopySession implements AutoCloseable {
+    interface Work<T> {
+        T in(Session session) throws SQLException, NotWritten;
+    }
+
+    private final PostgresSettings settings;
+    private @Nullable Session session;
+
+    CopySession(PostgresSettings settings) {
+        this.settings = settings;
+    }
+
+    <T> T transaction(Work<T> work) {
+        try {
+            Session open = session == null ? new Session(settings) : session;
+            session = open;
+            try {
+                open.begin();
+                T result = work.in(open);
+                open.commit();
+                return result;
+            } finally {
+                open.rollback();
+            }
+        } catch (NotWritten e) {
+            throw new Copy.Failed(e.outcome());
+        } catch (SQLException e) {
+            Outcome outcome = SqlFailures.of(e);
+            throw session != null && SqlFailures.isOfEvent(outcome)
+                    ? new InvalidEventException(outcome.reason())
+                    : new Copy.Failed(outcome);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (session != null) {
+            session.close();
+        }
+    }
+}
