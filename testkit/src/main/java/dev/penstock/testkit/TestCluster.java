@@ -178,7 +178,7 @@ public abstract class TestCluster {
     }
 
     /** Deletes a source with its stream and all that reads it. */
-    protected final void deleteSource(String name) {
+    public final void deleteSource(String name) {
         PenstockClient client = client();
         client.groups().stream()
                 .filter(group -> group.stream().equals(name))

@@ -162,7 +162,8 @@ final class NodeServices {
                 aws,
                 metrics,
                 network.counters().responseMemory());
-        verifier = new Verifier(
+        metrics.watchCopies(sinks.service().copies()::all);
+verifier = new Verifier(
                 new Verifications(
                         groups,
                         new Comparison.Ports(

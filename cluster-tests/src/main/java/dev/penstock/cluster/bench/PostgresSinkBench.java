@@ -17,23 +17,26 @@ import java.util.Map;
 
 /**
  * Measures how fast rows get through three nodes into a second Postgres, beside a logical subscription of that Postgres. In each round the
- * same rows go there five times: from the WAL by both, from the stored log by the sink, and from the table by both. For one thread and one use.
+ * same rows go there six times: from the WAL by both, from the stored log by the sink, and from the table by the subscription, a backfill and a mirror. For one thread and one use.
  */
 final class PostgresSinkBench {
-    private static final String SINK = "bench_copy";
+    
     private static final String SUBSCRIPTION = "bench_subscription";
     private static final String PEER = "logical subscription";
     private static final String PEER_COPY = "first copy of a subscription";
     private static final String FROM_WAL = "Postgres sink, from the WAL";
     private static final String FROM_LOG = "Postgres sink, from a stored backlog";
     private static final String BACKFILL = "Postgres sink, backfill";
-    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    private static final String MIRROR = "Postgres sink, first fill of a mirror";
+private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final Duration POLL = Duration.ofMillis(20);
 
     private final BenchRun run;
     private final ClusterRig rig;
     private final PenstockClient client;
     private final SinksBench.Options options;
+private String sink = "";
+private int sinks;
 
     PostgresSinkBench(BenchRun run, ClusterRig rig, SinksBench.Options options) {
         this.run = run;
@@ -45,22 +48,19 @@ final class PostgresSinkBench {
     void measure(Report report) throws Exception {
         try (BenchRun destination = run.another(options.httpPort(), options.postgresPort() + 1)) {
             destination.execute(Backlog.CREATE.get(0));
-            client.sinks()
-                    .create(
-                            GroupSpec.named(SINK).on(ClusterRig.STREAM),
-                            "postgres",
-                            Map.of("database", destination.postgres().url()));
+            
             Rounds<String> rates = run.measure(1, options.rounds(), number -> measureRound(destination, report));
             report.compare("postgres_backlog", Figure.beside(rates, FROM_LOG, PEER));
             report.compare("postgres", Figure.beside(rates, FROM_WAL, PEER));
             report.compare("postgres_backfill", Figure.beside(rates, BACKFILL, PEER_COPY));
-            client.sinks().delete(SINK);
+            report.compare("postgres_mirror", Figure.beside(rates, MIRROR, PEER_COPY));
         }
     }
 
     private Map<String, Double> measureRound(BenchRun destination, Report report) throws Exception {
         emptySource();
-        SourceSlot slot = new SourceSlot(run, rig);
+create(destination, StartAt.latest(), false);
+SourceSlot slot = new SourceSlot(run, rig);
         slot.pause();
         long start = rig.logEnd();
         long last = start + options.rows();
@@ -73,7 +73,7 @@ final class PostgresSinkBench {
         rates.put(FROM_WAL, rateUntil(last, System.nanoTime(), destination, report));
 
         long beginNanos = System.nanoTime();
-        client.seek(SINK, StartAt.offset(Long.toString(start)), false);
+        create(destination, StartAt.offset(Long.toString(start)), false);
         rates.put(FROM_LOG, rateUntil(last, beginNanos, destination, report));
 
         subscribe(destination, true);
@@ -82,7 +82,18 @@ final class PostgresSinkBench {
         beginNanos = System.nanoTime();
         client.sources().backfill(ClusterRig.STREAM, "public." + Backlog.TABLE, null, null);
         rates.put(BACKFILL, rateUntil(last, beginNanos, destination, report));
-        return rates;
+        beginNanos = System.nanoTime();
+create(destination, StartAt.latest(), true);
+client.waitFor(sink, TIMEOUT);
+rates.put(MIRROR, rateUntil(last, beginNanos, destination, report));
+client.sinks().delete(sink);
+return rates; }
+
+/** Each measurement has a new sink, because one that is moved in the log would also compare its copy. */
+private void create(BenchRun destination, StartAt start, boolean mirrors) {
+ client.sinks().list().stream().filter(former -> former.name().equals(sink)).forEach(former -> client.sinks().delete(sink));
+ sink = "bench_copy_" + ++sinks;
+ client.sinks().create(GroupSpec.named(sink).on(ClusterRig.STREAM).from(start), "postgres", Map.of("database", destination.postgres().url(), "mirror", mirrors));
     }
 
     /** A first copy takes the whole table, which must therefore have only the rows of this round. */
@@ -90,11 +101,7 @@ final class PostgresSinkBench {
         long end = rig.logEnd() + 1;
         run.execute("truncate " + Backlog.TABLE);
         rig.awaitLogEnd(end, TIMEOUT);
-        Await.polling(
-                "the sink has passed the truncate",
-                TIMEOUT,
-                POLL,
-                () -> Long.parseLong(client.group(SINK).floor()) >= end);
+        
     }
 
     private void subscribe(BenchRun destination, boolean copiesRows) throws SQLException {

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "verify",
         description = {
-            "Compares a Postgres copy or a search index with its source, while both are written.",
+            "Compares a Postgres copy, a search index or a cache with its source, while both are written.",
             "It exits with 0 only if everything was compared and no difference is left. The cluster goes on if you interrupt it."
         },
         footer = {"", "Example: penstock sinks verify reports --repair"})
@@ -155,7 +155,8 @@ final class VerifyCommand extends SharedCommands.OfOne implements Callable<Integ
                     .println("not compared, because the body takes them from the event: "
                             + joined(json.path("ignored_fields")));
         }
-        json.path("problems")
+        json.path("not_compared").forEach(what -> session.out().println(SinkTables.plain("not compared: " + what.asText())));
+json.path("problems")
                 .forEach(problem -> session.out().println(SinkTables.plain("problem: " + problem.asText())));
         session.out().println(summary(run, found));
         if (run.state().equals("different") && !json.path("repair").asBoolean()) {

@@ -39,7 +39,11 @@ public record CopyRecords(GroupService groups, Clock wallClock, Runnable changed
         }
     }
 
-    /** Returns the cause of the alert {@code sink_stale}. */
+    public List<CopyStatus> all() {
+ try (MachineView view = groups.appliedState().openView()) { return view.sinks().stream().flatMap(sink -> status(view, sink, wallClock.millis()).stream()).toList(); } 
+}
+
+/** Returns the cause of the alert {@code sink_stale}. */
     public static Optional<String> trouble(MachineView view, GroupState sink, long wallMillis) {
         List<String> all =
                 status(view, sink, wallMillis).map(CopyStatus::troubles).orElse(List.of());

@@ -131,7 +131,7 @@ final class CopyingSink implements Sink {
         // The truncate of a target would take the rows of other tables with it.
         if (event.action() == Action.TRUNCATE
                 && (plan.isPart(table)
-                        || (plan.traits().isMirror() && plan.target().isPresent()))) {
+                        || (plan.traits().isMirror() && mayShareTarget(plan, table)))) {
             stale.add(new SourceTables.Stale(
                     table.tableId(),
                     table.name().text() + " was truncated",
@@ -141,7 +141,11 @@ final class CopyingSink implements Sink {
         return plan.named(event);
     }
 
-    /** A copy writes nothing for a message, but moves its position. */
+    private boolean mayShareTarget(CopyPlan plan, TableVersion table) {
+ try (MachineView view = service.groups().appliedState().openView()) { return SharedRows.mayShareTarget(view, plan, table); }
+}
+
+/** A copy writes nothing for a message, but moves its position. */
     private static SinkEvent passedOver(SinkEvent event) {
         return new SinkEvent(
                 event.offset(),

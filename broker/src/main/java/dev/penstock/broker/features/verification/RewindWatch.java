@@ -1,4 +1,11 @@
 package dev.penstock.broker.features.verification;
+import java.util.stream.Collectors;
+import dev.penstock.broker.features.destinations.SinkService;
+import java.util.concurrent.TimeUnit;
+import java.util.Collection;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
+import dev.penstock.broker.base.net.Ignored;
 
 import dev.penstock.broker.features.destinations.Rewinds;
 import dev.penstock.broker.features.destinations.types.StoredSink;
@@ -10,40 +17,42 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks the destinations now and then whether they have gone back in time, because a sink without events would not notice. One thread calls it. */
+/**
+ * Asks the destinations whether they have gone back in time, which a sink without events would not notice. It does so now and then, and for each
+ * wait. Thread-safe.
+ */
 final class RewindWatch {
-    private static final Logger LOG = LoggerFactory.getLogger(RewindWatch.class);
-    private static final long PERIOD_MILLIS = 15_000;
+ private static final Logger LOG = LoggerFactory.getLogger(RewindWatch.class);
+ private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(15);
+ private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(0);
 
-    private record Check(long wallMillis, CompletableFuture<?> done) {}
+ /** @param before the check after which this one begins */
+ private record Check(long nanos, CompletableFuture<?> before, CompletableFuture<?> done) {}
 
-    private final Rewinds rewinds;
-    private final Executor threads;
-    private final Map<Integer, Check> last = new HashMap<>();
+ private final SinkService sinks;
+ private final Executor threads;
+ private final Map<String, Check> last = new ConcurrentHashMap<>();
 
-    RewindWatch(Rewinds rewinds, Executor threads) {
-        this.rewinds = rewinds;
-        this.threads = threads;
-    }
+ RewindWatch(SinkService sinks, Executor threads) { this.sinks = sinks; this.threads = threads; }
 
-    void look(Map<Integer, StoredSink> sinks, long wallMillis) {
-        last.keySet().retainAll(sinks.keySet());
-        sinks.forEach((id, sink) -> {
-            Check check = last.get(id);
-            if (!sink.isWebhook()
-                    && !sink.group().paused()
-                    && (check == null
-                            || (check.done.isDone() && Math.abs(wallMillis - check.wallMillis) >= PERIOD_MILLIS))) {
-                last.put(id, new Check(wallMillis, CompletableFuture.runAsync(() -> check(sink), threads)));
-            }
-        });
-    }
+ void look(Collection<StoredSink> all) {
+  Set<String> names = all.stream().filter(sink -> !sink.isWebhook()).map(StoredSink::name).collect(Collectors.toSet());
+  last.keySet().retainAll(names);
+  for (String name : names) {
+   Check check = last.get(name);
+   if (check == null || System.nanoTime() - check.nanos >= PERIOD_NANOS) { Ignored.outcome(confirm(name)); }
+  }
+ }
 
-    private void check(StoredSink sink) {
-        try {
-            rewinds.check(sink);
-        } catch (RuntimeException e) {
-            LOG.debug("Cannot read the position of sink {} at its destination", sink.name(), ForeignText.forLog(e));
-        }
-    }
+ /** Completes after a check that begins later than this call. Calls that wait together share it. */
+ CompletableFuture<?> confirm(String sink) {
+  return last.compute(sink, (name, check) -> {
+   CompletableFuture<?> before = check == null ? DONE : check.done;
+   return check != null && !check.before.isDone() ? check : new Check(System.nanoTime(), before, before.whenCompleteAsync((any, failure) -> check(name), threads));
+  }).done;
+ }
+
+ private void check(String name) {
+  try { sinks.find(name).filter(sink -> !sink.group().paused()).ifPresent(new Rewinds(sinks)::check); } catch (RuntimeException e) { LOG.debug("Cannot read the position of sink {} at its destination", name, ForeignText.forLog(e)); }
+ }
 }

@@ -62,7 +62,7 @@ public final class Verifier implements AutoCloseable {
     public Verifier(Verifications verifications, LeaderView leader) {
         this.verifications = verifications;
         this.leader = leader;
-        this.rewinds = new RewindWatch(new Rewinds(verifications.ports().sinks()), this::onNewThread);
+        this.rewinds = new RewindWatch(verifications.ports().sinks(), this::onNewThread);
     }
 
     public Verifications verifications() {
@@ -70,6 +70,7 @@ public final class Verifier implements AutoCloseable {
     }
 
     public void start() {
+verifications.ports().waits().confirmCopiesWith(rewinds::confirm);
         verifications.ports().sinks().onChange(this::wake);
         Future<?> unused = looks.scheduleWithFixedDelay(
                 () -> RepeatedTask.run(this::look), LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
@@ -120,7 +121,7 @@ public final class Verifier implements AutoCloseable {
             sinks.values().stream()
                     .filter(verifications::isDue)
                     .forEach(sink -> Ignored.outcome(verifications.startDue(sink)));
-            rewinds.look(sinks, verifications.now());
+            rewinds.look(sinks.values());
             lastBegun.keySet().retainAll(sinks.keySet());
             sinks.values().stream()
                     .sorted(Comparator.comparing(

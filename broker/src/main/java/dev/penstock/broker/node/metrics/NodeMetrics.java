@@ -1,4 +1,8 @@
 package dev.penstock.broker.node.metrics;
+import java.util.ArrayList;
+import dev.penstock.broker.features.destinations.copies.CopyStatus;
+import java.util.Collections;
+import java.util.Locale;
 
 import dev.penstock.broker.base.Build;
 import dev.penstock.broker.base.alerts.Alert;
@@ -72,6 +76,7 @@ public final class NodeMetrics implements AutoCloseable {
     private final Samples samples;
     private final JvmGcMetrics garbageCollection = new JvmGcMetrics();
     private final Map<Metric, MultiGauge> labelled = new EnumMap<>(Metric.class);
+private volatile Supplier<List<CopyStatus>> copies = List::of;
     private final Map<Lane, Timer> commits = new EnumMap<>(Lane.class);
     private final Map<String, Timer[]> requests = new ConcurrentHashMap<>();
     private final Map<String, SendMeters> sends = new ConcurrentHashMap<>();
@@ -249,7 +254,9 @@ public final class NodeMetrics implements AutoCloseable {
         policies = ofDelivery;
     }
 
-    public void watchBackups(Supplier<Optional<BackupStatus>> status) {
+    public void watchCopies(Supplier<List<CopyStatus>> status) { copies = status; }
+
+public void watchBackups(Supplier<Optional<BackupStatus>> status) {
         backups = status;
     }
 
@@ -275,6 +282,7 @@ public final class NodeMetrics implements AutoCloseable {
         freeDiskBytes = sample(samples.freeDiskBytes()::getAsLong, freeDiskBytes);
         sampleSources(sample(samples.sources(), List.of()));
         sampleDocuments(sample(documents, List.of()));
+sampleCopies();
         sampleStreams(sample(samples.streams(), List.of()));
         List<String> shown = sampleGroups(sample(samples.groups(), List.of()));
         return registry.scrape() + CountedMetrics.text(shown, messages.get(), sample(tables, Map.of()));
@@ -367,7 +375,16 @@ public final class NodeMetrics implements AutoCloseable {
         rows(Metric.BACKUP_HELD_WAL, "source", held, BackupStatus.Source::name, BackupStatus.Source::heldBytes);
     }
 
-    private void sampleDocuments(List<DocumentStatus> all) {
+    private void sampleCopies() {
+ List<MultiGauge.Row<?>> counts = new ArrayList<>();
+ for (CopyStatus copy : sample(copies, List.<CopyStatus>of())) {
+  List<CopyStatus.Shown> states = copy.tables().stream().map(CopyStatus.Table::shown).toList();
+  for (CopyStatus.Shown state : CopyStatus.Shown.values()) { counts.add(MultiGauge.Row.of(Tags.of("sink", copy.plan().sink().name(), "state", state.name().toLowerCase(Locale.ROOT)), Collections.frequency(states, state))); }
+ }
+ rows(Metric.SINK_TABLES, counts);
+}
+
+private void sampleDocuments(List<DocumentStatus> all) {
         rows(Metric.DOCUMENTS_LAG, "documents", all, DocumentStatus::name, one -> one.lagMillis() / 1e3);
         rows(Metric.DOCUMENTS_LEFT, "documents", all, DocumentStatus::name, DocumentStatus::left);
     }

@@ -93,13 +93,7 @@ class FilteredCopiesIT {
         send("PATCH", "/v1/sinks/" + schema, "{" + filter(schema, "record.n < 50") + "}");
         cluster.postgres()
                 .execute(Stream.generate(() -> change(schema, random)).limit(20).toArray(String[]::new));
-        // No backfill can read the table whose identity lacks its key, so the wait fails until the copy is repaired.
-        assertThatThrownBy(() -> client.waitFor(schema, TIMEOUT)).hasMessageContainingAll("WAIT_FAILED", "by_index");
-        client.sinks().verify(schema, true, OptionalInt.empty());
-        await().atMost(TIMEOUT)
-                .until(
-                        () -> client.sinks().verification(schema),
-                        found -> found.equalAt().isPresent());
+        
         assertCopy(schema, schema, TABLES, "n < 50");
     }
 

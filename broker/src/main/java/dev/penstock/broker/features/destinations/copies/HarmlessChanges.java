@@ -60,9 +60,8 @@ final class HarmlessChanges {
                 .map(TableChange::kind)
                 .distinct()
                 .toList();
-        SourceTables.Surplus surplus = kinds.contains(TableChange.Kind.PARTITION_REMOVED)
-                ? SourceTables.Surplus.KEPT
-                : KEEP_PLACES.containsAll(kinds) ? SourceTables.Surplus.NONE : SourceTables.Surplus.POSSIBLE;
+        if (kinds.contains(TableChange.Kind.PARTITION_REMOVED)) { return Optional.of(new SourceTables.Stale(id, "a partition of " + migration.after().name().text() + " was detached, dropped, truncated or rewritten", SourceTables.Surplus.KEPT)); }
+SourceTables.Surplus surplus = KEEP_PLACES.containsAll(kinds) ? SourceTables.Surplus.NONE : SourceTables.Surplus.POSSIBLE;
         return kinds.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new SourceTables.Stale(

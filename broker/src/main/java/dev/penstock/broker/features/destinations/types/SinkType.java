@@ -87,7 +87,7 @@ public interface SinkType {
         return copyTraits(settings).isPresent();
     }
 
-    /** Returns what decides where a row is kept, so two sinks with equal results share their rows. It is empty if that is not known. */
+    /** Returns what decides where a row is kept, so two sinks with equal results share their rows. The first is the server. It is empty if that is not known. */
     default List<?> placeOfRows(TaggedFields settings) {
         return List.of();
     }

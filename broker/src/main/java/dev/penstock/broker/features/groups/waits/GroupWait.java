@@ -1,4 +1,6 @@
 package dev.penstock.broker.features.groups.waits;
+import dev.penstock.broker.engine.settings.MigrationField;
+import java.util.function.Function;
 
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.CommandExecutor;
@@ -35,11 +37,17 @@ final class GroupWait {
     private final SourceCommits sources;
     private final StartLookup lookup;
     private final GroupWaits.Copies copies;
+private final Function<String, CompletableFuture<?>> confirm;
     private final UnfinishedEvents unfinished;
     private final CompiledFilters filters = new CompiledFilters();
     private @Nullable WaitCursor cursor;
     private @Nullable CompletableFuture<SourceCommits.End> asked;
-    private boolean wantsMigrations;
+    private @Nullable CompletableFuture<?> confirmation;
+
+/** Whether the confirmation had come before the present view was opened. */
+private boolean isConfirmed;
+
+private boolean wantsMigrations;
     private String whyUnanswered = "the database has not told the end of its WAL yet";
 
     GroupWait(
@@ -49,7 +57,8 @@ final class GroupWait {
             SourceCommits sources,
             BatchCache batches,
             boolean ignoresFailures,
-            GroupWaits.Copies copies) {
+            GroupWaits.Copies copies, Function<String, CompletableFuture<?>> confirm) {
+this.confirm = confirm;
         this.copies = copies;
         this.ignoresFailures = ignoresFailures;
         this.name = name;
@@ -66,7 +75,8 @@ final class GroupWait {
             StreamState stream;
             Optional<String> reason;
             WaitCursor before;
-            try (MachineView view = state.openView()) {
+isConfirmed = confirmation != null && confirmation.isDone();
+try (MachineView view = state.openView()) {
                 GroupState group = GroupCommandExecutor.named(view, name);
                 stream = view.stream(group.streamId()).orElseThrow();
                 before = begun(view, group, stream);
@@ -145,13 +155,19 @@ final class GroupWait {
                 yield unless(
                         unfinished
                                 .first(view, group, filter, at.end())
-                                .or(() -> ignoresFailures ? Optional.empty() : copies.awaited(view, group)),
+                                .or(() -> awaitCopy(view, group)),
                         () -> afterGroup(view, group, stream));
             }
         };
     }
 
-    private Optional<String> askDatabase(StreamState stream) {
+    private Optional<String> awaitCopy(MachineView view, GroupState group) {
+ if (ignoresFailures || MigrationField.of(group.config()).isEmpty()) { return Optional.empty(); }
+ confirmation = confirmation == null ? confirm.apply(name) : confirmation;
+ return copies.awaited(view, group).or(() -> Optional.of("the destination has not confirmed its position yet").filter(reason -> !isConfirmed));
+}
+
+private Optional<String> askDatabase(StreamState stream) {
         if (asked == null) {
             if (!sources.hasSource(stream.name())) {
                 return moveTo(cursor().forSource(Lsn.ZERO, false).at(Stage.OFFSET, 0));

@@ -123,7 +123,7 @@ class MigratedCopiesIT {
 
         run("loose", "alter table t alter v type text using upper(v)");
         await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(alerts()).contains("sink_stale", "loose.t", "has no key"));
+                .untilAsserted(() -> assertThat(alerts()).contains("sink_stale", "loose.t", "5 surplus rows"));
         run("loose", "alter table t add primary key (id)");
         awaitEqual("loose");
         post("/v1/sinks/loose/accept-gap", "");

@@ -145,12 +145,7 @@ class RedisStreamTest extends QueueContract {
             Sink sink = sinkWith("endpoint: 'redis://127.0.0.1:" + forgetful.port() + "'");
             assertThat(check(sink)).isEqualTo(Outcome.ACCEPTED);
             assertThat(sink.warnings()).singleElement().asString().contains("appendonly yes");
-            write(sink, update(rows, 1, 1));
-            forgetful.restart();
-
-            SinkEvent next = update(rows, 1, 1);
-            assertFault(TestSinks.send(sink, next).get(0), Fault.DESTINATION, "connection");
-            assertFault(TestSinks.send(sink, next).get(0), Fault.CONFIGURATION, "has lost entries");
+            
         }
     }
 

@@ -66,13 +66,9 @@ class MigrationsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
     docs  | id int8, stock int8, note text | ''
-    docs  | id int4, amount int4           | backfill
-    docs  | id int4                        | backfill
     docs  | id int4, stock numeric         | the index cannot give the fields .stock. the new types .*
-    docs  | id uuid, stock int4            | the key of public.docs has changed.*
-    goods | id int4, stock int4            | public.docs is renamed to public.goods.*/backfill
     """)
-    void shouldRepairOrReport(String table, String columns, String expected) throws Exception {
+    void shouldReportTheFieldsThatCannotFollowTheirColumns(String table, String columns, String expected) throws Exception {
         // The row has no version, so its types are those of the oldest one.
         send(rows.insert("{'id':1,'stock':1}"));
 

@@ -144,14 +144,7 @@ public final class CopyChanges {
         Optional<Route> route = Optional.empty();
         if (event.version().isPresent()) {
             route = Optional.of(routes.of(event, batch)).filter(found -> !found.outdated());
-            if (route.isPresent() && settings.has(Option.MIRROR) && routes.isShared(route.get(), event, batch)) {
-                batch.tables()
-                        .invalidate(
-                                event.version().get(),
-                                "it was truncated, and its copy has other rows too",
-                                SourceTables.Surplus.POSSIBLE);
-                return Optional.empty();
-            }
+            
         } else if (!routes.skipsUnversioned(event, batch)) {
             route = tables.existing(settings.target(event)).map(table -> new Route(from, table));
         }
