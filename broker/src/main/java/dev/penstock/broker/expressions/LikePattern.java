@@ -23,8 +23,11 @@ final class LikePattern {
 
     private final List<Piece> pieces = new ArrayList<>();
 
+    final String text;
+
     /** Throws {@link IllegalArgumentException} saying what is wrong. */
     LikePattern(String pattern) {
+        this.text = pattern;
         List<Integer> points = new ArrayList<>();
         for (int i = 0; i < pattern.length(); i += Character.charCount(pattern.codePointAt(i))) {
             int c = pattern.codePointAt(i);

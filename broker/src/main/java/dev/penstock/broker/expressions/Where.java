@@ -208,4 +208,8 @@ public final class Where {
     public List<String> columnsOf(TableName table) {
         return EventShape.columnsRead(table, columns(), this::members);
     }
+
+    Expression expression() {
+        return expression;
+    }
 }

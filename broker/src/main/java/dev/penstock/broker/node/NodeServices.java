@@ -163,7 +163,7 @@ final class NodeServices {
                 metrics,
                 network.counters().responseMemory());
         metrics.watchCopies(sinks.service().copies()::all);
-verifier = new Verifier(
+        verifier = new Verifier(
                 new Verifications(
                         groups,
                         new Comparison.Ports(

@@ -20,7 +20,7 @@ import java.util.Map;
  * same rows go there six times: from the WAL by both, from the stored log by the sink, and from the table by the subscription, a backfill and a mirror. For one thread and one use.
  */
 final class PostgresSinkBench {
-    
+
     private static final String SUBSCRIPTION = "bench_subscription";
     private static final String PEER = "logical subscription";
     private static final String PEER_COPY = "first copy of a subscription";
@@ -28,15 +28,15 @@ final class PostgresSinkBench {
     private static final String FROM_LOG = "Postgres sink, from a stored backlog";
     private static final String BACKFILL = "Postgres sink, backfill";
     private static final String MIRROR = "Postgres sink, first fill of a mirror";
-private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final Duration POLL = Duration.ofMillis(20);
 
     private final BenchRun run;
     private final ClusterRig rig;
     private final PenstockClient client;
     private final SinksBench.Options options;
-private String sink = "";
-private int sinks;
+    private String sink = "";
+    private int sinks;
 
     PostgresSinkBench(BenchRun run, ClusterRig rig, SinksBench.Options options) {
         this.run = run;
@@ -48,7 +48,7 @@ private int sinks;
     void measure(Report report) throws Exception {
         try (BenchRun destination = run.another(options.httpPort(), options.postgresPort() + 1)) {
             destination.execute(Backlog.CREATE.get(0));
-            
+
             Rounds<String> rates = run.measure(1, options.rounds(), number -> measureRound(destination, report));
             report.compare("postgres_backlog", Figure.beside(rates, FROM_LOG, PEER));
             report.compare("postgres", Figure.beside(rates, FROM_WAL, PEER));
@@ -59,8 +59,8 @@ private int sinks;
 
     private Map<String, Double> measureRound(BenchRun destination, Report report) throws Exception {
         emptySource();
-create(destination, StartAt.latest(), false);
-SourceSlot slot = new SourceSlot(run, rig);
+        create(destination, StartAt.latest(), false);
+        SourceSlot slot = new SourceSlot(run, rig);
         slot.pause();
         long start = rig.logEnd();
         long last = start + options.rows();
@@ -83,17 +83,24 @@ SourceSlot slot = new SourceSlot(run, rig);
         client.sources().backfill(ClusterRig.STREAM, "public." + Backlog.TABLE, null, null);
         rates.put(BACKFILL, rateUntil(last, beginNanos, destination, report));
         beginNanos = System.nanoTime();
-create(destination, StartAt.latest(), true);
-client.waitFor(sink, TIMEOUT);
-rates.put(MIRROR, rateUntil(last, beginNanos, destination, report));
-client.sinks().delete(sink);
-return rates; }
+        create(destination, StartAt.latest(), true);
+        client.waitFor(sink, TIMEOUT);
+        rates.put(MIRROR, rateUntil(last, beginNanos, destination, report));
+        client.sinks().delete(sink);
+        return rates;
+    }
 
-/** Each measurement has a new sink, because one that is moved in the log would also compare its copy. */
-private void create(BenchRun destination, StartAt start, boolean mirrors) {
- client.sinks().list().stream().filter(former -> former.name().equals(sink)).forEach(former -> client.sinks().delete(sink));
- sink = "bench_copy_" + ++sinks;
- client.sinks().create(GroupSpec.named(sink).on(ClusterRig.STREAM).from(start), "postgres", Map.of("database", destination.postgres().url(), "mirror", mirrors));
+    /** Each measurement has a new sink, because one that is moved in the log would also compare its copy. */
+    private void create(BenchRun destination, StartAt start, boolean mirrors) {
+        client.sinks().list().stream()
+                .filter(former -> former.name().equals(sink))
+                .forEach(former -> client.sinks().delete(sink));
+        sink = "bench_copy_" + ++sinks;
+        client.sinks()
+                .create(
+                        GroupSpec.named(sink).on(ClusterRig.STREAM).from(start),
+                        "postgres",
+                        Map.of("database", destination.postgres().url(), "mirror", mirrors));
     }
 
     /** A first copy takes the whole table, which must therefore have only the rows of this round. */
@@ -101,7 +108,6 @@ private void create(BenchRun destination, StartAt start, boolean mirrors) {
         long end = rig.logEnd() + 1;
         run.execute("truncate " + Backlog.TABLE);
         rig.awaitLogEnd(end, TIMEOUT);
-        
     }
 
     private void subscribe(BenchRun destination, boolean copiesRows) throws SQLException {

@@ -44,11 +44,12 @@ final class Builder {
                 changes,
                 new OvertakingLane(ports, progress, visibility, writer, changes),
                 new ScanLane(ports.source(), progress, writer, ofBuilds, ofChanges),
+                new SweepLane(ports.source(), progress, writer, ofBuilds),
                 new BackfillLane(stored.definition().table(), ports, writer)));
     }
 
     boolean holdsManyLinks() {
-        return progress.links().holdsMany();
+        return progress.links().holdsMany() || progress.sent().holdsMany();
     }
 
     /** Does one piece of work, and returns how long the thread may rest unless the log grows. */
@@ -59,8 +60,9 @@ final class Builder {
         ofChanges.limitTo(rate == 0 ? DocumentDefinition.DEFAULT_RATE : rate);
         if (ports.outbox().isConfirmed()) {
             progress.links().confirmed();
+            progress.sent().confirmed();
         }
-        boolean isCurrent = state.revision() == progress.revision();
+        boolean isCurrent = state.revision() == progress.revision() && !progress.lacksStates();
         Next next = plan != null && isCurrent ? next(plan, nowNanos) : new Next(linking, 0);
         if (next.restNanos > 0 && nowNanos - lookedNanos < LOOK_NANOS) {
             saveNowAndThen(nowNanos);
@@ -104,6 +106,7 @@ final class Builder {
         progress.save();
         savedNanos = nowNanos;
         ports.outbox().send(new Write.Version(next), ports.source());
+        writer.use(next);
         plan = next;
     }
 

@@ -92,7 +92,7 @@ final class ChangeLane implements Lane {
             case ALL_DOCUMENTS -> progress.touchAll(look.plan(), false);
             case ALL_DOCUMENTS_AND_LINKS -> progress.touchAll(look.plan(), true);
             case REBUILD -> progress.rebuild(look.plan());
-            case TRUNCATE_AND_REBUILD -> progress.restart(look.plan());
+            case RESTART -> progress.restart(look.plan());
         }
         for (DocumentSource.Roots many : touched.findKeys(ports.source())) {
             progress.scans().add(many, progress.position(), ports.source().estimate(many));

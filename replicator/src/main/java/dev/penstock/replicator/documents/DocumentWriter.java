@@ -1,8 +1,10 @@
 package dev.penstock.replicator.documents;
 
 import dev.penstock.replicator.feed.BackfillRefused;
+import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.DocumentSource;
 import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.storage.json.JsonDocument;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventSubject;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 
 /** Reads documents by their keys, and makes their events. The caller sends these before it reads again. One thread. */
 final class DocumentWriter {
@@ -23,12 +26,16 @@ final class DocumentWriter {
     private final Ports ports;
     private final Progress progress;
     private final ChunkSize size;
-    private final RecentDocuments recent = new RecentDocuments();
+    private DocumentEvents forms = new DocumentEvents(List.of(), List.of());
 
     DocumentWriter(Ports ports, Progress progress, ChunkSize size) {
         this.ports = ports;
         this.progress = progress;
         this.size = size;
+    }
+
+    void use(DocumentPlan plan) {
+        forms = new DocumentEvents(plan.columns(), plan.root().key());
     }
 
     int mostAtOnce(Pace pace) {
@@ -42,28 +49,75 @@ final class DocumentWriter {
         return build(keys, key -> Objects.requireNonNull(due.remove(key)), pace, nowNanos).events;
     }
 
-    /** @param actions is asked once for each key that is done */
+    /** @param actions is asked once for each key that is done; its answer counts unless the document's former state tells better */
     Chunk build(List<List<String>> keys, Function<List<String>, Action> actions, Pace pace, long nowNanos)
             throws SourceFault, BackfillRefused {
         List<DocumentSource.Document> documents = read(keys, pace, nowNanos);
-        List<ChangeEvent> events = new ArrayList<>(documents.size());
+        return new Chunk(documents.size(), events(documents, i -> actions.apply(keys.get(i)), progress.resends()));
+    }
+
+    /** Sends full batches together with their states, and returns the last one. */
+    private List<ChangeEvent> events(
+            List<DocumentSource.Document> documents, IntFunction<Action> actions, boolean resends)
+            throws SourceFault, BackfillRefused {
+        List<ChangeEvent> events = new ArrayList<>();
+        long bytes = 0;
         for (int i = 0; i < documents.size(); i++) {
             DocumentSource.Document document = documents.get(i);
-            Action action = actions.apply(keys.get(i));
-            progress.noteSize(document);
-            // A key such as one of citext can change to an equal one, which most destinations take for another.
-            boolean isGone = document.found()
-                    .map(found -> !Arrays.equals(found.key(), document.absence().key()))
-                    .orElse(!document.oversized());
-            if (isGone && recent.isNews(document.absence())) {
-                events.add(document.absence());
+            if (progress.sent().isFull()
+                    || bytes + document.found().orElse(document.absence()).renderedBytes() > Write.BATCH_BYTES) {
+                progress.savePart(events);
+                events = new ArrayList<>();
+                bytes = 0;
             }
-            document.found()
-                    .map(found -> as(action, found))
-                    .filter(recent::isNews)
-                    .ifPresent(events::add);
+            Action action = actions.apply(i);
+            int from = events.size();
+            add(document, action, resends && action == Action.READ, events);
+            for (ChangeEvent added : events.subList(from, events.size())) {
+                bytes += added.renderedBytes();
+            }
         }
-        return new Chunk(documents.size(), events);
+        return events;
+    }
+
+    private void add(DocumentSource.Document document, Action guess, boolean resends, List<ChangeEvent> events) {
+        progress.noteSize(document);
+        ChangeEvent absence = document.absence();
+        ChangeEvent found = document.found().orElse(null);
+        // A key such as one of citext can change to an equal one, which most destinations take for another.
+        boolean isGone = found == null ? !document.oversized() : !Arrays.equals(found.key(), absence.key());
+        SentDocuments.State gone = isGone ? progress.sent().replace(forms.keyOf(absence), null) : null;
+        if (gone != null || (isGone && !progress.knowsAllSent())) {
+            events.add(gone == null ? absence : forms.deleted(absence, gone.record()));
+        }
+        if (found == null) {
+            return;
+        }
+        SentDocuments.State now = SentDocuments.State.of(found.record());
+        SentDocuments.State was = progress.sent().replace(forms.keyOf(found), now);
+        if (was == null) {
+            events.add(first(found, guess));
+        } else if (was.digest() != now.digest()) {
+            events.add(
+                    guess != Action.READ || forms.hasOtherValues(found, was.record())
+                            ? forms.updated(found, was.record())
+                            : found);
+        } else if (resends || gone != null) {
+            events.add(found);
+        }
+    }
+
+    /** Returns the event of a document whose former state is not known. */
+    private ChangeEvent first(ChangeEvent found, Action guess) {
+        if (guess == Action.READ) {
+            return found;
+        }
+        if (progress.sent().set() == 0) {
+            return DocumentEvents.as(guess, found).build();
+        }
+        return progress.knowsAllSent()
+                ? DocumentEvents.as(Action.INSERT, found).build()
+                : forms.updated(found, JsonDocument.EMPTY.bytes());
     }
 
     /** Reads documents for a backfill, which may be for one group only. */
@@ -72,13 +126,16 @@ final class DocumentWriter {
         List<ChangeEvent> events = documents.stream()
                 .flatMap(document -> document.found().stream())
                 .toList();
-        events.forEach(recent::forget);
+        if (progress.sent().set() != 0) {
+            // Otherwise a document that changes back would look unchanged, although some readers have got this state.
+            progress.save(events(documents, i -> Action.READ, false), List.of());
+        }
         return new Chunk(documents.size(), events);
     }
 
     /** Sends the event that removes all documents. It gets its subject with its position. */
     void truncate() throws SourceFault, BackfillRefused {
-        recent.clear();
+
         progress.truncated();
         progress.save(
                 List.of(new ChangeEvent.Builder(SourcePosition.ORIGIN, Action.TRUNCATE, EventSubject.SOURCE)
@@ -103,14 +160,5 @@ final class DocumentWriter {
         pace.took(documents.size(), nowNanos);
         progress.recovered();
         return documents;
-    }
-
-    private static ChangeEvent as(Action action, ChangeEvent read) {
-        return new ChangeEvent.Builder(read.position(), action, read.subject())
-                .key(read.key())
-                .keyHash(read.keyHash())
-                .record(read.record())
-                .unparsed(read.unparsed())
-                .build();
     }
 }

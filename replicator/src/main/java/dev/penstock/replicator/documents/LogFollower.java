@@ -60,7 +60,7 @@ final class LogFollower {
         for (int i = 0; i < MAX_BATCHES && offset < Math.min(end, from + MAX_EVENTS); i++) {
             DocumentLog.Batch batch = ports.documents().batchAt(offset).orElse(null);
             if (batch == null) {
-                into.widen(Touched.Reach.TRUNCATE_AND_REBUILD);
+                into.widen(Touched.Reach.RESTART);
                 return end;
             }
             offset = concerns(look.plan(), batch) ? read(look, batch, offset, into, nowNanos) : batch.endOffset();
@@ -97,7 +97,7 @@ final class LogFollower {
                         .version(event.subject().version())
                         .ifPresentOrElse(
                                 version -> tables.forEach(table -> into.add(table, event, version, batch.tables())),
-                                () -> into.widen(Touched.Reach.TRUNCATE_AND_REBUILD));
+                                () -> into.widen(Touched.Reach.RESTART));
             }
         }
         return batch.baseOffset() + i;

@@ -12,6 +12,7 @@ import dev.penstock.storage.model.DocumentScan;
 import dev.penstock.storage.model.DocumentShape;
 import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.LinkPage;
+import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
@@ -33,6 +34,8 @@ final class Progress {
     private final Scans scans;
     private final Links links;
     private final Set<String> oversized;
+    private SentDocuments sent;
+    private DocumentProgress.Sent known;
     private DocumentProgress saved;
     private long revision;
     private long position;
@@ -50,6 +53,8 @@ final class Progress {
         this.saved = stored.progress();
         this.scans = new Scans(saved.scans());
         this.links = new Links(ports.documents(), saved.linkSet());
+        this.known = saved.sent();
+        this.sent = new SentDocuments(ports.documents(), known.set());
         this.oversized = new LinkedHashSet<>(saved.oversized().keys());
         this.hasMoreOversized = saved.oversized().more();
         this.revision = saved.revision();
@@ -83,6 +88,32 @@ final class Progress {
         return links;
     }
 
+    SentDocuments sent() {
+        return sent;
+    }
+
+    boolean knowsAllSent() {
+        return known.isComplete();
+    }
+
+    boolean resends() {
+        return known.resends();
+    }
+
+    /** Returns whether the cluster can store the states of documents, and this definition has none yet. */
+    boolean lacksStates() {
+        return known.set() == 0 && ports.log().featureLevel() >= DocumentProgress.Sent.FEATURE_LEVEL;
+    }
+
+    void built() {
+        know(known.set(), true, false);
+    }
+
+    private void know(long set, boolean isComplete, boolean resends) {
+        sent = set == sent.set() ? sent : new SentDocuments(ports.documents(), set);
+        known = set == 0 ? known : new DocumentProgress.Sent(set, known.key(), isComplete, resends, known.leftOut());
+    }
+
     /** Changes whenever a build begins that {@link Visibility} has to check. */
     int uncheckedBuild() {
         return uncheckedBuild;
@@ -96,9 +127,20 @@ final class Progress {
     /** Compares the catalog with that of the last build, and starts what is needed. */
     void adopt(DocumentPlan plan, long newRevision) throws SourceFault, BackfillRefused {
         DocumentShape now = Shapes.upTo(plan, shape.lastPartition());
+        if (newRevision == revision) {
+            requireNoneUncovered(plan);
+        }
+        boolean isNew = lacksStates();
+        // No event can name a document whose key has other columns or types.
+        mustTruncate |= known.set() != 0 && known.key() != Shapes.key(plan);
+        know(
+                isNew ? newId() : known.set(),
+                isNew ? !mayHaveSent() : known.isComplete(),
+                known.resends() || newRevision != revision);
         if (now.root() != shape.root()) {
             restart(plan);
-        } else if (newRevision != revision
+        } else if (isNew
+                || newRevision != revision
                 || now.content() != shape.content()
                 || Shapes.hasAttachedRows(plan, shape.lastPartition())) {
             rebuild(plan);
@@ -109,14 +151,34 @@ final class Progress {
         }
         shape = Shapes.of(plan);
         revision = newRevision;
+        known = known.set() == 0
+                ? known
+                : new DocumentProgress.Sent(
+                        known.set(), Shapes.key(plan), known.isComplete(), known.resends(), plan.leftOut());
     }
 
-    /** Removes all documents and builds them again, because some may be gone whose keys nobody knows. */
-    void restart(DocumentPlan plan) throws SourceFault, BackfillRefused {
-        mustTruncate |= revision > 0
+    private void requireNoneUncovered(DocumentPlan plan) throws BackfillRefused {
+        for (JoinedTable joined : plan.tables()) {
+            for (TableColumn column : joined.shown()) {
+                if (known.leftOut().contains(DocumentPlan.idOf(joined, column.id()))) {
+                    throw new BackfillRefused(joined.tree().table().text() + " has given the name " + column.name()
+                            + " to a column that the documents leave out: change the definition, or show that column with penstock documents rebuild "
+                            + table.table());
+                }
+            }
+        }
+    }
+
+    private boolean mayHaveSent() {
+        return revision > 0
                 || ports.log().tables().latest().stream()
                         .anyMatch(
                                 version -> version.isDerived() && version.name().equals(table));
+    }
+
+    /** Builds all documents again, because some may be gone without events. Unless their keys are known, it removes all of them first. */
+    void restart(DocumentPlan plan) throws SourceFault, BackfillRefused {
+        mustTruncate |= !known.isComplete() && mayHaveSent();
         position = ports.documents().endOffset();
         restarts++;
         rebuild(plan);
@@ -124,7 +186,7 @@ final class Progress {
 
     void rebuild(DocumentPlan plan) throws SourceFault, BackfillRefused {
         uncheckedBuild++;
-        scans.replaceByBuild(ports.source().estimate(DocumentSource.Roots.ALL));
+        scans.replaceByBuild(ports.source().estimate(DocumentSource.Roots.ALL), known.set() != 0 && revision > 0);
         relink(plan);
         forgetOversized();
     }
@@ -152,6 +214,7 @@ final class Progress {
 
     void truncated() {
         mustTruncate = false;
+        know(known.set() == 0 ? 0 : newId(), true, known.resends());
         forgetOversized();
     }
 
@@ -196,16 +259,21 @@ final class Progress {
         save(List.of(), List.of());
     }
 
-    /** Ends the source's transaction. If the events need several batches, only the last one has the new progress. */
-    void save(List<ChangeEvent> events, List<LinkPage> pages) throws SourceFault, BackfillRefused {
-        if (events.isEmpty() && pages.isEmpty() && !isUnsaved()) {
-            return;
+    /** Stores one batch with the new progress. That ends the source's transaction. */
+    void save(List<ChangeEvent> events, List<LinkPage> links) throws SourceFault, BackfillRefused {
+        List<LinkPage> pages = sent.take();
+        pages.addAll(links);
+        if (!events.isEmpty() || !pages.isEmpty() || isUnsaved()) {
+            send(events, current(), pages);
         }
-        List<List<ChangeEvent>> batches = Write.batches(events);
-        for (List<ChangeEvent> batch : batches.subList(0, batches.size() - 1)) {
-            send(batch, saved, List.of());
+    }
+
+    /** Stores a batch that is not the last one of its step. */
+    void savePart(List<ChangeEvent> events) throws SourceFault, BackfillRefused {
+        List<LinkPage> pages = sent.take();
+        if (!events.isEmpty()) {
+            send(events, saved, pages);
         }
-        send(batches.get(batches.size() - 1), current(), pages);
     }
 
     private void send(List<ChangeEvent> events, DocumentProgress next, List<LinkPage> pages)
@@ -231,7 +299,8 @@ final class Progress {
                 mustTruncate,
                 scans.all(),
                 new DocumentProgress.Oversized(List.copyOf(oversized), hasMoreOversized),
-                problem);
+                problem,
+                known);
     }
 
     private static long newId() {

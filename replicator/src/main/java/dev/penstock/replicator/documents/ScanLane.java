@@ -55,6 +55,9 @@ final class ScanLane implements Lane {
         Keys left = new Keys(keys.next.subList(chunk.keys(), keys.next.size()), keys.areLast);
         if (left.next.isEmpty() && left.areLast) {
             progress.scans().finished(scan);
+            if (scan.kind() == DocumentScan.Kind.BUILD) {
+                progress.built();
+            }
         } else {
             DocumentScan moved = scan.movedTo(keys.next.get(chunk.keys() - 1), chunk.keys());
             progress.scans().moved(scan, moved);

@@ -27,9 +27,12 @@ final class Scans {
         return List.copyOf(scans);
     }
 
-    void replaceByBuild(long estimate) {
+    void replaceByBuild(long estimate, boolean sweeps) {
         scans.clear();
         scans.add(new DocumentScan(Kind.BUILD, 0, List.of(), 0, estimate));
+        if (sweeps) {
+            scans.add(new DocumentScan(Kind.SWEEP, 0, List.of(), 0, 0));
+        }
     }
 
     void relink(List<Integer> tables, long since) {
@@ -69,6 +72,14 @@ final class Scans {
         return scans.stream().filter(scan -> scan.kind() == Kind.LINKS).findFirst();
     }
 
+    /** Returns the sweep whose build has ended. */
+    Optional<DocumentScan> dueSweep() {
+        return scans.stream()
+                .filter(scan ->
+                        scan.kind() == Kind.SWEEP && scans.stream().noneMatch(other -> other.kind() == Kind.BUILD))
+                .findFirst();
+    }
+
     /** Returns the scans of documents that may go on. One that repeats a running scan waits for its end. */
     List<DocumentScan> ready() {
         List<DocumentScan> begun = ofDocuments().filter(DocumentScan::hasBegun).toList();
@@ -83,7 +94,7 @@ final class Scans {
     }
 
     private Stream<DocumentScan> ofDocuments() {
-        return scans.stream().filter(scan -> scan.kind() != Kind.LINKS);
+        return scans.stream().filter(scan -> scan.kind() == Kind.BUILD || scan.kind() == Kind.CHANGE);
     }
 
     /** The scan goes to the end of the line. */

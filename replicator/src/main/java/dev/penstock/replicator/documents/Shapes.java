@@ -37,16 +37,24 @@ final class Shapes {
                 .map(attribute -> attribute.name() + " " + attribute.type())
                 .sorted()
                 .forEach(content::add);
-        List<String> keyTypes = root.key().stream()
-                .map(name -> JoinedTable.widestType(root.column(name).type()))
-                .toList();
+
         return new DocumentShape(
-                digest(List.of(rows(root, lastPartition), root.key(), keyTypes)),
+                digest(List.of(rows(root, lastPartition), root.key(), keyTypes(root))),
                 digest(content),
                 lastPartition,
                 plan.linked().stream()
                         .map(table -> digest(List.of(table.index(), table.key(), table.joinColumns())))
                         .toList());
+    }
+
+    static long key(DocumentPlan plan) {
+        return digest(List.of(plan.root().key(), keyTypes(plan.root())));
+    }
+
+    private static List<String> keyTypes(JoinedTable root) {
+        return root.key().stream()
+                .map(name -> JoinedTable.widestType(root.column(name).type()))
+                .toList();
     }
 
     static boolean hasAttachedRows(DocumentPlan plan, long lastPartition) {

@@ -35,7 +35,7 @@ final class Touched {
         ALL_DOCUMENTS,
         ALL_DOCUMENTS_AND_LINKS,
         REBUILD,
-        TRUNCATE_AND_REBUILD
+        RESTART
     }
 
     private final Links links;
@@ -97,7 +97,7 @@ final class Touched {
         if (!table.isRoot()) {
             widen(allOf(table));
         } else if (table.partitioned()) {
-            widen(Reach.TRUNCATE_AND_REBUILD);
+            widen(Reach.RESTART);
         } else {
             keys.clear();
             truncates = true;
@@ -167,7 +167,7 @@ final class Touched {
 
     private static Reach allOf(JoinedTable table) {
         if (table.isRoot()) {
-            return Reach.TRUNCATE_AND_REBUILD;
+            return Reach.RESTART;
         }
         return table.oldRows() == JoinedTable.OldRows.LINKS ? Reach.ALL_DOCUMENTS_AND_LINKS : Reach.ALL_DOCUMENTS;
     }

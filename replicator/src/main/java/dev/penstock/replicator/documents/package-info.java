@@ -19,6 +19,9 @@
  * its events positions and ids, puts them between the source's transactions and after all changes that they show, and tells a restored
  * cluster where the lost one had documents.
  *
+ * <p>{@code SentDocuments} has the last state of each document. It decides the action and the old values of an event, lets a build leave out what
+ * has not changed, and tells the {@code SweepLane} which documents are gone.
+ *
  * <p>Before each query the builder locks the tables and checks the catalog. {@code Shapes} tells what a migration has made outdated.
  */
 @NullMarked

@@ -15,11 +15,18 @@ import java.util.stream.Stream;
  * @param name of the derived table
  * @param tables in the order of {@link DocumentTree#all()}
  * @param types those that are not built in
+ * @param leftOut the {@linkplain #idOf ids} of the published columns that are not shown
  */
-public record DocumentPlan(TableName name, List<JoinedTable> tables, Map<Integer, TypeDefinition> types) {
+public record DocumentPlan(
+        TableName name, List<JoinedTable> tables, Map<Integer, TypeDefinition> types, List<Long> leftOut) {
 
     /** Above all attribute numbers. */
     private static final long FIRST_ID_OF_JOINS = 1L << 16;
+
+    /** Identifies a column at one place in the tree, whatever it is called. */
+    public static long idOf(JoinedTable table, long attribute) {
+        return (long) table.index() << 48 | Integer.toUnsignedLong(table.oid()) << 16 | attribute;
+    }
 
     public JoinedTable root() {
         return tables.get(0);

@@ -37,6 +37,9 @@ public interface DocumentLog {
     /** Returns no bytes if the page does not exist. */
     byte[] links(long linkSet, long page);
 
+    /** Returns the rising numbers of the pages of a set. */
+    List<Long> pages(long set, long from, int limit);
+
     /** Stores documents and the step atomically, in the order of the source's appends. */
     CompletableFuture<ReplicatedLog.AppendOutcome> append(Step step, EventBatch documents);
 

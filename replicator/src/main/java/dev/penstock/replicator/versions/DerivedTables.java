@@ -2,6 +2,7 @@ package dev.penstock.replicator.versions;
 
 import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableOrigin;
 import dev.penstock.storage.model.TableVersion;
@@ -35,7 +36,7 @@ final class DerivedTables {
                         || !was.key().equals(plan.root().key()));
     }
 
-    Migration compare(DocumentPlan plan, int number, Lsn lsn, long micros) {
+    Migration compare(DocumentPlan plan, int number, Lsn lsn, long micros, boolean hasOldValues) {
         Optional<TableVersion> before = live(plan.name());
         List<Integer> replaces = before.map(TableVersion::replaces)
                 .orElseGet(() -> Stream.ofNullable(newest.get(plan.name()))
@@ -52,8 +53,10 @@ final class DerivedTables {
                         List.of(),
                         plan.columns(),
                         key,
-                        TableVersion.ReplicaIdentity.DEFAULT,
-                        key,
+                        hasOldValues ? TableVersion.ReplicaIdentity.FULL : TableVersion.ReplicaIdentity.DEFAULT,
+                        hasOldValues
+                                ? plan.columns().stream().map(TableColumn::name).toList()
+                                : key,
                         0,
                         replaces,
                         TableOrigin.derived(lsn, micros, rootOf(plan))));

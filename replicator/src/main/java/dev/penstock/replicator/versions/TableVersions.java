@@ -9,6 +9,7 @@ import dev.penstock.replicator.log.BatchAssembler;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.render.TableRenderer;
+import dev.penstock.storage.model.DocumentProgress;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
@@ -145,8 +146,13 @@ public final class TableVersions {
     /** Gives a table of documents the version that its plan calls for. */
     public void derive(DocumentPlan plan, Marker marker, long nowNanos) {
         known.derived().replacedBy(plan).ifPresent(this::dropDerived);
-        Migration migration =
-                known.derived().compare(plan, known.lastNumber() + 1, marker.at.commitLsn(), marker.commitMicros);
+        Migration migration = known.derived()
+                .compare(
+                        plan,
+                        known.lastNumber() + 1,
+                        marker.at.commitLsn(),
+                        marker.commitMicros,
+                        log.featureLevel() >= DocumentProgress.Sent.FEATURE_LEVEL);
         if (migration.needsVersion()) {
             apply(migration, Optional.of(marker), nowNanos);
         }

@@ -6,10 +6,14 @@ import dev.penstock.storage.model.DocumentScan;
 import dev.penstock.storage.model.DocumentShape;
 import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.TableName;
+import java.util.List;
 import java.util.Optional;
 
 /** Codec of the definitions of documents and of their progress, in commands and rows. */
 public final class DocumentCodec {
+
+    /** In the byte of a flag, this bit says that a part of feature level 7 follows at the end. */
+    private static final int EXTENDED = 2;
 
     private DocumentCodec() {}
 
@@ -25,24 +29,32 @@ public final class DocumentCodec {
     private static void writeTree(ByteWriter out, DocumentTree tree) {
         out.text(tree.name()).text(tree.table().schema()).text(tree.table().table());
         ModelCodec.writeTexts(out, tree.columns())
-                .flag(tree.many())
+                .u8((tree.many() ? 1 : 0) | (tree.where().isPresent() ? EXTENDED : 0))
                 .varint(tree.on().size());
         tree.on().forEach(join -> out.text(join.column()).text(join.parentColumn()));
         out.varint(tree.with().size());
         tree.with().forEach(joined -> writeTree(out, joined));
+        tree.where().ifPresent(where -> ModelCodec.writeTexts(out.text(where.sql()), where.columns()));
     }
 
     private static DocumentTree readTree(ByteReader in, int depth) {
         if (depth > DocumentTree.MAX_DEPTH) {
             throw in.failure("expected at most " + DocumentTree.MAX_DEPTH + " levels of joins");
         }
+        String name = in.text();
+        TableName table = new TableName(in.text(), in.text());
+        List<String> columns = ModelCodec.readTexts(in);
+        int flags = in.bounded("the flags of a join", 1 | EXTENDED);
         return new DocumentTree(
-                in.text(),
-                new TableName(in.text(), in.text()),
-                ModelCodec.readTexts(in),
-                in.flag("many"),
+                name,
+                table,
+                columns,
+                (flags & 1) != 0,
                 in.list("join columns", 2, () -> new DocumentTree.Join(in.text(), in.text())),
-                in.list("joined tables", 7, () -> readTree(in, depth + 1)));
+                in.list("joined tables", 7, () -> readTree(in, depth + 1)),
+                flags < EXTENDED
+                        ? Optional.empty()
+                        : Optional.of(new DocumentTree.Condition(in.text(), ModelCodec.readTexts(in))));
     }
 
     public static ByteWriter write(ByteWriter out, DocumentProgress progress) {
@@ -54,7 +66,9 @@ public final class DocumentCodec {
                 .varint(shape.lastPartition())
                 .varint(shape.links().size());
         shape.links().forEach(out::i64);
-        out.flag(progress.mustTruncate()).varint(progress.scans().size());
+        DocumentProgress.Sent sent = progress.sent();
+        out.u8((progress.mustTruncate() ? 1 : 0) | (sent.set() == 0 ? 0 : EXTENDED))
+                .varint(progress.scans().size());
         progress.scans().forEach(scan -> writeScan(out, scan));
         ModelCodec.writeTexts(out, progress.oversized().keys())
                 .flag(progress.oversized().more());
@@ -62,22 +76,45 @@ public final class DocumentCodec {
         progress.problem()
                 .ifPresent(problem ->
                         out.flag(problem.broken()).text(problem.text()).i64(problem.sinceWallMillis()));
+        if (sent.set() != 0) {
+            out.i64(sent.set())
+                    .i64(sent.key())
+                    .flag(sent.isComplete())
+                    .flag(sent.resends())
+                    .varint(sent.leftOut().size());
+            sent.leftOut().forEach(out::i64);
+        }
         return out;
     }
 
     public static DocumentProgress readProgress(ByteReader in) {
+        long token = in.i64();
+        long revision = in.varint();
+        long position = in.varint();
+        long linkSet = in.i64();
+        DocumentShape shape =
+                new DocumentShape(in.i64(), in.i64(), in.varint(), in.list("digests of links", 8, in::i64));
+        int flags = in.bounded("the flags of a progress", 1 | EXTENDED);
         return new DocumentProgress(
-                in.i64(),
-                in.varint(),
-                in.varint(),
-                in.i64(),
-                new DocumentShape(in.i64(), in.i64(), in.varint(), in.list("digests of links", 8, in::i64)),
-                in.flag("truncate"),
+                token,
+                revision,
+                position,
+                linkSet,
+                shape,
+                (flags & 1) != 0,
                 in.list("scans", 7, () -> readScan(in)),
                 new DocumentProgress.Oversized(ModelCodec.readTexts(in), in.flag("more oversized documents")),
                 in.flag("problem")
                         ? Optional.of(new DocumentProgress.Problem(in.flag("broken"), in.text(), in.i64()))
-                        : Optional.empty());
+                        : Optional.empty(),
+                flags < EXTENDED
+                        ? DocumentProgress.Sent.NONE
+                        : new DocumentProgress.Sent(
+                                in.i64(),
+                                in.i64(),
+                                in.flag("complete"),
+                                in.flag("resend"),
+                                in.list("left out", 8, in::i64)));
     }
 
     private static void writeScan(ByteWriter out, DocumentScan scan) {

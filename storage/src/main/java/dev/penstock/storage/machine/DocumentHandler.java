@@ -5,6 +5,7 @@ import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentProgress;
 import dev.penstock.storage.model.DocumentState;
+import dev.penstock.storage.model.LinkPage;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.table.DocumentTable;
@@ -66,6 +67,7 @@ final class DocumentHandler {
 
     static void delete(ApplyContext entry, DocumentState stored) {
         DocumentTable.delete(entry.tx, stored);
+        SweepTable.endLinks(entry.tx, stored.progress().sent().set());
         SweepTable.endLinks(entry.tx, stored.progress().linkSet());
     }
 
@@ -100,9 +102,15 @@ final class DocumentHandler {
     }
 
     private static boolean hasValidLinks(DocumentCommand.AppendDocuments c) {
-        return c.progress().linkSet() >= (c.pages().isEmpty() ? 0 : 1)
+        return c.progress().linkSet() >= 0
+                && c.progress().sent().set() >= 0
                 && c.pages().size() <= DocumentCommand.MAX_PAGES
-                && c.pages().stream().allMatch(page -> page.number() >= 0);
+                && c.pages().stream().allMatch(page -> setOf(page, c.progress()) > 0);
+    }
+
+    /** A page of sent documents has the complement of its number. */
+    private static long setOf(LinkPage page, DocumentProgress progress) {
+        return page.number() < 0 ? progress.sent().set() : progress.linkSet();
     }
 
     private static void advance(ApplyContext entry, DocumentState stored, DocumentCommand.AppendDocuments c) {
@@ -110,7 +118,14 @@ final class DocumentHandler {
         if (linkSet != stored.progress().linkSet()) {
             SweepTable.endLinks(entry.tx, stored.progress().linkSet());
         }
-        c.pages().forEach(page -> LinkTable.put(entry.tx, linkSet, page));
+        if (c.progress().sent().set() != stored.progress().sent().set()) {
+            SweepTable.endLinks(entry.tx, stored.progress().sent().set());
+        }
+        c.pages()
+                .forEach(page -> LinkTable.put(
+                        entry.tx,
+                        setOf(page, c.progress()),
+                        page.number() < 0 ? new LinkPage(~page.number(), page.links()) : page));
         DocumentTable.put(entry.tx, stored.with(c.progress()));
     }
 }

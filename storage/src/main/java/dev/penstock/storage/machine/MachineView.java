@@ -282,6 +282,10 @@ public final class MachineView implements AutoCloseable {
         return LinkTable.get(view, linkSet, page);
     }
 
+    public List<Long> pages(long set, long from, int limit) {
+        return LinkTable.numbers(view, set, from, limit);
+    }
+
     /** Keys of the HTTP API by id, revoked ones included. */
     public List<ApiKeyState> apiKeys() {
         return ApiKeyTable.all(view);

@@ -21,7 +21,21 @@ public record DocumentProgress(
         boolean mustTruncate,
         List<DocumentScan> scans,
         Oversized oversized,
-        Optional<Problem> problem) {
+        Optional<Problem> problem,
+        Sent sent) {
+    /**
+     * What is known about the documents that readers have.
+     *
+     * @param set id of the pages with their last states; 0 below {@link #FEATURE_LEVEL}
+     * @param key digest of the columns and types of their keys
+     * @param isComplete false while readers may have documents that the pages lack
+     * @param resends whether the running build also sends the documents that have not changed
+     * @param leftOut the published columns that the definition does not show, each as its table's index and oid, and its own number
+     */
+    public record Sent(long set, long key, boolean isComplete, boolean resends, List<Long> leftOut) {
+        public static final int FEATURE_LEVEL = 7;
+        public static final Sent NONE = new Sent(0, 0, false, false, List.of());
+    }
 
     /**
      * The unfinished builds and large changes. Both numbers are 0 if there are none.
@@ -60,7 +74,16 @@ public record DocumentProgress(
 
     public static DocumentProgress first(long token, long position) {
         return new DocumentProgress(
-                token, 0, position, 0, DocumentShape.NONE, false, List.of(), Oversized.NONE, Optional.empty());
+                token,
+                0,
+                position,
+                0,
+                DocumentShape.NONE,
+                false,
+                List.of(),
+                Oversized.NONE,
+                Optional.empty(),
+                Sent.NONE);
     }
 
     /** Returns the stored offset below which no event waits for its documents. */
@@ -70,7 +93,7 @@ public record DocumentProgress(
 
     public Backlog backlog() {
         return new Backlog(
-                scans.stream().anyMatch(scan -> scan.kind() == DocumentScan.Kind.BUILD),
+                scans.stream().anyMatch(DocumentScan::isOfBuild),
                 scans.stream().mapToLong(DocumentScan::done).sum(),
                 scans.stream()
                         .mapToLong(scan -> Math.max(scan.done(), scan.estimate()))
@@ -82,11 +105,12 @@ public record DocumentProgress(
     }
 
     public DocumentProgress withToken(long next) {
-        return new DocumentProgress(next, revision, position, linkSet, shape, mustTruncate, scans, oversized, problem);
+        return new DocumentProgress(
+                next, revision, position, linkSet, shape, mustTruncate, scans, oversized, problem, sent);
     }
 
     public DocumentProgress withProblem(Optional<Problem> newProblem) {
         return new DocumentProgress(
-                token, revision, position, linkSet, shape, mustTruncate, scans, oversized, newProblem);
+                token, revision, position, linkSet, shape, mustTruncate, scans, oversized, newProblem, sent);
     }
 }

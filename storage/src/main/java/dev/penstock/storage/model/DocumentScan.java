@@ -20,7 +20,9 @@ public record DocumentScan(
         /** Builds all documents. */
         BUILD(2),
         /** Builds the documents that a large change has touched. */
-        CHANGE(3);
+        CHANGE(3),
+        /** Deletes the documents that a build has not found. Its cursor is the number of the next page. */
+        SWEEP(4);
 
         private final int code;
 
@@ -41,6 +43,10 @@ public record DocumentScan(
 
     public DocumentScan(Kind kind, int table, List<List<String>> values, long since, long estimate) {
         this(kind, table, values, since, estimate, List.of(), 0);
+    }
+
+    public boolean isOfBuild() {
+        return kind == Kind.BUILD || kind == Kind.SWEEP;
     }
 
     public boolean hasBegun() {

@@ -1,6 +1,7 @@
 package dev.penstock.storage.model;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -12,7 +13,17 @@ import java.util.stream.Stream;
  * @param on empty for the root
  */
 public record DocumentTree(
-        String name, TableName table, List<String> columns, boolean many, List<Join> on, List<DocumentTree> with) {
+        String name,
+        TableName table,
+        List<String> columns,
+        boolean many,
+        List<Join> on,
+        List<DocumentTree> with,
+        Optional<Condition> where) {
+    /** Selects the rows of a joined table. */
+    public record Condition(String sql, List<String> columns) {
+        public static final int FEATURE_LEVEL = 7;
+    }
 
     /** The stored form has at most this many levels below the root. */
     public static final int MAX_DEPTH = 16;
@@ -24,6 +35,11 @@ public record DocumentTree(
         columns = List.copyOf(columns);
         on = List.copyOf(on);
         with = List.copyOf(with);
+    }
+
+    public DocumentTree(
+            String name, TableName table, List<String> columns, boolean many, List<Join> on, List<DocumentTree> with) {
+        this(name, table, columns, many, on, with, Optional.empty());
     }
 
     public static DocumentTree root(TableName table, List<String> columns, List<DocumentTree> with) {

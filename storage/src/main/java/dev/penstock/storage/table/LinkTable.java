@@ -37,14 +37,20 @@ public final class LinkTable {
 
     /** Deletes at most {@code limit} pages from a number on, and returns their numbers. */
     public static List<Long> deleteSome(Transaction tx, long set, long fromPage, int limit) {
+        List<Long> pages = numbers(tx, set, fromPage, limit);
+        pages.forEach(number -> tx.deleteExisting(ColumnFamily.STATE, key(set, number)));
+        return pages;
+    }
+
+    public static List<Long> numbers(KeyReader reader, long set, long fromPage, int limit) {
         List<Long> pages = new ArrayList<>();
         try (Cursor cursor =
-                tx.cursor(ColumnFamily.STATE, KeyRange.within(prefix(set).toBytes(), key(set, fromPage)))) {
+                reader.cursor(ColumnFamily.STATE, KeyRange.within(prefix(set).toBytes(), key(set, fromPage)))) {
             for (; cursor.isValid() && pages.size() < limit; cursor.next()) {
                 pages.add(RowKey.longAt(cursor.key(), 1 + Long.BYTES));
             }
         }
-        pages.forEach(page -> tx.deleteExisting(ColumnFamily.STATE, key(set, page)));
+
         return pages;
     }
 

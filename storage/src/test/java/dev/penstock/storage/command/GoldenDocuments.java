@@ -41,7 +41,8 @@ public final class GoldenDocuments {
                 List.of(new DocumentScan(
                         DocumentScan.Kind.CHANGE, 1, List.of(List.of("a", "b")), 0, 9, List.of("7"), 3)),
                 new DocumentProgress.Oversized(List.of("{\"id\":7}"), true),
-                Optional.of(new DocumentProgress.Problem(false, "locked", 1_000)));
+                Optional.of(new DocumentProgress.Problem(false, "locked", 1_000)),
+                DocumentProgress.Sent.NONE);
     }
 
     /** They follow two entries that open a source. */

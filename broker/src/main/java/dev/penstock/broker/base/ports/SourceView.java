@@ -70,16 +70,13 @@ public interface SourceView {
                 return this;
             }
             Map<String, List<String>> allColumns = new HashMap<>(columns);
-            Map<String, List<String>> allOldValues = new HashMap<>(oldValues);
+
             for (DocumentDefinition derived : named) {
                 PublicationFacts.Table root =
                         facts.tables().get(derived.root().table().text());
                 allColumns.put(derived.table().text(), root == null ? List.of() : members(derived.root(), root.key()));
-                if (root != null) {
-                    allOldValues.put(derived.table().text(), root.key());
-                }
             }
-            return new Published(known, allColumns, allOldValues, children, facts, documents);
+            return new Published(known, allColumns, oldValues, children, facts, documents);
         }
 
         private List<String> members(DocumentTree root, List<String> key) {

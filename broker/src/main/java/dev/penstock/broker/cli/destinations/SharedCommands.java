@@ -71,7 +71,9 @@ final class SharedCommands {
             TextTable table = new TextTable("property", "value");
             addRows(table, "", shown.json());
             table.print(session.out());
-if (shown.json().has("copy")) { SinkTables.copied(session, sinks().verification(name).json()); }
+            if (shown.json().has("copy")) {
+                SinkTables.copied(session, sinks().verification(name).json());
+            }
         }
 
         private static void addRows(TextTable table, String prefix, JsonNode object) {

@@ -1,7 +1,7 @@
 package dev.penstock.broker.cli.destinations;
-import dev.penstock.broker.cli.common.Quantities;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.broker.cli.common.Quantities;
 import dev.penstock.broker.cli.common.Session;
 import dev.penstock.broker.cli.common.TextTable;
 import dev.penstock.client.SinkInfo;
@@ -43,8 +43,13 @@ final class SinkTables {
         }
         sink.warnings().forEach(warning -> say(session, "warning: " + warning));
         long partial = sink.json().at("/copy/partial").asLong();
-if (partial > 0) { say(session, "the copy may lack the existing rows of " + Quantities.count(partial, "table") + "; to get them: penstock sinks verify " + sink.name() + " --repair"); }
-if (!sink.secret().isEmpty()) {
+        if (partial > 0) {
+            say(
+                    session,
+                    "the copy may lack the existing rows of " + Quantities.count(partial, "table")
+                            + "; to get them: penstock sinks verify " + sink.name() + " --repair");
+        }
+        if (!sink.secret().isEmpty()) {
             if (!session.isJson()) {
                 session.out().println("signing secret: " + sink.secret());
             }
@@ -77,18 +82,36 @@ if (!sink.secret().isEmpty()) {
     }
 
     /** Prints the states of a copy's tables. */
-static void copied(Session session, JsonNode verification) {
- TextTable table = new TextTable("table", "state", "last found equal");
- verification.path("tables").forEach(one -> table.row(plain(one.path("table").asText()), one.path("state").asText(), one.path("equal_at").asText("never")));
- session.out().println();
- table.print(session.out());
- verification.path("tables").valueStream().filter(one -> one.path("state").asText().equals("stale") || one.has("obstacle"))
-  .forEach(one -> say(session, one.path("table").asText() + ": " + one.at("/reasons/0").asText("stale") + (one.has("obstacle") ? "; " + one.path("obstacle").asText() : "")));
- JsonNode work = verification.path("reconciling");
- if (work.isObject()) { say(session, "reconciling: " + work.path("rows").asLong() + " of about " + Quantities.count(work.path("estimated_rows").asLong(), "row") + " read"); }
-}
+    static void copied(Session session, JsonNode verification) {
+        TextTable table = new TextTable("table", "state", "last found equal");
+        verification
+                .path("tables")
+                .forEach(one -> table.row(
+                        plain(one.path("table").asText()),
+                        one.path("state").asText(),
+                        one.path("equal_at").asText("never")));
+        session.out().println();
+        table.print(session.out());
+        verification
+                .path("tables")
+                .valueStream()
+                .filter(one -> one.path("state").asText().equals("stale") || one.has("obstacle"))
+                .forEach(one -> say(
+                        session,
+                        one.path("table").asText() + ": " + one.at("/reasons/0").asText("stale")
+                                + (one.has("obstacle")
+                                        ? "; " + one.path("obstacle").asText()
+                                        : "")));
+        JsonNode work = verification.path("reconciling");
+        if (work.isObject()) {
+            say(
+                    session,
+                    "reconciling: " + work.path("rows").asLong() + " of about "
+                            + Quantities.count(work.path("estimated_rows").asLong(), "row") + " read");
+        }
+    }
 
-private static void problems(Session session, SinkInfo sink, String command) {
+    private static void problems(Session session, SinkInfo sink, String command) {
         String name = sink.name();
         if (sink.state().equals("disabled")) {
             say(session, name + " is disabled: " + sink.reason());
@@ -103,9 +126,15 @@ private static void problems(Session session, SinkInfo sink, String command) {
         } else if (!sink.failingSince().isEmpty()) {
             say(session, name + " has failed since " + sink.failingSince() + ": see " + command + "attempts " + name);
         }
-        long behind = sink.json().at("/copy/stale").asLong() + sink.json().at("/copy/filling").asLong();
-if (behind > 0) { say(session, name + " is not current in " + Quantities.count(behind, "table") + "; to wait for it: penstock wait " + name); }
-String pausedUntil = sink.json().path("paused_until").asText("");
+        long behind = sink.json().at("/copy/stale").asLong()
+                + sink.json().at("/copy/filling").asLong();
+        if (behind > 0) {
+            say(
+                    session,
+                    name + " is not current in " + Quantities.count(behind, "table")
+                            + "; to wait for it: penstock wait " + name);
+        }
+        String pausedUntil = sink.json().path("paused_until").asText("");
         if (!pausedUntil.isEmpty()) {
             say(session, name + " gets no requests until " + pausedUntil + ", or until " + command + "resume " + name);
         }

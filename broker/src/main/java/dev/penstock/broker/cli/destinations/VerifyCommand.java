@@ -155,8 +155,9 @@ final class VerifyCommand extends SharedCommands.OfOne implements Callable<Integ
                     .println("not compared, because the body takes them from the event: "
                             + joined(json.path("ignored_fields")));
         }
-        json.path("not_compared").forEach(what -> session.out().println(SinkTables.plain("not compared: " + what.asText())));
-json.path("problems")
+        json.path("not_compared")
+                .forEach(what -> session.out().println(SinkTables.plain("not compared: " + what.asText())));
+        json.path("problems")
                 .forEach(problem -> session.out().println(SinkTables.plain("problem: " + problem.asText())));
         session.out().println(summary(run, found));
         if (run.state().equals("different") && !json.path("repair").asBoolean()) {

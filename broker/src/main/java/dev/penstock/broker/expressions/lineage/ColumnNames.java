@@ -45,9 +45,7 @@ public final class ColumnNames {
     }
 
     static ColumnNames of(TableVersion version, Supplier<Lineage> lineage) {
-        if (version.isDerived()) {
-            return AS_WRITTEN;
-        }
+
         Map<String, Meaning> known = new ConcurrentHashMap<>();
         Function<String, Meaning> find =
                 name -> version.column(name).isPresent() ? Meaning.sure(name) : ofAbsent(name, version, lineage.get());

@@ -3,6 +3,8 @@ package dev.penstock.broker.features.documents;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.base.text.Excerpt;
+import dev.penstock.broker.expressions.SqlCondition;
+import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.TableName;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -11,6 +13,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -23,10 +26,17 @@ import java.util.stream.Stream;
  * @param on the columns of a foreign key, or with {@code equalTo} those of the outer table
  * @param equalTo a column of the joined table for each of {@code on}, or none
  * @param columns empty for all
+ * @param where a filter for the rows of the table, which comes last; empty for all
  */
 public record Branch(
-        List<String> path, List<String> on, List<String> equalTo, Optional<String> alias, List<String> columns) {
-    public static final String FORM = "TABLE[.TABLE...] [on COLUMN [= COLUMN], ...] [as NAME] [(COLUMN, ...)]";
+        List<String> path,
+        List<String> on,
+        List<String> equalTo,
+        Optional<String> alias,
+        List<String> columns,
+        String where) {
+    public static final String FORM =
+            "TABLE[.TABLE...] [on COLUMN [= COLUMN], ...] [as NAME] [(COLUMN, ...)] [where CONDITION]";
 
     private static final int MAX_CHARACTERS = 4_000;
 
@@ -47,11 +57,11 @@ public record Branch(
     }
 
     static Branch of(List<String> path) {
-        return new Branch(path, List.of(), List.of(), Optional.empty(), List.of());
+        return new Branch(path, List.of(), List.of(), Optional.empty(), List.of(), "");
     }
 
     Branch at(List<String> otherPath) {
-        return new Branch(otherPath, on, equalTo, alias, columns);
+        return new Branch(otherPath, on, equalTo, alias, columns, where);
     }
 
     /** Returns this branch as it is written from the root, if its path begins at the table with the given path. */
@@ -65,7 +75,8 @@ public record Branch(
                 on,
                 equalTo,
                 Optional.of(name).filter(other -> !other.equals(path.get(path.size() - 1))),
-                columns);
+                columns,
+                where);
     }
 
     /** Returns the one spelling that all equal branches have. */
@@ -76,7 +87,8 @@ public record Branch(
         return joined(path, ".")
                 + (on.isEmpty() ? "" : " on " + join)
                 + alias.map(name -> " as " + quoted(name)).orElse("")
-                + (columns.isEmpty() ? "" : " (" + joined(columns, ", ") + ")");
+                + (columns.isEmpty() ? "" : " (" + joined(columns, ", ") + ")")
+                + (where.isEmpty() ? "" : " where " + where);
     }
 
     private static String joined(List<String> names, String separator) {
@@ -102,8 +114,11 @@ public record Branch(
             List<String> path = names(".");
             Optional<String> alias = Optional.empty();
             List<String> columns = List.of();
+            String where = "";
             while (!tokens.isEmpty()) {
-                if (on.isEmpty() && take("on")) {
+                if (take("where")) {
+                    where = condition();
+                } else if (on.isEmpty() && take("on")) {
                     join();
                 } else if (alias.isEmpty() && take("as")) {
                     alias = Optional.of(name());
@@ -114,7 +129,22 @@ public record Branch(
                     throw expected("the end, because each further table needs an entry of its own,");
                 }
             }
-            return new Branch(path, List.copyOf(on), List.copyOf(equalTo), alias, columns);
+            return new Branch(path, List.copyOf(on), List.copyOf(equalTo), alias, columns, where);
+        }
+
+        private String condition() {
+            require(!tokens.isEmpty(), "a condition");
+            List<MatchResult> all = TOKEN.matcher(text).results().toList();
+            String condition =
+                    text.substring(all.get(all.size() - tokens.size()).start()).strip();
+            tokens.clear();
+            try {
+                DocumentTree.Condition unused = SqlCondition.of(condition);
+                return condition;
+            } catch (IllegalArgumentException e) {
+                throw new Refused(
+                        ErrorCode.INVALID_REQUEST, "in the condition of '" + Excerpt.of(text) + "', " + e.getMessage());
+            }
         }
 
         private void join() {

@@ -161,7 +161,11 @@ public final class DocumentService implements AutoCloseable {
     }
 
     private Trial passed(Wanted wanted) {
-        if (!state.hasFeatureLevel(DocumentDefinition.FEATURE_LEVEL)) {
+        if (!state.hasFeatureLevel(
+                wanted.request().with().stream()
+                                .allMatch(branch -> branch.where().isEmpty())
+                        ? DocumentDefinition.FEATURE_LEVEL
+                        : DocumentTree.Condition.FEATURE_LEVEL)) {
             throw new Refused(
                     ErrorCode.UPGRADE_UNFINISHED, "the cluster can build documents when its upgrade is finished");
         }

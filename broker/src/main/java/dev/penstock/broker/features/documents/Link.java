@@ -70,6 +70,6 @@ record Link(TableName table, boolean many, List<Join> on) {
 
     /** Returns the branch with the columns of this link. */
     Branch spelledOut(Branch branch) {
-        return new Branch(branch.path(), outerColumns(), columns(), branch.alias(), branch.columns());
+        return new Branch(branch.path(), outerColumns(), columns(), branch.alias(), branch.columns(), branch.where());
     }
 }

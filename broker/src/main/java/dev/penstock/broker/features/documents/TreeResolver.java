@@ -5,6 +5,7 @@ import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.base.text.DidYouMean;
 import dev.penstock.broker.base.text.Excerpt;
+import dev.penstock.broker.expressions.SqlCondition;
 import dev.penstock.replicator.feed.RelatedTable;
 import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.DocumentTree.Join;
@@ -40,7 +41,8 @@ public final class TreeResolver {
     private record Place(RelatedTable table, List<String> path, List<TableName> above, List<Join> on) {}
 
     /** A member of an object, with the branches that continue below it. */
-    private record Member(Link link, List<String> columns, List<Branch> below) {}
+    private record Member(
+            Link link, List<String> columns, Optional<DocumentTree.Condition> where, List<Branch> below) {}
 
     private final Function<TableName, Optional<RelatedTable>> catalog;
     private int joins;
@@ -77,13 +79,15 @@ public final class TreeResolver {
             }
             Place inner = new Place(
                     table(link.table()), plus(outer.path, name), plus(outer.above, outer.table.name()), link.on());
+            member.where.ifPresent(where -> requireColumns(inner.table, where.columns()));
             trees.add(new DocumentTree(
                     name,
                     link.table(),
                     member.columns,
                     link.many(),
                     link.on(),
-                    below(inner, member.columns, member.below)));
+                    below(inner, member.columns, member.below),
+                    member.where));
         });
         return trees;
     }
@@ -95,7 +99,16 @@ public final class TreeResolver {
             if (firstTable(outer, branch).equals(branch.path())) {
                 Link link = link(outer, branch);
                 String name = branch.alias().orElse(link.table().table());
-                if (members.put(name, new Member(link, branch.columns(), new ArrayList<>())) != null) {
+                if (members.put(
+                                name,
+                                new Member(
+                                        link,
+                                        branch.columns(),
+                                        Optional.of(branch.where())
+                                                .filter(text -> !text.isEmpty())
+                                                .map(SqlCondition::of),
+                                        new ArrayList<>()))
+                        != null) {
                     throw sameName(outer, name);
                 }
             }
@@ -105,7 +118,9 @@ public final class TreeResolver {
             if (!first.equals(branch.path())) {
                 String name = first.get(first.size() - 1);
                 Member member = members.computeIfAbsent(
-                        name, unknown -> new Member(link(outer, Branch.of(first)), List.of(), new ArrayList<>()));
+                        name,
+                        unknown -> new Member(
+                                link(outer, Branch.of(first)), List.of(), Optional.empty(), new ArrayList<>()));
                 if (first.size() > 1 && !isCalled(member.link.table(), first)) {
                     throw sameName(outer, name);
                 }
@@ -170,7 +185,12 @@ public final class TreeResolver {
                     + proposal(
                             outer,
                             new Branch(
-                                    branch.path(), branch.equalTo(), branch.on(), branch.alias(), branch.columns())));
+                                    branch.path(),
+                                    branch.equalTo(),
+                                    branch.on(),
+                                    branch.alias(),
+                                    branch.columns(),
+                                    branch.where())));
         }
         requireColumns(outer.table, branch.on());
         requireColumns(joined, branch.equalTo());
@@ -215,7 +235,7 @@ public final class TreeResolver {
                     + outer.table.name().table() + " first: "
                     + proposal(
                             outer,
-                            new Branch(called, List.of("COLUMN"), List.of("COLUMN"), Optional.empty(), List.of())));
+                            new Branch(called, List.of("COLUMN"), List.of("COLUMN"), Optional.empty(), List.of(), "")));
         }
         List<String> related =
                 links.stream().map(link -> link.table().table()).distinct().toList();

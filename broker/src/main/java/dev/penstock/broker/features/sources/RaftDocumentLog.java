@@ -57,6 +57,11 @@ record RaftDocumentLog(int streamId, CommandSubmitter submitter, AppliedState st
     }
 
     @Override
+    public List<Long> pages(long set, long from, int limit) {
+        return read(view -> view.pages(set, from, limit));
+    }
+
+    @Override
     public CompletableFuture<ReplicatedLog.AppendOutcome> append(Step step, EventBatch documents) {
         return submit(step, BatchCodec.encode(documents)).thenApply(RaftReplicatedLog::appendOutcomeOf);
     }

@@ -7,7 +7,6 @@ import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.base.ports.RepeatedTask;
 import dev.penstock.broker.engine.settings.VerificationField.Request;
 import dev.penstock.broker.features.destinations.CopyRecords;
-import dev.penstock.broker.features.destinations.Rewinds;
 import dev.penstock.broker.features.destinations.copies.CopyStatus;
 import dev.penstock.broker.features.destinations.types.StoredSink;
 import dev.penstock.broker.features.verification.compare.Comparison;
@@ -70,7 +69,7 @@ public final class Verifier implements AutoCloseable {
     }
 
     public void start() {
-verifications.ports().waits().confirmCopiesWith(rewinds::confirm);
+        verifications.ports().waits().confirmCopiesWith(rewinds::confirm);
         verifications.ports().sinks().onChange(this::wake);
         Future<?> unused = looks.scheduleWithFixedDelay(
                 () -> RepeatedTask.run(this::look), LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);

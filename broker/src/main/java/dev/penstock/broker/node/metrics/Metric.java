@@ -257,8 +257,13 @@ enum Metric {
             "outcome"),
     SINK_DISABLED(
             "penstock_sink_disabled", Type.GAUGE, "1 for each disabled sink. `penstock sinks show` says why.", "sink"),
-    SINK_TABLES("penstock_sink_tables", Type.GAUGE, "The tables of a copy. State: current, filling, stale or partial.", "sink", "state"),
-HTTP_REQUESTS(
+    SINK_TABLES(
+            "penstock_sink_tables",
+            Type.GAUGE,
+            "The tables of a copy. State: current, filling, stale or partial.",
+            "sink",
+            "state"),
+    HTTP_REQUESTS(
             "penstock_http_request_seconds",
             Type.TIMER,
             "Requests, with the wait of long polls. Status: 2xx, 4xx or 5xx.",

@@ -1,8 +1,4 @@
 package dev.penstock.broker.node.metrics;
-import java.util.ArrayList;
-import dev.penstock.broker.features.destinations.copies.CopyStatus;
-import java.util.Collections;
-import java.util.Locale;
 
 import dev.penstock.broker.base.Build;
 import dev.penstock.broker.base.alerts.Alert;
@@ -11,6 +7,7 @@ import dev.penstock.broker.base.status.DocumentStatus;
 import dev.penstock.broker.engine.delivery.Activities;
 import dev.penstock.broker.engine.delivery.PolicyCounts;
 import dev.penstock.broker.features.destinations.SinkObserver;
+import dev.penstock.broker.features.destinations.copies.CopyStatus;
 import dev.penstock.broker.features.groups.stats.TableEvents;
 import dev.penstock.storage.command.CommandCodec;
 import io.micrometer.core.instrument.Counter;
@@ -28,9 +25,12 @@ import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -76,7 +76,7 @@ public final class NodeMetrics implements AutoCloseable {
     private final Samples samples;
     private final JvmGcMetrics garbageCollection = new JvmGcMetrics();
     private final Map<Metric, MultiGauge> labelled = new EnumMap<>(Metric.class);
-private volatile Supplier<List<CopyStatus>> copies = List::of;
+    private volatile Supplier<List<CopyStatus>> copies = List::of;
     private final Map<Lane, Timer> commits = new EnumMap<>(Lane.class);
     private final Map<String, Timer[]> requests = new ConcurrentHashMap<>();
     private final Map<String, SendMeters> sends = new ConcurrentHashMap<>();
@@ -254,9 +254,11 @@ private volatile Supplier<List<CopyStatus>> copies = List::of;
         policies = ofDelivery;
     }
 
-    public void watchCopies(Supplier<List<CopyStatus>> status) { copies = status; }
+    public void watchCopies(Supplier<List<CopyStatus>> status) {
+        copies = status;
+    }
 
-public void watchBackups(Supplier<Optional<BackupStatus>> status) {
+    public void watchBackups(Supplier<Optional<BackupStatus>> status) {
         backups = status;
     }
 
@@ -282,7 +284,7 @@ public void watchBackups(Supplier<Optional<BackupStatus>> status) {
         freeDiskBytes = sample(samples.freeDiskBytes()::getAsLong, freeDiskBytes);
         sampleSources(sample(samples.sources(), List.of()));
         sampleDocuments(sample(documents, List.of()));
-sampleCopies();
+        sampleCopies();
         sampleStreams(sample(samples.streams(), List.of()));
         List<String> shown = sampleGroups(sample(samples.groups(), List.of()));
         return registry.scrape() + CountedMetrics.text(shown, messages.get(), sample(tables, Map.of()));
@@ -376,15 +378,24 @@ sampleCopies();
     }
 
     private void sampleCopies() {
- List<MultiGauge.Row<?>> counts = new ArrayList<>();
- for (CopyStatus copy : sample(copies, List.<CopyStatus>of())) {
-  List<CopyStatus.Shown> states = copy.tables().stream().map(CopyStatus.Table::shown).toList();
-  for (CopyStatus.Shown state : CopyStatus.Shown.values()) { counts.add(MultiGauge.Row.of(Tags.of("sink", copy.plan().sink().name(), "state", state.name().toLowerCase(Locale.ROOT)), Collections.frequency(states, state))); }
- }
- rows(Metric.SINK_TABLES, counts);
-}
+        List<MultiGauge.Row<?>> counts = new ArrayList<>();
+        for (CopyStatus copy : sample(copies, List.<CopyStatus>of())) {
+            List<CopyStatus.Shown> states =
+                    copy.tables().stream().map(CopyStatus.Table::shown).toList();
+            for (CopyStatus.Shown state : CopyStatus.Shown.values()) {
+                counts.add(MultiGauge.Row.of(
+                        Tags.of(
+                                "sink",
+                                copy.plan().sink().name(),
+                                "state",
+                                state.name().toLowerCase(Locale.ROOT)),
+                        Collections.frequency(states, state)));
+            }
+        }
+        rows(Metric.SINK_TABLES, counts);
+    }
 
-private void sampleDocuments(List<DocumentStatus> all) {
+    private void sampleDocuments(List<DocumentStatus> all) {
         rows(Metric.DOCUMENTS_LAG, "documents", all, DocumentStatus::name, one -> one.lagMillis() / 1e3);
         rows(Metric.DOCUMENTS_LEFT, "documents", all, DocumentStatus::name, DocumentStatus::left);
     }

@@ -286,7 +286,8 @@ public final class Scenes {
                 false,
                 List.of(),
                 new DocumentProgress.Oversized(oversized, false),
-                problem);
+                problem,
+                DocumentProgress.Sent.NONE);
         DocumentState stored =
                 new DocumentState(1, 1, 1, new DocumentDefinition("order_docs", root, 0, "{}"), progress);
         return new DocumentStatus("shop", stored, 0);

@@ -11,6 +11,7 @@ import dev.penstock.replicator.pgoutput.TypeDefinition;
 import dev.penstock.replicator.postgres.catalog.PgCatalog;
 import dev.penstock.replicator.postgres.catalog.PgTableShapes;
 import dev.penstock.replicator.postgres.connection.PgSettings;
+import dev.penstock.replicator.postgres.connection.Queries;
 import dev.penstock.replicator.postgres.rows.TableLookup;
 import dev.penstock.replicator.render.TypeRenderers;
 import dev.penstock.storage.model.DocumentDefinition;
@@ -53,6 +54,12 @@ final class DocumentPlanner {
             where o.oprname = '=' and t.oid >= 16384 and t.typtype = 'b'
             """;
 
+    /** For each unique index that some columns cover, whether it is one WITHOUT OVERLAPS. */
+    private static final String COVERED_INDEXES = """
+            select indisexclusion from pg_index where indrelid = cast(? as oid) and indisunique and indisvalid and indpred is null
+                and (cast(indkey as int2[]))[0 : indnkeyatts - 1] <@ array(select attnum from pg_attribute where attrelid = indrelid and attname = any (?))
+            """;
+
     private record Found(int oid, long membership, Set<String> indexed) {}
 
     /** @param senders the tables whose replica identities decide what its events have */
@@ -62,6 +69,7 @@ final class DocumentPlanner {
     private final Connection connection;
     private final TableLookup lookup;
     private final PgTableShapes shapes;
+    private final List<Long> leftOut = new ArrayList<>();
     private final List<JoinedTable> tables = new ArrayList<>();
     private final List<DocumentSql.Access> access = new ArrayList<>();
 
@@ -80,7 +88,7 @@ final class DocumentPlanner {
                 .filter(oid -> Integer.compareUnsigned(oid, TypeRenderers.FIRST_ASSIGNED_OID) >= 0)
                 .collect(Collectors.toSet());
         Map<Integer, TypeDefinition> types = own.isEmpty() ? Map.of() : new PgCatalog(settings, connection).types(own);
-        return new DocumentSql(new DocumentPlan(definition.table(), tables, types), access, equality());
+        return new DocumentSql(new DocumentPlan(definition.table(), tables, types, leftOut), access, equality());
     }
 
     private void add(DocumentTree tree, int parent) throws SQLException, BackfillRefused {
@@ -102,6 +110,7 @@ final class DocumentPlanner {
         Set<String> read = new TreeSet<>(shown);
         read.addAll(key);
         read.addAll(own);
+        tree.where().ifPresent(where -> read.addAll(where.columns()));
         tree.with().forEach(joined -> joined.on().forEach(on -> read.add(on.parentColumn())));
         for (String name : read) {
             if (!published.columns.contains(name)) {
@@ -122,16 +131,64 @@ final class DocumentPlanner {
                 columns(shape, view, shown),
                 key,
                 oldRows(published.senders, own, hasPlainKey ? key : own),
-                published.rowFilter,
+                tree.where()
+                        .map(where -> published.rowFilter.isEmpty()
+                                ? where.sql()
+                                : "(" + published.rowFilter + ") and " + where.sql())
+                        .orElse(published.rowFilter),
                 found.membership,
                 shape.key().partitioned(),
                 partitions(shape, leaves));
         check(table);
+        requireFittingJoin(table, shape);
+        shape.publishedAttributes().stream()
+                .filter(column -> !tree.columns().isEmpty() && !shown.contains(column.name()))
+                .forEach(column -> leftOut.add(DocumentPlan.idOf(table, column.number())));
         tables.add(table);
         access.add(new DocumentSql.Access(lookup.order(found.oid, key), found.indexed));
         for (DocumentTree joined : tree.with()) {
             add(joined, table.index());
         }
+    }
+
+    /** A join is a list of equal columns on the rows of one table, and anything else would drop rows. */
+    private void requireFittingJoin(JoinedTable table, TableShape shape) throws SQLException, BackfillRefused {
+        DocumentTree tree = table.tree();
+        if (shape.hasChildren()) {
+            throw refused(
+                    tree,
+                    "has tables that inherit from it, whose rows the documents would lack: use those tables themselves, or partitions");
+        }
+        if (table.isRoot()) {
+            return;
+        }
+        List<Boolean> own = coveredIndexes(table.oid(), table.joinColumns());
+        if (own.contains(true)
+                || coveredIndexes(
+                                tables.get(table.parent()).oid(),
+                                tree.on().stream()
+                                        .map(DocumentTree.Join::parentColumn)
+                                        .toList())
+                        .contains(true)) {
+            throw refused(
+                    tree,
+                    "is joined by a PERIOD, whose ranges overlap and need not be equal: join it by the other columns");
+        }
+        if (!tree.many() && own.isEmpty()) {
+            throw refused(
+                    tree,
+                    "has no unique index on " + String.join(", ", table.joinColumns())
+                            + " any more: restore it, or get an array with penstock documents rebuild");
+        }
+    }
+
+    private List<Boolean> coveredIndexes(int oid, List<String> columns) throws SQLException {
+        return Queries.list(
+                connection,
+                COVERED_INDEXES,
+                row -> row.getBoolean(1),
+                Integer.toUnsignedLong(oid),
+                columns.toArray(String[]::new));
     }
 
     private static void check(JoinedTable table) throws BackfillRefused {

@@ -112,6 +112,9 @@ record DocumentSql(DocumentPlan plan, List<Access> access, Map<String, String> e
 
     /** @param ofParent a condition on the table above, so that a row which is gone leads to its documents too */
     private String keysAbove(JoinedTable table, String ofParent) {
+        if (table.isRoot()) {
+            return keysWhere(ofParent);
+        }
         JoinedTable parent = plan.parentOf(table);
         return parent.isRoot()
                 ? keysWhere(ofParent)
@@ -135,7 +138,7 @@ record DocumentSql(DocumentPlan plan, List<Access> access, Map<String, String> e
                 + " limit " + limit;
     }
 
-    /** Returns the published rows of a table. Those of inheriting tables are published as theirs. */
+    /** Returns the published rows of a table.  */
     private static String rows(JoinedTable table) {
         return "(select " + list(table.columns(), column -> TableName.quoted(column.name())) + " from "
                 + (table.partitioned() ? "" : "only ") + table.tree().table().sql()

@@ -56,6 +56,7 @@ public final class PgDocuments implements DocumentSource {
                 select concat(oids, count(*), ':', sum(hashtext(cast(xmin as text)))) from (
                     select xmin from pg_class where oid = any (parts)
                     union all select xmin from pg_index where indrelid = any (parts)
+                    union all select xmin from pg_inherits where inhparent = any (oids)
                     union all select xmin from pg_attribute
                         where attrelid = any (oids || array(select typrelid from pg_type where oid = any (types))) and attnum > 0
                     union all select xmin from pg_type where oid = any (types)

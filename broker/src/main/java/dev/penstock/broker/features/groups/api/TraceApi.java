@@ -1,6 +1,4 @@
 package dev.penstock.broker.features.groups.api;
-import dev.penstock.broker.engine.delivery.HeldEvent;
-import java.util.function.Function;
 
 import static dev.penstock.broker.base.ports.ErrorCode.OFFSET_ABANDONED;
 import static dev.penstock.broker.base.ports.ErrorCode.OFFSET_TRIMMED;
@@ -8,6 +6,7 @@ import static dev.penstock.broker.base.ports.ErrorCode.UNKNOWN_EVENT;
 import static dev.penstock.broker.base.ports.ErrorCode.UNKNOWN_STREAM;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.penstock.broker.engine.delivery.HeldEvent;
 import dev.penstock.broker.engine.events.RenderedEvent;
 import dev.penstock.broker.engine.planning.LogBatch;
 import dev.penstock.broker.features.groups.GroupService;
@@ -45,6 +44,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -173,16 +173,26 @@ record TraceApi(GroupService groups, ReaderPool readers) {
         Predicate<String> wanted = name -> query.group().orElse(name).equals(name)
                 && name.toLowerCase(Locale.ROOT).contains(search)
                 && identity.sees(Scope.CONSUME, name);
-        return reply(query.stream(), groups.trace(query.stream(), query.event(), wanted), query.page(), groups.delivery().holds()::of); }
+        return reply(
+                query.stream(),
+                groups.trace(query.stream(), query.event(), wanted),
+                query.page(),
+                groups.delivery().holds()::of);
+    }
 
-    static Reply<Trace> reply(String stream, EventTrace.Trace trace, Page page, Function<String, Optional<HeldEvent>> holds) {
-Function<InGroup, Optional<HeldEvent>> held = group -> holds.apply(group.group()).filter(at -> at.offset() == trace.event().offset());
+    static Reply<Trace> reply(
+            String stream, EventTrace.Trace trace, Page page, Function<String, Optional<HeldEvent>> holds) {
+        Function<InGroup, Optional<HeldEvent>> held = group -> holds.apply(group.group())
+                .filter(at -> at.offset() == trace.event().offset());
         List<State> states = page.state().orElse(List.of(State.values()));
         int limit = page.limit().orElse(Integer.MAX_VALUE);
         Map<String, Long> counts = new TreeMap<>();
-        trace.groups().forEach(group -> counts.merge(state(group, held.apply(group)).name().toLowerCase(Locale.ROOT), 1L, Long::sum));
+        trace.groups()
+                .forEach(group ->
+                        counts.merge(state(group, held.apply(group)).name().toLowerCase(Locale.ROOT), 1L, Long::sum));
         List<InGroup> left = trace.groups().stream()
-                .filter(group -> states.contains(state(group, held.apply(group))) && group.group().compareTo(page.after()) > 0)
+                .filter(group -> states.contains(state(group, held.apply(group)))
+                        && group.group().compareTo(page.after()) > 0)
                 .toList();
         RenderedEvent event = trace.event();
         SourcePosition position = trace.position();
@@ -208,22 +218,28 @@ Function<InGroup, Optional<HeldEvent>> held = group -> holds.apply(group.group()
     }
 
     /** The event that holds a sink waits for its next attempt, although it has no message in the group. */
-private static State state(InGroup group, Optional<HeldEvent> held) { return held.isPresent() ? State.DELAYED : State.valueOf(group.message()
-                .map(unsettled ->
-                        ListedMessage.word(unsettled.message().state()).toUpperCase(Locale.ROOT))
-                .orElse(group.standing().name()));
+    private static State state(InGroup group, Optional<HeldEvent> held) {
+        return held.isPresent()
+                ? State.DELAYED
+                : State.valueOf(group.message()
+                        .map(unsettled ->
+                                ListedMessage.word(unsettled.message().state()).toUpperCase(Locale.ROOT))
+                        .orElse(group.standing().name()));
     }
 
     private static GroupVerdict verdict(InGroup group, Optional<HeldEvent> held, long wallMillis) {
         Optional<DeadLetter> dead = group.deadLetter().filter(one -> group.standing() == Standing.DEAD);
         EventTrace.Causes causes = group.causes();
         return new GroupVerdict(
-                group.group(), state(group, held),
+                group.group(),
+                state(group, held),
                 dead.map(Deliveries::of).or(() -> group.message().map(one -> Deliveries.of(one, wallMillis))),
                 group.why(),
                 group.blockedBy().map(one -> ListedMessage.of(one, wallMillis, Optional.empty())),
                 dead.map(Death::of),
-                held.map(at -> "it holds the sink: " + at.reason()).or(causes::lastError).or(() -> group.message().flatMap(Unsettled::lastError)),
+                held.map(at -> "it holds the sink: " + at.reason())
+                        .or(causes::lastError)
+                        .or(() -> group.message().flatMap(Unsettled::lastError)),
                 causes.filterError(),
                 causes.doubt().map(Doubt::text),
                 causes.mismatch().map(one -> new FilterMismatch(one.kind(), one.detail(), one.condition())));

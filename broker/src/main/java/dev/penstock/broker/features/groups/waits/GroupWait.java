@@ -1,6 +1,4 @@
 package dev.penstock.broker.features.groups.waits;
-import dev.penstock.broker.engine.settings.MigrationField;
-import java.util.function.Function;
 
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.CommandExecutor;
@@ -12,6 +10,7 @@ import dev.penstock.broker.engine.events.StartLookup;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.CompiledFilters;
 import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.settings.MigrationField;
 import dev.penstock.broker.features.groups.waits.WaitCursor.Stage;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
@@ -25,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -37,17 +37,17 @@ final class GroupWait {
     private final SourceCommits sources;
     private final StartLookup lookup;
     private final GroupWaits.Copies copies;
-private final Function<String, CompletableFuture<?>> confirm;
+    private final Function<String, CompletableFuture<?>> confirm;
     private final UnfinishedEvents unfinished;
     private final CompiledFilters filters = new CompiledFilters();
     private @Nullable WaitCursor cursor;
     private @Nullable CompletableFuture<SourceCommits.End> asked;
     private @Nullable CompletableFuture<?> confirmation;
 
-/** Whether the confirmation had come before the present view was opened. */
-private boolean isConfirmed;
+    /** Whether the confirmation had come before the present view was opened. */
+    private boolean isConfirmed;
 
-private boolean wantsMigrations;
+    private boolean wantsMigrations;
     private String whyUnanswered = "the database has not told the end of its WAL yet";
 
     GroupWait(
@@ -57,8 +57,9 @@ private boolean wantsMigrations;
             SourceCommits sources,
             BatchCache batches,
             boolean ignoresFailures,
-            GroupWaits.Copies copies, Function<String, CompletableFuture<?>> confirm) {
-this.confirm = confirm;
+            GroupWaits.Copies copies,
+            Function<String, CompletableFuture<?>> confirm) {
+        this.confirm = confirm;
         this.copies = copies;
         this.ignoresFailures = ignoresFailures;
         this.name = name;
@@ -75,8 +76,8 @@ this.confirm = confirm;
             StreamState stream;
             Optional<String> reason;
             WaitCursor before;
-isConfirmed = confirmation != null && confirmation.isDone();
-try (MachineView view = state.openView()) {
+            isConfirmed = confirmation != null && confirmation.isDone();
+            try (MachineView view = state.openView()) {
                 GroupState group = GroupCommandExecutor.named(view, name);
                 stream = view.stream(group.streamId()).orElseThrow();
                 before = begun(view, group, stream);
@@ -153,21 +154,23 @@ try (MachineView view = state.openView()) {
                     FailedEvents.requireNone(view, group, at);
                 }
                 yield unless(
-                        unfinished
-                                .first(view, group, filter, at.end())
-                                .or(() -> awaitCopy(view, group)),
+                        unfinished.first(view, group, filter, at.end()).or(() -> awaitCopy(view, group)),
                         () -> afterGroup(view, group, stream));
             }
         };
     }
 
     private Optional<String> awaitCopy(MachineView view, GroupState group) {
- if (ignoresFailures || MigrationField.of(group.config()).isEmpty()) { return Optional.empty(); }
- confirmation = confirmation == null ? confirm.apply(name) : confirmation;
- return copies.awaited(view, group).or(() -> Optional.of("the destination has not confirmed its position yet").filter(reason -> !isConfirmed));
-}
+        if (ignoresFailures || MigrationField.of(group.config()).isEmpty()) {
+            return Optional.empty();
+        }
+        confirmation = confirmation == null ? confirm.apply(name) : confirmation;
+        return copies.awaited(view, group)
+                .or(() -> Optional.of("the destination has not confirmed its position yet")
+                        .filter(reason -> !isConfirmed));
+    }
 
-private Optional<String> askDatabase(StreamState stream) {
+    private Optional<String> askDatabase(StreamState stream) {
         if (asked == null) {
             if (!sources.hasSource(stream.name())) {
                 return moveTo(cursor().forSource(Lsn.ZERO, false).at(Stage.OFFSET, 0));

@@ -1,5 +1,4 @@
 package dev.penstock.broker.features.groups.waits;
-import java.util.function.Function;
 
 import dev.penstock.broker.base.net.Ignored;
 import dev.penstock.broker.base.ports.AppliedState;
@@ -22,6 +21,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** Runs the waits of this node, which must lead. Thread-safe, and never blocks. */
 public final class GroupWaits implements AutoCloseable {
@@ -56,7 +56,7 @@ public final class GroupWaits implements AutoCloseable {
     private final BatchCache batches;
     private final LargeEventTurn turn;
     private final Copies copies;
-private volatile Function<String, CompletableFuture<?>> confirm = CompletableFuture::completedFuture;
+    private volatile Function<String, CompletableFuture<?>> confirm = CompletableFuture::completedFuture;
     private final Set<Running> running = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("penstock-waits"));
@@ -95,13 +95,16 @@ private volatile Function<String, CompletableFuture<?>> confirm = CompletableFut
 
     /** Waits only until nothing is in flight, so that dead letters, lost messages and failed backfills are no failure. */
     public CompletableFuture<Result> awaitPassed(String group, long timeoutMillis, Optional<WaitCursor> cursor) {
-        return start(new GroupWait(group, Optional.empty(), cursor, sources, batches, true, copies, confirm), timeoutMillis);
+        return start(
+                new GroupWait(group, Optional.empty(), cursor, sources, batches, true, copies, confirm), timeoutMillis);
     }
 
     /** The function asks the destination of a sink whether it still has what it has confirmed. */
-public void confirmCopiesWith(Function<String, CompletableFuture<?>> ask) { confirm = ask; }
+    public void confirmCopiesWith(Function<String, CompletableFuture<?>> ask) {
+        confirm = ask;
+    }
 
-private CompletableFuture<Result> start(GroupWait wanted, long timeoutMillis) {
+    private CompletableFuture<Result> start(GroupWait wanted, long timeoutMillis) {
         if (running.size() >= MAX_WAITS) {
             return CompletableFuture.failedFuture(new Refused(
                     ErrorCode.OVERLOADED, MAX_WAITS + " requests wait for groups already; try again later"));

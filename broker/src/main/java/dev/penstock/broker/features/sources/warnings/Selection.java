@@ -151,12 +151,7 @@ final class Selection {
     }
 
     /** Ends a warning with the statements that give the first few tables all old values, and with their cost. */
-    Warning needingFullIdentity(String text, List<TableName> without) {
-        List<TableName> lacking =
-                without.stream().filter(table -> !published.isDerived(table)).toList();
-        if (lacking.isEmpty()) {
-            return new Warning(text + ". Documents have no old values, and their deletes have only the key");
-        }
+    Warning needingFullIdentity(String text, List<TableName> lacking) {
         boolean partitioned = lacking.stream()
                 .map(table -> published.facts().tables().get(table.text()))
                 .anyMatch(facts -> facts != null && facts.partitioned());

@@ -172,7 +172,11 @@ class InspectionResponsesTest {
                 92, 0, withoutJson(4), new SourcePosition(1, new Lsn(0x16B3748L), 2), batch, List.of(blocked, out));
 
         // when
-        String all = text(TraceApi.reply("main", trace, new TraceApi.Page(Optional.empty(), "", Optional.empty()), group -> Optional.empty())
+        String all = text(TraceApi.reply(
+                        "main",
+                        trace,
+                        new TraceApi.Page(Optional.empty(), "", Optional.empty()),
+                        group -> Optional.empty())
                 .toResponse());
 
         // then

@@ -1,31 +1,32 @@
 package dev.penstock.broker.features.verification.judge;
-import java.io.IOException;
-import dev.penstock.testkit.FreePorts;
-import java.util.concurrent.Executors;
-import java.net.http.HttpClient;
-import org.junit.jupiter.api.io.TempDir;
-import dev.penstock.testkit.Seed;
-import org.junit.jupiter.api.Test;
-import java.util.Optional;
-import dev.penstock.sinks.QueueProcess;
-import java.util.List;
-import java.nio.file.Files;
-import java.util.function.Function;
-import java.util.HashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.stream.Stream;
-import static org.assertj.core.api.Assertions.assertThat;
-import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.LongStream;
-import dev.penstock.testkit.OnSharedCluster;
-import dev.penstock.testkit.InProcessCluster;
-import java.util.regex.Pattern;
-import dev.penstock.sinks.SearchProcess;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
-import java.util.concurrent.atomic.AtomicInteger;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.penstock.sinks.QueueProcess;
+import dev.penstock.sinks.SearchProcess;
+import dev.penstock.testkit.FreePorts;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
+import dev.penstock.testkit.Seed;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The judge of copies. It draws {@link Step}s for a {@link World}, asks for a {@link Verdict} after each wait, and shortens a list that fails.
@@ -34,75 +35,105 @@ import java.util.concurrent.atomic.AtomicInteger;
 @Tag("slow")
 @OnSharedCluster
 class ConvergenceIT {
- private static final int SEEDS = Integer.getInteger("judge.seeds", 4);
- private static final int SHRINKS = Integer.getInteger("judge.shrinks", 6);
- private static final AtomicInteger WORLDS = new AtomicInteger();
+    private static final int SEEDS = Integer.getInteger("judge.seeds", 4);
+    private static final int SHRINKS = Integer.getInteger("judge.shrinks", 6);
+    private static final AtomicInteger WORLDS = new AtomicInteger();
 
- private final InProcessCluster cluster;
+    private final InProcessCluster cluster;
 
- ConvergenceIT(InProcessCluster cluster) { this.cluster = cluster; }
+    ConvergenceIT(InProcessCluster cluster) {
+        this.cluster = cluster;
+    }
 
- @Test
- void shouldKeepAPostgresCopyEqualOrSayWhyNot() { judge(SEEDS, 16, name -> new Place.Postgres(cluster.postgres(), name + "_copy")); }
+    @Test
+    void shouldKeepAPostgresCopyEqualOrSayWhyNot() {
+        judge(SEEDS, 16, name -> new Place.Postgres(cluster.postgres(), name + "_copy"));
+    }
 
- @Test
- @Tag("sinks")
- void shouldKeepACacheEqualOrSayWhyNot(@TempDir Path directory) throws IOException {
-  try (QueueProcess redis = QueueProcess.redis(directory, FreePorts.one(), "appendonly no")) { judge(Math.max(2, SEEDS / 8), 10, name -> new Place.Cache(redis.port(), name, new HashMap<>())); }
- }
+    @Test
+    @Tag("sinks")
+    void shouldKeepACacheEqualOrSayWhyNot(@TempDir Path directory) throws IOException {
+        try (QueueProcess redis = QueueProcess.redis(directory, FreePorts.one(), "appendonly no")) {
+            judge(Math.max(2, SEEDS / 8), 10, name -> new Place.Cache(redis.port(), name, new HashMap<>()));
+        }
+    }
 
- @Test
- @Tag("sinks")
- void shouldKeepAnIndexEqualOrSayWhyNot(@TempDir Path directory) throws IOException {
-  try (SearchProcess server = SearchProcess.meilisearch(directory)) { judge(Math.max(2, SEEDS / 8), 10, name -> new Place.Meilisearch(server.url(), name, HttpClient.newHttpClient())); }
- }
+    @Test
+    @Tag("sinks")
+    void shouldKeepAnIndexEqualOrSayWhyNot(@TempDir Path directory) throws IOException {
+        try (SearchProcess server = SearchProcess.meilisearch(directory)) {
+            judge(
+                    Math.max(2, SEEDS / 8),
+                    10,
+                    name -> new Place.Meilisearch(server.url(), name, HttpClient.newHttpClient()));
+        }
+    }
 
- @Test
- void shouldDrawEachActionThatARouteOffers() throws IOException {
-  List<String> ofConsumers = List.of("receive", "ack", "nack", "release", "extend", "discard");
-  List<String> withoutNewEffect = List.of("wait", "test", "retry-now", "recover", "accept-gap", "accept-loss", "verification/cancel");
+    @Test
+    void shouldDrawEachActionThatARouteOffers() throws IOException {
+        List<String> ofConsumers = List.of("receive", "ack", "nack", "release", "extend", "discard");
+        List<String> withoutNewEffect =
+                List.of("wait", "test", "retry-now", "recover", "accept-gap", "accept-loss", "verification/cancel");
 
-  List<String> actions = Pattern.compile("(?m)^  /v1/(?:sinks|groups)/\\{\\w+}/(\\S+):\\n(?:    .*\\n)*?    post:").matcher(Files.readString(Path.of("openapi.yaml"))).results().map(found -> found.group(1)).toList();
+        List<String> actions = Pattern.compile(
+                        "(?m)^  /v1/(?:sinks|groups)/\\{\\w+}/(\\S+):\\n(?:    .*\\n)*?    post:")
+                .matcher(Files.readString(Path.of("openapi.yaml")))
+                .results()
+                .map(found -> found.group(1))
+                .toList();
 
-  assertThat(actions).contains("skip").isSubsetOf(Stream.of(Step.ACTIONS, ofConsumers, withoutNewEffect).flatMap(List::stream).toList());
- }
+        assertThat(actions)
+                .contains("skip")
+                .isSubsetOf(Stream.of(Step.ACTIONS, ofConsumers, withoutNewEffect)
+                        .flatMap(List::stream)
+                        .toList());
+    }
 
- private void judge(int seeds, int length, Function<String, Place> places) {
-  ExecutorService threads = Executors.newFixedThreadPool(4);
-  List<CompletableFuture<Optional<String>>> runs = LongStream.range(Seed.VALUE, Seed.VALUE + seeds).mapToObj(seed -> CompletableFuture.supplyAsync(() -> shortened(Step.draw(seed, length), steps -> failure(seed, steps, places)), threads)).toList();
-  threads.shutdown();
+    private void judge(int seeds, int length, Function<String, Place> places) {
+        ExecutorService threads = Executors.newFixedThreadPool(4);
+        List<CompletableFuture<Optional<String>>> runs = LongStream.range(Seed.VALUE, Seed.VALUE + seeds)
+                .mapToObj(seed -> CompletableFuture.supplyAsync(
+                        () -> shortened(Step.draw(seed, length), steps -> failure(seed, steps, places)), threads))
+                .toList();
+        threads.shutdown();
 
-  assertThat(runs.stream().flatMap(run -> run.join().stream())).isEmpty();
- }
+        assertThat(runs.stream().flatMap(run -> run.join().stream())).isEmpty();
+    }
 
- /** Leaves out ever shorter runs of steps, as long as the rest still fails. */
- private static Optional<String> shortened(List<Step> all, Function<List<Step>, Optional<String>> run) {
-  List<Step> steps = all;
-  Optional<String> failure = run.apply(steps);
-  int attempts = 0;
-  for (int size = steps.size() / 2; failure.isPresent() && size > 0; size /= 2) {
-   for (int end = steps.size(); end >= size && attempts++ < SHRINKS; end -= size) {
-    List<Step> fewer = new ArrayList<>(steps);
-    fewer.subList(end - size, end).clear();
-    Optional<String> again = run.apply(fewer);
-    if (again.isPresent()) { steps = fewer; failure = again; }
-   }
-  }
-  return failure;
- }
+    /** Leaves out ever shorter runs of steps, as long as the rest still fails. */
+    private static Optional<String> shortened(List<Step> all, Function<List<Step>, Optional<String>> run) {
+        List<Step> steps = all;
+        Optional<String> failure = run.apply(steps);
+        int attempts = 0;
+        for (int size = steps.size() / 2; failure.isPresent() && size > 0; size /= 2) {
+            for (int end = steps.size(); end >= size && attempts++ < SHRINKS; end -= size) {
+                List<Step> fewer = new ArrayList<>(steps);
+                fewer.subList(end - size, end).clear();
+                Optional<String> again = run.apply(fewer);
+                if (again.isPresent()) {
+                    steps = fewer;
+                    failure = again;
+                }
+            }
+        }
+        return failure;
+    }
 
- private Optional<String> failure(long seed, List<Step> steps, Function<String, Place> places) {
-  String name = "w" + WORLDS.incrementAndGet() + "x";
-  Place place = places.apply(name);
-  List<Step> taken = new ArrayList<>();
-  try (World world = new World(cluster, name, place, seed % 2 == 0)) {
-   world.start(seed % 3 == 0);
-   for (Step step : steps) { taken.add(step); world.take(step); }
-   new Verdict(world).require();
-   new Verdict(world).requireAfterRepair();
-   return Optional.empty();
-  } catch (Exception | AssertionError e) {
-   return Optional.of("%nseed %d, %s %s: %s%nafter %s".formatted(seed, place.type(), name, e, taken));
-  }
- }
+    private Optional<String> failure(long seed, List<Step> steps, Function<String, Place> places) {
+        String name = "w" + WORLDS.incrementAndGet() + "x";
+        Place place = places.apply(name);
+        List<Step> taken = new ArrayList<>();
+        try (World world = new World(cluster, name, place, seed % 2 == 0)) {
+            world.start(seed % 3 == 0);
+            for (Step step : steps) {
+                taken.add(step);
+                world.take(step);
+            }
+            new Verdict(world).require();
+            new Verdict(world).requireAfterRepair();
+            return Optional.empty();
+        } catch (Exception | AssertionError e) {
+            return Optional.of("%nseed %d, %s %s: %s%nafter %s".formatted(seed, place.type(), name, e, taken));
+        }
+    }
 }

@@ -1,14 +1,14 @@
 package dev.penstock.broker.features.verification.judge;
-import java.util.SplittableRandom;
-import java.util.stream.Stream;
+
 import java.util.List;
 import java.util.Random;
-
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /** One thing that can happen to a copy. Each works after any others, so a failing list can be shortened. */
 record Step(String what, String table, int number) {
- /** Statements at the source, in which @ is a table and # a number. Those that Postgres refuses have no effect. */
- static final List<String> WRITES = """
+    /** Statements at the source, in which @ is a table and # a number. Those that Postgres refuses have no effect. */
+    static final List<String> WRITES = """
             insert into @ (id, shown, v, big) select g, g % 2 = 0, 'new#', repeat(md5('#' || g), 100) from generate_series(#, # + 3) g on conflict do nothing
             update @ set v = 'changed#' where id % 3 = # % 3
             update @ set shown = not shown where id % 4 = # % 4
@@ -19,7 +19,7 @@ record Step(String what, String table, int number) {
             update comments set post = (select min(id) from posts where id > # / 2) where id % 2 = # % 2
             truncate @ cascade; insert into @ (id, shown) values (#, true)""".lines().toList();
 
- static final List<String> MIGRATIONS = """
+    static final List<String> MIGRATIONS = """
             alter table @ add c# int
             alter table @ add c# text default 'old'
             alter table @ add c# text default md5(random()::text)
@@ -44,18 +44,43 @@ record Step(String what, String table, int number) {
             alter publication pub drop table extra; alter publication pub add table extra where (id > # / 2)
             alter publication pub drop table extra""".lines().toList();
 
- /** What operators do, by the last part of its route, and what happens to them. {@link World} has each. */
- static final List<String> ACTIONS = List.of("seek", "skip", "redrive", "pause", "resume", "backfills", "verify", "filter", "transform", "target", "gap", "snapshot", "go-back", "transfer-leader", "second-writer");
+    /** What operators do, by the last part of its route, and what happens to them. {@link World} has each. */
+    static final List<String> ACTIONS = List.of(
+            "seek",
+            "skip",
+            "redrive",
+            "pause",
+            "resume",
+            "backfills",
+            "verify",
+            "filter",
+            "transform",
+            "target",
+            "gap",
+            "snapshot",
+            "go-back",
+            "transfer-leader",
+            "second-writer");
 
- static List<Step> draw(long seed, int count) {
-  Random random = new Random(new SplittableRandom(seed).nextLong());
-  List<List<String>> kinds = List.of(WRITES, WRITES, MIGRATIONS, MIGRATIONS, ACTIONS, ACTIONS, List.of("wait"));
-  return Stream.generate(() -> new Step(any(any(kinds, random), random), any(World.TABLES, random), 1 + random.nextInt(20))).limit(count).toList();
- }
+    static List<Step> draw(long seed, int count) {
+        Random random = new Random(new SplittableRandom(seed).nextLong());
+        List<List<String>> kinds = List.of(WRITES, WRITES, MIGRATIONS, MIGRATIONS, ACTIONS, ACTIONS, List.of("wait"));
+        return Stream.generate(() ->
+                        new Step(any(any(kinds, random), random), any(World.TABLES, random), 1 + random.nextInt(20)))
+                .limit(count)
+                .toList();
+    }
 
- private static <T> T any(List<T> all, Random random) { return all.get(random.nextInt(all.size())); }
+    private static <T> T any(List<T> all, Random random) {
+        return all.get(random.nextInt(all.size()));
+    }
 
- String sql() { return what.replace("@", table).replace("#", Integer.toString(number)); }
+    String sql() {
+        return what.replace("@", table).replace("#", Integer.toString(number));
+    }
 
- @Override public String toString() { return what.contains(" ") ? sql() : what + " " + table + " " + number; }
+    @Override
+    public String toString() {
+        return what.contains(" ") ? sql() : what + " " + table + " " + number;
+    }
 }

@@ -1,19 +1,20 @@
 package dev.penstock.broker.features.verification.judge;
+
 import static org.assertj.core.api.Assertions.assertThat;
-import java.time.Duration;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import dev.penstock.testkit.TestCluster;
-import java.sql.SQLException;
-import java.net.http.HttpResponse;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.testkit.TestCluster;
+import java.net.http.HttpResponse;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
 
 /** A source with a database of its own, a sink with the same name, and the steps that happen to them. */
 final class World implements AutoCloseable {
- static final List<String> TABLES = List.of("posts", "comments", "visits", "parts", "extra");
+    static final List<String> TABLES = List.of("posts", "comments", "visits", "parts", "extra");
 
- private static final String SCHEMA = """
+    private static final String SCHEMA = """
             create table posts (id int primary key, shown boolean, v text, note text, big text);
             alter table posts alter big set storage external;
             create table comments (like posts including all, post int references posts on update cascade on delete cascade);
@@ -33,140 +34,250 @@ final class World implements AutoCloseable {
             insert into extra select * from posts;
             create publication pub for table posts, comments, parts, other.comments""";
 
- final TestCluster cluster;
- final String name;
- final Place place;
- final boolean isMirror;
+    final TestCluster cluster;
+    final String name;
+    final Place place;
+    final boolean isMirror;
 
- /** The filter as the sink has it, and as SQL. */
- List<String> condition = List.of("", "true");
+    /** The filter as the sink has it, and as SQL. */
+    List<String> condition = List.of("", "true");
 
- boolean masks;
- int target;
+    boolean masks;
+    int target;
 
- /** Whether something has happened that a mirror cannot put right by itself. */
- boolean hasExcuse;
+    /** Whether something has happened that a mirror cannot put right by itself. */
+    boolean hasExcuse;
 
- /** Whether another sink has written the row -1 into the copy of the comments. */
- boolean hasForeignRow;
+    /** Whether another sink has written the row -1 into the copy of the comments. */
+    boolean hasForeignRow;
 
- private boolean hasSnapshot;
+    private boolean hasSnapshot;
 
- World(TestCluster cluster, String name, Place place, boolean isMirror) { this.cluster = cluster; this.name = name; this.place = place; this.isMirror = isMirror; }
+    World(TestCluster cluster, String name, Place place, boolean isMirror) {
+        this.cluster = cluster;
+        this.name = name;
+        this.place = place;
+        this.isMirror = isMirror;
+    }
 
- void start(boolean viaRoot) throws Exception {
-  cluster.postgres().execute("create database " + name, "create database " + name + "_copy");
-  source(SCHEMA + (place instanceof Place.Postgres ? ", visits" : "") + " with (publish_via_partition_root = " + viaRoot + ")");
-  call("POST", "/v1/sources", "{'name':'%1$s','url':'%2$s','slot':'%1$s','publication':'pub'}".formatted(name, cluster.postgres().url("postgres", name)));
-  awaitSource("streaming");
-  call("POST", "/v1/sinks", "{'name':'%1$s','stream':'%1$s','type':'%2$s',%3$s,%4$s,'%5$s':true}".formatted(name, place.type(), place.sink(target), filter(), isMirror ? "mirror" : "exclusive_backfill"));
- }
+    void start(boolean viaRoot) throws Exception {
+        cluster.postgres().execute("create database " + name, "create database " + name + "_copy");
+        source(SCHEMA + (place instanceof Place.Postgres ? ", visits" : "") + " with (publish_via_partition_root = "
+                + viaRoot + ")");
+        call(
+                "POST",
+                "/v1/sources",
+                "{'name':'%1$s','url':'%2$s','slot':'%1$s','publication':'pub'}"
+                        .formatted(name, cluster.postgres().url("postgres", name)));
+        awaitSource("streaming");
+        call(
+                "POST",
+                "/v1/documents",
+                "{'name':'%1$s','stream':'%1$s','root':'public.posts','with':['comments (id, v) where id <> 5']}"
+                        .formatted(name));
+        call(
+                "POST",
+                "/v1/sinks",
+                "{'name':'%1$s','stream':'%1$s','type':'%2$s',%3$s,%4$s,'%5$s':true}"
+                        .formatted(
+                                name,
+                                place.type(),
+                                place.sink(target),
+                                filter(),
+                                isMirror ? "mirror" : "exclusive_backfill"));
+    }
 
- private String filter() { return "'filter':{'tables':['public.*']%s}".formatted(condition.get(0).isEmpty() ? "" : ",'where':'" + condition.get(0) + "'"); }
+    private String filter() {
+        return "'filter':{'tables':['public.*','documents.%s']%s}"
+                .formatted(name, condition.get(0).isEmpty() ? "" : ",'where':'" + condition.get(0) + "'");
+    }
 
- void take(Step step) throws Exception {
-  int n = step.number();
-  switch (step.what()) {
-   case "wait" -> new Verdict(this).require();
-   case "seek" -> call("POST", "/v1/groups/" + name + "/seek", n % 3 == 0 ? "{'to':'latest'}" : n % 3 == 1 ? "{'to':'earliest'}" : "{'to':{'offset':'%d'}}".formatted(call("GET", "/v1/streams/" + name, "").path("end").asLong() * n / 21));
-   case "pause", "resume" -> sink(step.what(), "{}");
-   case "skip", "redrive" -> refuse(step);
-   case "backfills" -> call("POST", "/v1/sources/" + name + "/backfills", "{'table':'public.posts','group':'" + name + "'}");
-   case "verify" -> sink("verify", "{'repair':" + (n % 2 == 0) + "}");
-   case "filter" -> { condition = List.of(List.of("", "true"), List.of("record.shown == true", "coalesce(j ->> 'shown', j ->> 'visible') = 'true'"), List.of("record.id > 5", "id > 5")).get(n % 3); change(filter()); }
-   case "transform" -> { masks = !masks; change("'transform':{" + (masks ? "'mask':{'public.*':['v']}" : "") + "}"); }
-   case "target" -> { hasForeignRow = false; change(place.sink(++target)); }
-   case "gap" -> gap(step);
-   case "snapshot" -> { sink("pause", "{}"); place.snapshot(); hasSnapshot = true; sink("resume", "{}"); }
-   case "go-back" -> goBack(step);
-   case "transfer-leader" -> cluster.send(cluster.leader(), "POST", "/v1/cluster/transfer-leader", "{\"to\":\"n" + (1 + n % 3) + "\"}");
-   case "second-writer" -> secondWriter();
-   default -> attempt(step.sql());
-  }
- }
+    void take(Step step) throws Exception {
+        int n = step.number();
+        switch (step.what()) {
+            case "wait" -> new Verdict(this).require();
+            case "seek" ->
+                call(
+                        "POST",
+                        "/v1/groups/" + name + "/seek",
+                        n % 3 == 0
+                                ? "{'to':'latest'}"
+                                : n % 3 == 1
+                                        ? "{'to':'earliest'}"
+                                        : "{'to':{'offset':'%d'}}"
+                                                .formatted(call("GET", "/v1/streams/" + name, "")
+                                                                .path("end")
+                                                                .asLong()
+                                                        * n
+                                                        / 21));
+            case "pause", "resume" -> sink(step.what(), "{}");
+            case "skip", "redrive" -> refuse(step);
+            case "backfills" ->
+                call("POST", "/v1/sources/" + name + "/backfills", "{'table':'public.posts','group':'" + name + "'}");
+            case "verify" -> sink("verify", "{'repair':" + (n % 2 == 0) + "}");
+            case "filter" -> {
+                condition = List.of(
+                                List.of("", "true"),
+                                List.of("record.shown == true", "coalesce(j ->> 'shown', j ->> 'visible') = 'true'"),
+                                List.of("record.id > 5", "id > 5"))
+                        .get(n % 3);
+                change(filter());
+            }
+            case "transform" -> {
+                masks = !masks;
+                change("'transform':{" + (masks ? "'mask':{'public.*':['v']},'allow_unknown':true" : "") + "}");
+            }
+            case "target" -> {
+                hasForeignRow = false;
+                change(place.sink(++target));
+            }
+            case "gap" -> gap(step);
+            case "snapshot" -> {
+                sink("pause", "{}");
+                place.snapshot();
+                hasSnapshot = true;
+                sink("resume", "{}");
+            }
+            case "go-back" -> goBack(step);
+            case "transfer-leader" ->
+                cluster.send(
+                        cluster.leader(), "POST", "/v1/cluster/transfer-leader", "{\"to\":\"n" + (1 + n % 3) + "\"}");
+            case "second-writer" -> secondWriter();
+            default -> attempt(step.sql());
+        }
+    }
 
- private void goBack(Step step) throws Exception {
-  if (!hasSnapshot) {
-   take(new Step("snapshot", "", 0));
-   attempt(new Step(Step.WRITES.get(1), step.table(), step.number()).sql());
-   new Verdict(this).require();
-  }
-  place.goBack();
-  hasSnapshot = false;
-  hasForeignRow = false;
- }
+    private void goBack(Step step) throws Exception {
+        if (!hasSnapshot) {
+            take(new Step("snapshot", "", 0));
+            attempt(new Step(Step.WRITES.get(1), step.table(), step.number()).sql());
+            new Verdict(this).require();
+        }
+        place.goBack();
+        hasSnapshot = false;
+        hasForeignRow = false;
+    }
 
- private void attempt(String sql) throws SQLException {
-  try {
-   source(sql);
-   hasExcuse |= sql.endsWith("drop table extra");
-   hasForeignRow &= !sql.contains("comments alter id");
-  } catch (SQLException refused) { assertThat(refused.getSQLState()).as(refused.getMessage()).matches("(23|42|0A|40P).*"); }
- }
+    private void attempt(String sql) throws SQLException {
+        try {
+            source(sql);
+            hasExcuse |= sql.endsWith("drop table extra");
+            hasForeignRow &= !sql.contains("comments alter id");
+        } catch (SQLException refused) {
+            assertThat(refused.getSQLState()).as(refused.getMessage()).matches("(23|42|0A|40P).*");
+        }
+    }
 
- /** The destination refuses a row for a while, whose event is skipped or becomes a dead letter. */
- private void refuse(Step step) throws Exception {
-  if (!(place instanceof Place.Postgres copy)) { return; }
-  String row = "insert into posts values ((select coalesce(max(id), 0) + 10 from posts), true)";
-  source(row);
-  new Verdict(this).require();
-  String table = "alter table t" + target + ".posts ";
-  cluster.postgres().executeIn(copy.database(), table + "add constraint closed check (false) not valid");
-  boolean skips = step.what().equals("skip");
-  change("'max_deliveries':" + (skips ? 0 : 1));
-  source(row);
-  await().atMost(Verdict.TIMEOUT).until(() -> skips ? cluster.send(cluster.leader(), "POST", "/v1/sinks/" + name + "/skip", "{}").statusCode() != 200 && call("GET", "/v1/sinks/" + name + "/verification", "").toString().contains("was skipped") && call("GET", "/v1/sinks/" + name, "").path("backlog").asInt() == 0 : call("GET", "/v1/sinks/" + name, "").path("dead_letters").asInt() > 0);
-  hasExcuse = true;
-  cluster.postgres().executeIn(copy.database(), table + "drop constraint closed");
-  change("'max_deliveries':0");
-  call("POST", "/v1/groups/" + name + "/redrive", "{}");
- }
+    /** The destination refuses a row for a while, whose event is skipped or becomes a dead letter. */
+    private void refuse(Step step) throws Exception {
+        if (!(place instanceof Place.Postgres copy)) {
+            return;
+        }
+        String row = "insert into posts values ((select coalesce(max(id), 0) + 10 from posts), true)";
+        source(row);
+        new Verdict(this).require();
+        String table = "alter table t" + target + ".posts ";
+        cluster.postgres().executeIn(copy.database(), table + "add constraint closed check (false) not valid");
+        boolean skips = step.what().equals("skip");
+        change("'max_deliveries':" + (skips ? 0 : 1));
+        source(row);
+        await().atMost(Verdict.TIMEOUT)
+                .until(() -> skips
+                        ? cluster.send(cluster.leader(), "POST", "/v1/sinks/" + name + "/skip", "{}")
+                                                .statusCode()
+                                        != 200
+                                && call("GET", "/v1/sinks/" + name + "/verification", "")
+                                        .toString()
+                                        .contains("was skipped")
+                                && call("GET", "/v1/sinks/" + name, "")
+                                                .path("backlog")
+                                                .asInt()
+                                        == 0
+                        : call("GET", "/v1/sinks/" + name, "")
+                                        .path("dead_letters")
+                                        .asInt()
+                                > 0);
+        hasExcuse = true;
+        cluster.postgres().executeIn(copy.database(), table + "drop constraint closed");
+        change("'max_deliveries':0");
+        call("POST", "/v1/groups/" + name + "/redrive", "{}");
+    }
 
- private void gap(Step step) throws Exception {
-  call("POST", "/v1/sources/" + name + "/pause", "{}");
-  dropSlot();
-  attempt("delete from %1$s where id %% 4 = 0; update %1$s set v = 'unseen'".formatted(step.table()));
-  call("POST", "/v1/sources/" + name + "/resume", "{}");
-  awaitSource("stopped");
-  call("POST", "/v1/sources/" + name + "/accept-gap", "{}");
-  awaitSource("streaming");
- }
+    private void gap(Step step) throws Exception {
+        call("POST", "/v1/sources/" + name + "/pause", "{}");
+        dropSlot();
+        attempt("delete from %1$s where id %% 4 = 0; update %1$s set v = 'unseen'".formatted(step.table()));
+        call("POST", "/v1/sources/" + name + "/resume", "{}");
+        awaitSource("stopped");
+        call("POST", "/v1/sources/" + name + "/accept-gap", "{}");
+        awaitSource("streaming");
+    }
 
- private void dropSlot() {
-  await().atMost(Verdict.TIMEOUT).ignoreExceptionsInstanceOf(SQLException.class).untilAsserted(() -> source("select pg_drop_replication_slot(slot_name) from pg_replication_slots where database = current_database()"));
- }
+    private void dropSlot() {
+        await().atMost(Verdict.TIMEOUT)
+                .ignoreExceptionsInstanceOf(SQLException.class)
+                .untilAsserted(
+                        () -> source(
+                                "select pg_drop_replication_slot(slot_name) from pg_replication_slots where database = current_database()"));
+    }
 
- private void secondWriter() throws Exception {
-  if (place instanceof Place.Postgres) {
-   new Verdict(this).require();
-   String other = name + "_other" + target;
-   call("POST", "/v1/sinks", "{'name':'%s','stream':'%s','type':'postgres',%s,'filter':{'tables':['other.comments']}}".formatted(other, name, place.sink(target)));
-   call("POST", "/v1/sinks/" + other + "/resume", "{}");
-   source("insert into other.comments (id) values (-1) on conflict (id) do update set v = null");
-   cluster.client().waitFor(other, Verdict.TIMEOUT);
-   hasForeignRow = true;
-   hasExcuse = true;
-  }
- }
+    private void secondWriter() throws Exception {
+        if (place instanceof Place.Postgres) {
+            new Verdict(this).require();
+            String other = name + "_other" + target;
+            call(
+                    "POST",
+                    "/v1/sinks",
+                    "{'name':'%s','stream':'%s','type':'postgres',%s,'filter':{'tables':['other.comments']}}"
+                            .formatted(other, name, place.sink(target)));
+            call("POST", "/v1/sinks/" + other + "/resume", "{}");
+            source("insert into other.comments (id) values (-1) on conflict (id) do update set v = null");
+            cluster.client().waitFor(other, Verdict.TIMEOUT);
+            hasForeignRow = true;
+            hasExcuse = true;
+        }
+    }
 
- private void awaitSource(String state) { await().atMost(Verdict.TIMEOUT).untilAsserted(() -> assertThat(call("GET", "/v1/sources/" + name, "").path("state").asText()).isEqualTo(state)); }
+    private void awaitSource(String state) {
+        await().atMost(Verdict.TIMEOUT)
+                .untilAsserted(() -> assertThat(call("GET", "/v1/sources/" + name, "")
+                                .path("state")
+                                .asText())
+                        .isEqualTo(state));
+    }
 
- private void source(String sql) throws SQLException { cluster.postgres().executeIn(name, sql); }
+    private void source(String sql) throws SQLException {
+        cluster.postgres().executeIn(name, sql);
+    }
 
- private void change(String members) throws Exception { call("PATCH", "/v1/sinks/" + name, "{" + members + "}"); }
+    private void change(String members) throws Exception {
+        call("PATCH", "/v1/sinks/" + name, "{" + members + "}");
+    }
 
- void sink(String action, String body) throws Exception { call("POST", "/v1/sinks/" + name + "/" + action, body); }
+    void sink(String action, String body) throws Exception {
+        call("POST", "/v1/sinks/" + name + "/" + action, body);
+    }
 
- /** A body has single quotes for double ones, and backticks for single ones. Any world may move the leader, so a 503 is repeated. */
- JsonNode call(String method, String path, String body) throws Exception {
-  HttpResponse<String> response = await().atMost(Verdict.TIMEOUT).pollDelay(Duration.ZERO).until(() -> cluster.send(0, method, path, body.replace('\'', '"').replace('`', '\'')), got -> got.statusCode() != 503);
-  assertThat(response.statusCode()).as("%s %s: %s", path, body, response.body()).isLessThan(300);
-  return Place.JSON.readTree(response.body());
- }
+    /** A body has single quotes for double ones, and backticks for single ones. Any world may move the leader, so a 503 is repeated. */
+    JsonNode call(String method, String path, String body) throws Exception {
+        HttpResponse<String> response = await().atMost(Verdict.TIMEOUT)
+                .pollDelay(Duration.ZERO)
+                .until(
+                        () -> cluster.send(
+                                0, method, path, body.replace('\'', '"').replace('`', '\'')),
+                        got -> got.statusCode() != 503);
+        assertThat(response.statusCode())
+                .as("%s %s: %s", path, body, response.body())
+                .isLessThan(300);
+        return Place.JSON.readTree(response.body());
+    }
 
- @Override public void close() throws SQLException {
-  cluster.deleteSource(name);
-  dropSlot();
-  for (String suffix : List.of("", "_copy", "_copy_old")) { cluster.postgres().execute("drop database if exists " + name + suffix + " with (force)"); }
- }
+    @Override
+    public void close() throws SQLException {
+        cluster.deleteSource(name);
+        dropSlot();
+        for (String suffix : List.of("", "_copy", "_copy_old")) {
+            cluster.postgres().execute("drop database if exists " + name + suffix + " with (force)");
+        }
+    }
 }

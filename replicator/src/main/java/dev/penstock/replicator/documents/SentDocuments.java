@@ -1,0 +1,159 @@
+package dev.penstock.replicator.documents;
+
+import dev.penstock.replicator.log.DocumentLog;
+import dev.penstock.storage.codec.ByteReader;
+import dev.penstock.storage.codec.ByteWriter;
+import dev.penstock.storage.codec.Compressed;
+import dev.penstock.storage.json.JsonDocument;
+import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.model.KeyHash;
+import dev.penstock.storage.model.LinkPage;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The last state of each document that readers have got. Keys that differ only in their last digit share a page, which is compressed, and stored
+ * in the same command as the events that change it. One thread.
+ */
+final class SentDocuments {
+    /** Of a larger document only the small members are kept. */
+    private static final int MAX_KEPT_BYTES = 64 << 10;
+
+    private static final int SMALL_MEMBER_BYTES = 1 << 10;
+    private static final int MAX_STEP_BYTES = 1 << 20;
+    private static final int MAX_STEP_PAGES = 1_500;
+    private static final int MAX_UNCONFIRMED_BYTES = 4 << 20;
+    private static final KeyHash HASH = new KeyHash("", "");
+
+    /** No text of Postgres has it. */
+    private static final String SEPARATOR = "\0";
+
+    /** @param digest of the whole document */
+    record State(long digest, byte[] record) {
+        /** The two checksums have different polynomials, and processors compute them far faster than any hash. */
+        static State of(byte[] document) {
+            CRC32 low = new CRC32();
+            CRC32C high = new CRC32C();
+            low.update(document);
+            high.update(document);
+            return new State(
+                    high.getValue() << Integer.SIZE | low.getValue(),
+                    document.length <= MAX_KEPT_BYTES ? document : smallMembers(document));
+        }
+
+        private static byte[] smallMembers(byte[] document) {
+            Map<String, JsonSlice> members = JsonSlice.of(document).members();
+            int most = Math.min(SMALL_MEMBER_BYTES, MAX_KEPT_BYTES / members.size());
+            members.values().removeIf(value -> value.length() > most);
+            return JsonDocument.object(members).bytes();
+        }
+    }
+
+    private final DocumentLog log;
+    private final long set;
+    private final Map<Long, Map<String, State>> open = new HashMap<>();
+    private final Set<Long> changed = new HashSet<>();
+    private final Map<Long, byte[]> unconfirmed = new HashMap<>();
+    private long openBytes;
+    private long unconfirmedBytes;
+
+    /** @param set 0 to keep nothing */
+    SentDocuments(DocumentLog log, long set) {
+        this.log = log;
+        this.set = set;
+    }
+
+    long set() {
+        return set;
+    }
+
+    /** Returns the state before, or null if none is known. A state of null removes the document. */
+    @Nullable
+    State replace(List<String> key, @Nullable State state) {
+        if (set == 0) {
+            return null;
+        }
+        String text = String.join(SEPARATOR, key);
+        long number = pageOf(text);
+        Map<String, State> page = open.computeIfAbsent(number, this::read);
+        State was = state == null ? page.remove(text) : page.put(text, state);
+        if (state == null ? was != null : was == null || was.digest != state.digest) {
+            changed.add(number);
+        }
+        return was;
+    }
+
+    List<Long> pagesFrom(long number, int limit) {
+        return Stream.concat(
+                        log.pages(set, number, limit).stream(),
+                        unconfirmed.keySet().stream().filter(page -> page >= number))
+                .distinct()
+                .sorted()
+                .limit(limit)
+                .toList();
+    }
+
+    List<List<String>> keysOf(long page) {
+        return read(page).keySet().stream()
+                .map(text -> List.of(text.split(SEPARATOR, -1)))
+                .toList();
+    }
+
+    boolean isFull() {
+        return openBytes >= MAX_STEP_BYTES || open.size() >= MAX_STEP_PAGES;
+    }
+
+    List<LinkPage> take() {
+        List<LinkPage> pages = new ArrayList<>();
+        ByteWriter out = new ByteWriter(16 << 10);
+        for (long number : changed) {
+            open.getOrDefault(number, Map.of())
+                    .forEach((key, state) -> out.text(key).i64(state.digest).sized(state.record));
+            byte[] bytes = Compressed.pack(out.take());
+            pages.add(new LinkPage(~number, bytes));
+            unconfirmed.put(number, bytes);
+            unconfirmedBytes += bytes.length + 64;
+        }
+        open.clear();
+        changed.clear();
+        openBytes = 0;
+        return pages;
+    }
+
+    boolean holdsMany() {
+        return unconfirmedBytes > MAX_UNCONFIRMED_BYTES;
+    }
+
+    void confirmed() {
+        unconfirmed.clear();
+        unconfirmedBytes = 0;
+    }
+
+    private Map<String, State> read(long number) {
+        byte[] stored = unconfirmed.get(number);
+        ByteReader in = new ByteReader(
+                "page of sent documents", Compressed.unpack(stored == null ? log.links(set, number) : stored));
+        openBytes += in.remaining();
+        Map<String, State> page = new LinkedHashMap<>();
+        while (in.remaining() > 0) {
+            page.put(in.text(), new State(in.i64(), in.sized()));
+        }
+        return page;
+    }
+
+    private static long pageOf(String key) {
+        byte[] text = key.getBytes(StandardCharsets.UTF_8);
+        boolean endsInDigit = text.length > 0 && text[text.length - 1] >= '0' && text[text.length - 1] <= '9';
+        return HASH.of(text, 0, text.length - (endsInDigit ? 1 : 0)) >>> 2;
+    }
+}
