@@ -7613,6 +7613,62 @@ components:
       - epoch
       - commit_lsn
       - commit_ordinal
+    CopiedTable:
+      type: object
+      properties:
+        table:
+          type: string
+        state:
+          type: string
+          enum:
+          - stale
+          - filling
+          - partial
+          - current
+        reasons:
+          type: array
+          items:
+            type: string
+          description: Why it is not current.
+        obstacle:
+          type: string
+          description: Why the last reconciliation has not made it current.
+        equal_at:
+          type:
+          - string
+          - "null"
+          format: date-time
+          description: When it was last found equal to its source.
+        withheld:
+          type: array
+          items:
+            type: string
+          description: The members that the key may not see. Missing if there are none.
+      required:
+      - table
+      - state
+      - equal_at
+    CopySummary:
+      type: object
+      properties:
+        current:
+          type: integer
+          format: int64
+        filling:
+          type: integer
+          format: int64
+        stale:
+          type: integer
+          format: int64
+        partial:
+          type: integer
+          format: int64
+          description: "These may lack the existing rows, or have differences that were accepted."
+      required:
+      - current
+      - filling
+      - stale
+      - partial
     Coverage:
       type: object
       properties:
@@ -8409,7 +8465,7 @@ components:
           items:
             type: string
           maxItems: 32
-          description: "The joined tables, each as `TABLE[.TABLE...] [on COLUMN [= COLUMN], ...] [as NAME] [(COLUMN, ...)]`."
+          description: "The joined tables, each as `TABLE[.TABLE...] [on COLUMN [= COLUMN], ...] [as NAME] [(COLUMN, ...)] [where CONDITION]`."
         rate:
           type: integer
           format: int32
@@ -9483,7 +9539,7 @@ components:
           items:
             type: string
           maxItems: 32
-          description: "The joined tables, each as `TABLE[.TABLE...] [on COLUMN [= COLUMN], ...] [as NAME] [(COLUMN, ...)]`."
+          description: "The joined tables, each as `TABLE[.TABLE...] [on COLUMN [= COLUMN], ...] [as NAME] [(COLUMN, ...)] [where CONDITION]`."
         rate:
           type: integer
           format: int32
@@ -9550,6 +9606,9 @@ components:
         id:
           type: string
           description: An expression for the id of the document. Without it the row's key is the id.
+        mirror:
+          type: boolean
+          description: "Whether the destination is kept equal to the source: it gets the existing rows, follows truncates, drops and migrations, and loses any other row. Default: false."
         truncate:
           type: boolean
           description: "Whether a truncate deletes all documents of its table's index, also those of other tables. Default: false."
@@ -9910,6 +9969,9 @@ components:
         id:
           type: string
           description: An expression for the id of the document. Without it the row's key is the id.
+        mirror:
+          type: boolean
+          description: "Whether the destination is kept equal to the source: it gets the existing rows, follows truncates, drops and migrations, and loses any other row. Default: false."
         truncate:
           type: boolean
           description: "Whether a truncate deletes all documents of its table's index, also those of other tables. Default: false."
@@ -10156,6 +10218,9 @@ components:
         id:
           type: string
           description: An expression for the id of the document. Without it the row's key is the id.
+        mirror:
+          type: boolean
+          description: "Whether the destination is kept equal to the source: it gets the existing rows, follows truncates, drops and migrations, and loses any other row. Default: false."
         truncate:
           type: boolean
           description: "Whether a truncate deletes all documents of its table's index, also those of other tables. Default: false."
@@ -10280,6 +10345,9 @@ components:
         target_table:
           type: string
           description: "An expression for the name of an event's table, such as `'shop_' + metadata.table`. Without it, a copy has the name of its source, and the audit table is `penstock_audit`."
+        mirror:
+          type: boolean
+          description: "Whether the destination is kept equal to the source: it gets the existing rows, follows truncates, drops and migrations, and loses any other row. Default: false."
         create_tables:
           type: boolean
           description: "Whether the sink creates missing schemas, tables and columns, and makes the tables that it has created follow migrations. Otherwise it stops if one is missing. Default: false."
@@ -10548,6 +10616,17 @@ components:
         fsync:
           type: boolean
           description: "Whether a change counts as written only when it is on the server's disk. It needs Redis 7.2 with appendonly. Default: false."
+        mirror:
+          type: boolean
+          description: "Whether the destination is kept equal to the source: it gets the existing rows, follows truncates, drops and migrations, and loses any other row. Default: false."
+        verify_every:
+          $ref: "#/components/schemas/DurationInput"
+          description: "The time from the end of one comparison with the source to the start of the next, from 1s to 365d."
+        verify_rate:
+          type: integer
+          minimum: 0
+          maximum: 10000000
+          description: "The most rows that a comparison reads from the source in a second, or 0 for no limit. Default: 50000."
         allow_loss:
           type: boolean
           description: "Whether the sink accepts a destination that may drop what it has confirmed. Default: false."
@@ -10883,6 +10962,9 @@ components:
         id:
           type: string
           description: An expression for the id of the document. Without it the row's key is the id.
+        mirror:
+          type: boolean
+          description: "Whether the destination is kept equal to the source: it gets the existing rows, follows truncates, drops and migrations, and loses any other row. Default: false."
         truncate:
           type: boolean
           description: "Whether a truncate deletes all documents of its table's index, also those of other tables. Default: false."
@@ -11450,7 +11532,7 @@ components:
           items:
             type: string
           maxItems: 32
-          description: "The joined tables, each as `TABLE[.TABLE...] [on COLUMN [= COLUMN], ...] [as NAME] [(COLUMN, ...)]`."
+          description: "The joined tables, each as `TABLE[.TABLE...] [on COLUMN [= COLUMN], ...] [as NAME] [(COLUMN, ...)] [where CONDITION]`."
         key:
           type: array
           items:
@@ -11635,6 +11717,26 @@ components:
           description: "One result for each receipt in `acks`, in the same order."
       required:
       - messages
+    Reconciling:
+      type: object
+      properties:
+        rows:
+          type: integer
+          format: int64
+        estimated_rows:
+          type: integer
+          format: int64
+        activity:
+          type: string
+          description: What it is doing.
+        withheld:
+          type: array
+          items:
+            type: string
+          description: The members that the key may not see. Missing if there are none.
+      required:
+      - rows
+      - estimated_rows
     RecoverRequest:
       type: object
       properties:
@@ -12051,6 +12153,8 @@ components:
           - table_renamed
           - table_replaced
           - table_dropped
+          - table_published
+          - table_unpublished
           - table_rewritten
           - partition_attached
           - partition_removed
@@ -12390,6 +12494,9 @@ components:
           - $ref: "#/components/schemas/SinkGap"
           - type: "null"
           description: "The last gap in the source that has reached the sink, until it is accepted."
+        copy:
+          $ref: "#/components/schemas/CopySummary"
+          description: "For a sink that keeps a copy, how many of its tables have each state."
         transform:
           $ref: "#/components/schemas/Transform"
         state:
@@ -12692,11 +12799,20 @@ components:
           - $ref: "#/components/schemas/VerificationRun"
           - type: "null"
           description: The verification that has ended last.
+        tables:
+          type: array
+          items:
+            $ref: "#/components/schemas/CopiedTable"
+          description: The state of each table of the copy.
+        reconciling:
+          $ref: "#/components/schemas/Reconciling"
+          description: How far the sink is with the tables that are stale or filling.
       required:
       - obstacle
       - equal_at
       - running
       - last
+      - tables
     Sinks:
       type: object
       properties:
@@ -14128,6 +14244,11 @@ components:
           items:
             type: string
           description: "The fields that are not compared, because the body makes them of the event and not of the row."
+        not_compared:
+          type: array
+          items:
+            type: string
+          description: "The columns and tables of the source that the copy lacks, and that do not count as differences."
         withheld:
           type: array
           items:

@@ -40,10 +40,14 @@ public record CopyRecords(GroupService groups, Clock wallClock, Runnable changed
     }
 
     public List<CopyStatus> all() {
- try (MachineView view = groups.appliedState().openView()) { return view.sinks().stream().flatMap(sink -> status(view, sink, wallClock.millis()).stream()).toList(); } 
-}
+        try (MachineView view = groups.appliedState().openView()) {
+            return view.sinks().stream()
+                    .flatMap(sink -> status(view, sink, wallClock.millis()).stream())
+                    .toList();
+        }
+    }
 
-/** Returns the cause of the alert {@code sink_stale}. */
+    /** Returns the cause of the alert {@code sink_stale}. */
     public static Optional<String> trouble(MachineView view, GroupState sink, long wallMillis) {
         List<String> all =
                 status(view, sink, wallMillis).map(CopyStatus::troubles).orElse(List.of());

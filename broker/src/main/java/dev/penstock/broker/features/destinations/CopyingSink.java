@@ -130,8 +130,7 @@ final class CopyingSink implements Sink {
         }
         // The truncate of a target would take the rows of other tables with it.
         if (event.action() == Action.TRUNCATE
-                && (plan.isPart(table)
-                        || (plan.traits().isMirror() && mayShareTarget(plan, table)))) {
+                && (plan.isPart(table) || (plan.traits().isMirror() && mayShareTarget(plan, table)))) {
             stale.add(new SourceTables.Stale(
                     table.tableId(),
                     table.name().text() + " was truncated",
@@ -142,10 +141,12 @@ final class CopyingSink implements Sink {
     }
 
     private boolean mayShareTarget(CopyPlan plan, TableVersion table) {
- try (MachineView view = service.groups().appliedState().openView()) { return SharedRows.mayShareTarget(view, plan, table); }
-}
+        try (MachineView view = service.groups().appliedState().openView()) {
+            return SharedRows.mayShareTarget(view, plan, table);
+        }
+    }
 
-/** A copy writes nothing for a message, but moves its position. */
+    /** A copy writes nothing for a message, but moves its position. */
     private static SinkEvent passedOver(SinkEvent event) {
         return new SinkEvent(
                 event.offset(),

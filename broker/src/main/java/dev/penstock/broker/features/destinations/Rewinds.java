@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /** Notices a destination that has lost writes which it had confirmed, and has them made again. Thread-safe; its calls block. */
 public record Rewinds(SinkService service) {
     private static final Logger LOG = LoggerFactory.getLogger(Rewinds.class);
-    private static final String REASON = "the destination has lost writes that it had confirmed";
+    static final String REASON = "the destination has lost writes that it had confirmed";
 
     /** Asks the destination of a sink that may have nothing to write. Throws {@link Copy.Failed}. */
     public void check(StoredSink sink) {

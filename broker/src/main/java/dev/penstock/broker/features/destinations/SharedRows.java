@@ -1,10 +1,10 @@
 package dev.penstock.broker.features.destinations;
-import dev.penstock.broker.features.destinations.copies.CopyStatus;
-import dev.penstock.broker.features.destinations.copies.CopyPlan;
 
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.settings.SinkFields;
 import dev.penstock.broker.expressions.EventShape;
+import dev.penstock.broker.features.destinations.copies.CopyPlan;
+import dev.penstock.broker.features.destinations.copies.CopyStatus;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.GroupState;
@@ -42,13 +42,23 @@ final class SharedRows {
     }
 
     /** Returns false if no other table, of this sink or of another one at its destination, can have the same target. */
-static boolean mayShareTarget(MachineView view, CopyPlan plan, TableVersion table) {
- List<?> place = placeOf(plan.sink());
- return view.sinks().stream().filter(other -> !place.isEmpty() && placeOf(other).stream().limit(1).anyMatch(place.get(0)::equals)).flatMap(other -> CopyRecords.status(view, other, 0).stream()).map(CopyStatus::plan)
-  .anyMatch(other -> other.target().isPresent() || other.tables().stream().anyMatch(one -> other.nameOf(one).table().equals(table.name().table()) && (other.sink().id() != plan.sink().id() || one.tableId() != table.tableId())));
-}
+    static boolean mayShareTarget(MachineView view, CopyPlan plan, TableVersion table) {
+        List<?> place = placeOf(plan.sink());
+        return view.sinks().stream()
+                .filter(other ->
+                        !place.isEmpty() && placeOf(other).stream().limit(1).anyMatch(place.get(0)::equals))
+                .flatMap(other -> CopyRecords.status(view, other, 0).stream())
+                .map(CopyStatus::plan)
+                .anyMatch(other -> other.target().isPresent()
+                        || other.tables().stream()
+                                .anyMatch(one -> other.nameOf(one)
+                                                .table()
+                                                .equals(table.name().table())
+                                        && (other.sink().id() != plan.sink().id()
+                                                || one.tableId() != table.tableId())));
+    }
 
-private static List<?> placeOf(GroupState sink) {
+    private static List<?> placeOf(GroupState sink) {
         SinkFields fields = SinkFields.of(sink.config());
         return SinkTypes.ALL.stream()
                 .filter(type -> type.name().equals(fields.type()))

@@ -60,6 +60,11 @@ public record SinkPositions(SinkService service, AppliedState state) {
                 : TaggedFields.NONE;
     }
 
+    /** Returns whether a sink that is disabled for this reason could write, but must not before an operator has decided. */
+    static boolean needsDecision(String reason) {
+        return reason.startsWith("the cluster was restored") || reason.startsWith(Rewinds.REASON);
+    }
+
     /** A version without histories has used offsets again when it restored a cluster. */
     private Optional<Outcome> refusal(GroupState sink) {
         SinkFields fields = SinkFields.of(sink.config());

@@ -81,8 +81,8 @@ public final class SinkRules {
                         "Sink " + name + " is disabled: " + Words.ending(sink.disabled()),
                         "Correct the destination, or the credentials and other settings with `penstock sinks update "
                                 + name + "`, until `penstock sinks test " + name
-                                + "` succeeds. Then run `penstock sinks"
-                                + " resume " + name + "`.")
+                                + "` succeeds. The sink then goes on by itself, unless the reason asks for a decision, or at once after `penstock sinks resume "
+                                + name + "`.")
                 .since(sink.sinceWallMillis());
     }
 

@@ -53,6 +53,7 @@ public final class StoredSinks implements SinkCatalog {
     private final Map<String, Opened> opened = new ConcurrentHashMap<>();
     private final Map<String, SinkActivity> activities = new ConcurrentHashMap<>();
     private final SinkPreparations preparations;
+    private final Revivals revivals;
     private volatile Set<String> webhookNames = Set.of();
 
     /** Webhooks have metrics with names of their own, and so they have their own observer. */
@@ -61,6 +62,7 @@ public final class StoredSinks implements SinkCatalog {
         this.service = service;
         this.positions = new SinkPositions(service);
         this.preparations = new SinkPreparations(service);
+        this.revivals = new Revivals(service);
         this.sinkObserver = sinkObserver;
         this.webhookObserver = webhookObserver;
         this.wallClock = ports.wallClock();
@@ -73,6 +75,7 @@ public final class StoredSinks implements SinkCatalog {
         Set<String> names = names(sinks, sink -> true);
         opened.keySet().retainAll(names);
         preparations.retain(names);
+        revivals.look(sinks, wallClock.millis());
         activities.entrySet().removeIf(one -> !names.contains(one.getKey()) && !one.getValue().hangs);
         names(sinks, sink -> sink.group().paused())
                 .forEach(name -> activity(name).forgetFailure());

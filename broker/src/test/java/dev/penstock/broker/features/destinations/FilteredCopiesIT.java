@@ -2,7 +2,6 @@ package dev.penstock.broker.features.destinations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.client.Message;
@@ -18,7 +17,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -93,7 +91,7 @@ class FilteredCopiesIT {
         send("PATCH", "/v1/sinks/" + schema, "{" + filter(schema, "record.n < 50") + "}");
         cluster.postgres()
                 .execute(Stream.generate(() -> change(schema, random)).limit(20).toArray(String[]::new));
-        
+
         assertCopy(schema, schema, TABLES, "n < 50");
     }
 

@@ -27,6 +27,11 @@ record AwsErrors(AwsAccess access, String permissions) {
                             ? cause.getMessage()
                             : "the response is not valid; check the endpoint"));
         }
+        // A request that was delayed, or a clock that is being corrected, has the same code as a wrong key.
+        if (String.valueOf(refusal.getMessage()).matches("(?s).*Signature (expired|not yet current).*")) {
+            return Outcome.unavailable(
+                    access.target() + " finds the time of a signature wrong; check the node's clock");
+        }
         String code = AwsFailures.code(refusal);
         return of(code.isEmpty() ? "the status " + refusal.statusCode() : code);
     }

@@ -176,4 +176,9 @@ final class AwsPublisher implements Publisher {
         threads.shutdownNow();
         service.close();
     }
+
+    @Override
+    public boolean keepsOrder() {
+        return access.isFifo();
+    }
 }

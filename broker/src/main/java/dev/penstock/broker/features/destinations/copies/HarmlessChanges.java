@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.destinations.copies;
 
+import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.broker.engine.settings.Setting;
 import dev.penstock.sinks.Migration;
 import dev.penstock.sinks.SourceTables;
@@ -60,8 +61,15 @@ final class HarmlessChanges {
                 .map(TableChange::kind)
                 .distinct()
                 .toList();
-        if (kinds.contains(TableChange.Kind.PARTITION_REMOVED)) { return Optional.of(new SourceTables.Stale(id, "a partition of " + migration.after().name().text() + " was detached, dropped, truncated or rewritten", SourceTables.Surplus.KEPT)); }
-SourceTables.Surplus surplus = KEEP_PLACES.containsAll(kinds) ? SourceTables.Surplus.NONE : SourceTables.Surplus.POSSIBLE;
+        if (kinds.contains(TableChange.Kind.PARTITION_REMOVED)) {
+            return Optional.of(new SourceTables.Stale(
+                    id,
+                    "a partition of " + migration.after().name().text()
+                            + " was detached, dropped, truncated or rewritten",
+                    SourceTables.Surplus.KEPT));
+        }
+        SourceTables.Surplus surplus =
+                KEEP_PLACES.containsAll(kinds) ? SourceTables.Surplus.NONE : SourceTables.Surplus.POSSIBLE;
         return kinds.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new SourceTables.Stale(
@@ -83,7 +91,10 @@ SourceTables.Surplus surplus = KEEP_PLACES.containsAll(kinds) ? SourceTables.Sur
             case LABELS_CHANGED -> !migration.rewritesValues();
             case COLUMN_ADDED ->
                 switch (now.orElseThrow().oldRows().kind()) {
-                    case NULL -> true;
+                    case NULL ->
+                        alters
+                                || GroupSettings.transformOf(plan.sink().config())
+                                        .isNone();
                     case VALUE -> alters;
                     case UNKNOWN -> false;
                 };

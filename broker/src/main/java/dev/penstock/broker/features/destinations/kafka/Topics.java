@@ -17,6 +17,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -166,6 +167,10 @@ final class Topics {
             if (e.getCause() instanceof AuthorizationException) {
                 throw KnownFailure.needsRepair("Kafka does not let this user create the topic " + topic
                         + "; create it, or grant Create on it");
+            }
+            if (e.getCause() instanceof InvalidReplicationFactorException) {
+                throw KnownFailure.needsRepair("Kafka has too few brokers to create the topic " + topic
+                        + "; start the others, or lower replication_factor");
             }
             if (e.getCause() instanceof InvalidTopicException invalid) {
                 throw invalid;

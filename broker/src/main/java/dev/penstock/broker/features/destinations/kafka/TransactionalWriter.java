@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
@@ -14,6 +16,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes records in transactions, each of which also commits the sink's position. The position is an offset of the consumer group that is
@@ -46,8 +49,9 @@ final class TransactionalWriter implements RecordWriter {
     /** Reads the position, and makes each transaction commit it. It comes after {@link #fence}, so that nobody else can move it. */
     void keepPosition(GuardedClients clients, Admin admin) throws ExecutionException, InterruptedException {
         try {
-            for (OffsetAndMetadata stored : clients.await(
-                            admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
+            for (OffsetAndMetadata stored : clients.await(admin.listConsumerGroupOffsets(
+                                    group, new ListConsumerGroupOffsetsOptions().requireStable(true))
+                            .partitionsToOffsetAndMetadata())
                     .values()) {
                 if (stored != null) {
                     nextByLog.merge(stored.metadata(), stored.offset(), Math::max);
@@ -79,9 +83,14 @@ final class TransactionalWriter implements RecordWriter {
         if (keepsPosition && position.isPresent()) {
             addPosition(position.get(), records.get(0).topic());
         }
+        AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
         for (ProducerRecord<byte[], byte[]> record : records) {
-            // The commit fails unless Kafka has confirmed every record.
-            var unused = producer.send(record);
+            var unused = producer.send(record, (stored, refusal) -> failure.compareAndSet(null, refusal));
+        }
+        // The position must not be committed past a record that the client has given up.
+        producer.flush();
+        if (failure.get() != null) {
+            throw new KafkaException(failure.get());
         }
         producer.commitTransaction();
         position.ifPresent(reached -> nextByLog.put(reached.log(), reached.next()));

@@ -30,7 +30,8 @@ final class JetStreams {
     private final ServerErrors errors;
     private final NatsSettings settings;
     private final List<Known> streams = new ArrayList<>();
-    private final Map<String, StreamConfiguration> bySubject = new HashMap<>();
+    private final Map<String, Optional<StreamConfiguration>> bySubject = new HashMap<>();
+    private boolean isBlind;
     private long readNanos = System.nanoTime();
 
     JetStreams(JetStreamManagement api, ServerErrors errors, NatsSettings settings) {
@@ -51,6 +52,11 @@ final class JetStreams {
                     .refuseLoss("the stream " + stream.getName()
                             + " drops unread messages when it is full; give it 'discard: new'");
         }
+        if (!stream.getMaxAge().isZero()) {
+            settings.options()
+                    .refuseLoss("the stream " + stream.getName()
+                            + " drops unread messages after its max_age; remove this limit");
+        }
         if (stream.getMaxMsgsPerSubject() > 0 && !stream.isDiscardNewPerSubject()) {
             settings.options()
                     .refuseLoss("the stream " + stream.getName()
@@ -58,42 +64,49 @@ final class JetStreams {
         }
     }
 
-    /** Throws unless a stream keeps this subject. Returns nothing if the user may not ask, and has accepted losses. */
+    /**
+     * Throws if the stream of this subject would drop its messages. Returns nothing if no stream is to be seen, as behind a leaf node, in another
+     * account or behind a mapping. The server's confirmation then tells whether there is one.
+     */
     Optional<StreamConfiguration> of(String subject) {
         if (System.nanoTime() - readNanos > Publisher.INSPECTION_NANOS) {
             streams.clear();
             bySubject.clear();
             readNanos = System.nanoTime();
         }
-        StreamConfiguration remembered = bySubject.get(subject);
-        if (remembered != null || errors.deniedApi().isPresent()) {
-            return Optional.ofNullable(remembered);
-        }
+        Optional<StreamConfiguration> stream = isBlind ? Optional.empty() : bySubject.get(subject);
         try {
-            return Optional.of(find(subject));
+            stream = stream == null ? find(subject) : stream;
         } catch (IOException | JetStreamApiException | IllegalStateException e) {
             errors.requireReplies();
-            String denied = errors.deniedApi()
-                    .orElseThrow(() -> new SinkFailure(
-                            Outcome.unavailable("JetStream is not available (" + e.getMessage()
-                                    + "); check that it is enabled for the server and the account"),
-                            e));
-            settings.options()
-                    .refuseLoss(
-                            "the sink cannot see whether the stream keeps its messages; permit the user to publish to "
-                                    + denied);
-            return Optional.empty();
+            // Another attempt would wait for its timeout again.
+            isBlind = !(e instanceof JetStreamApiException);
+            stream = Optional.empty();
         }
+        if (bySubject.size() < MAX_REMEMBERED_SUBJECTS) {
+            bySubject.put(subject, stream);
+        }
+        return stream;
     }
 
-    private StreamConfiguration find(String subject) throws IOException, JetStreamApiException {
+    String unseen() {
+        return "the sink cannot see whether the stream keeps its messages until they are read; "
+                + errors.deniedApi()
+                        .map(api -> "permit the user to publish to " + api)
+                        .orElse("check its storage, limits and retention yourself");
+    }
+
+    private Optional<StreamConfiguration> find(String subject) throws IOException, JetStreamApiException {
         if (known(subject).isEmpty()) {
             for (StreamInfo info : api.getStreams(subject)) {
                 streams.add(new Known(info.getConfiguration(), kept(info.getConfiguration())));
             }
         }
         String shown = settings.routing().shown(subject);
-        Known stream = known(subject).orElseThrow(() -> new SinkFailure(missing(shown)));
+        Known stream = known(subject).orElse(null);
+        if (stream == null) {
+            return Optional.empty();
+        }
         String name = stream.config.getName();
         if (stream.config.getNoAck() || stream.config.getSealed()) {
             throw new SinkFailure(Outcome.needsRepair("the stream " + name
@@ -104,10 +117,7 @@ final class JetStreams {
                     .refuseLoss("the stream " + name + " has interest retention and no consumer for the subject "
                             + shown + ", so it would confirm messages and drop them; add a consumer");
         }
-        if (bySubject.size() < MAX_REMEMBERED_SUBJECTS) {
-            bySubject.put(subject, stream.config);
-        }
-        return stream.config;
+        return Optional.of(stream.config);
     }
 
     static Outcome missing(String shownSubject) {

@@ -48,6 +48,7 @@ final class NatsPublisher implements Publisher {
     private final Connection connection;
     private final JetStream jetStream;
     private final JetStreams streams;
+    private List<String> warnings = List.of();
 
     private NatsPublisher(NatsSettings settings, Servers.Server server) throws IOException, InterruptedException {
         this.settings = settings;
@@ -68,7 +69,7 @@ final class NatsPublisher implements Publisher {
     @Override
     public void check(List<String> subjects) throws InterruptedException {
         for (String subject : subjects) {
-            streamOf(subject).ifPresent(streams::checkDurability);
+            streamOf(subject).ifPresentOrElse(streams::checkDurability, () -> warnings = List.of(streams.unseen()));
             Headers headers =
                     new Headers().put("Nats-Expected-Stream", "penstock.test").put(QueueMessages.ACTION, "test");
             Outcome outcome = outcomeOf(
@@ -96,6 +97,11 @@ final class NatsPublisher implements Publisher {
             throw new SinkFailure(QueueMessage.tooLarge(
                     bytes, stream.getMaximumMessageSize(), "max_msg_size of the stream " + stream.getName()));
         }
+    }
+
+    @Override
+    public List<String> warnings() {
+        return warnings;
     }
 
     private Optional<StreamConfiguration> streamOf(String subject) {

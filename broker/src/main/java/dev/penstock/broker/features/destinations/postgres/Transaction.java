@@ -232,9 +232,12 @@ final class Transaction {
         CopyPhase phase =
                 new CopyPhase(isReplay, requests.backfilling(events.get(0).offset()));
         // The cluster does not know what an earlier sink with this name has written.
-if (isReplay && position.wasPassed(events.get(0))) {
+        if (isReplay && position.wasPassed(events.get(0))) {
             wanted.stream()
-                    .filter(change -> change.findsByValues() || change.kind() == Change.Kind.APPEND || change.kind() == Change.Kind.MOVE).filter(change -> !phase.isBackfilling(change))
+                    .filter(change -> change.findsByValues()
+                            || change.kind() == Change.Kind.APPEND
+                            || change.kind() == Change.Kind.MOVE)
+                    .filter(change -> !phase.isBackfilling(change))
                     .flatMap(change -> change.route().version().stream())
                     .forEach(table ->
                             requests.invalidate(table, "its events were written again", SourceTables.Surplus.POSSIBLE));

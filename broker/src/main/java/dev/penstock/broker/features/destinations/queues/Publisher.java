@@ -24,6 +24,16 @@ public interface Publisher extends AutoCloseable {
     /** Sends all messages without waiting between them, and returns an outcome for each. */
     List<Outcome> publish(List<QueueMessage> messages) throws InterruptedException;
 
+    /** Returns what the last check could not find out. */
+    default List<String> warnings() {
+        return List.of();
+    }
+
+    /** Returns false if consumers get the messages in any order, however they are sent. */
+    default boolean keepsOrder() {
+        return true;
+    }
+
     /** Returns false if the connection is known to be lost. */
     boolean isOpen();
 

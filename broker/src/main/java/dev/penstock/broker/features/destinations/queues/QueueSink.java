@@ -39,6 +39,7 @@ public final class QueueSink implements Sink {
     private final Set<String> confirmedAhead = new HashSet<>();
 
     private @Nullable Publisher publisher;
+    private List<String> warnings = List.of();
     private boolean hasFailed;
     private long term;
     private long leadsUntilNanos = System.nanoTime();
@@ -69,6 +70,7 @@ public final class QueueSink implements Sink {
     public CompletableFuture<Outcome> check(List<SinkEvent> samples) throws InterruptedException {
         try (Publisher tested = connector.connect()) {
             tested.check(messages.routing().ofSamples(samples));
+            warnings = tested.warnings();
             return CompletableFuture.completedFuture(Outcome.ACCEPTED);
         } catch (SinkFailure failure) {
             return CompletableFuture.completedFuture(failure.outcome());
@@ -90,6 +92,11 @@ public final class QueueSink implements Sink {
         return CompletableFuture.completedFuture(outcomes);
     }
 
+    @Override
+    public List<String> warnings() {
+        return warnings;
+    }
+
     private List<Outcome> write(SinkBatch batch) throws InterruptedException {
         long deadlineNanos = options.deadlineNanos();
         Publisher connected = connected();
@@ -109,7 +116,7 @@ public final class QueueSink implements Sink {
                 failures.put(event.offset(), failure.outcome());
             }
         }
-        for (List<QueueMessage> round : rounds(admitted.values())) {
+        for (List<QueueMessage> round : rounds(admitted.values(), messages.isOrdered() && connected.keepsOrder())) {
             requireLeadership();
             if (!publish(connected, round, failures) || System.nanoTime() - deadlineNanos > 0) {
                 break;
@@ -137,7 +144,7 @@ public final class QueueSink implements Sink {
     }
 
     /** After a failure the first message goes alone, so that the attempts of a held sink repeat no other. */
-    private List<List<QueueMessage>> rounds(Collection<QueueMessage> admitted) {
+    private List<List<QueueMessage>> rounds(Collection<QueueMessage> admitted, boolean isOrdered) {
         List<QueueMessage> unsent = new ArrayList<>(admitted);
         unsent.removeIf(message -> confirmedAhead.contains(message.id()));
         List<List<QueueMessage>> rounds = new ArrayList<>();
@@ -145,7 +152,7 @@ public final class QueueSink implements Sink {
             rounds.add(List.of(unsent.remove(0)));
         }
         if (!unsent.isEmpty()) {
-            rounds.addAll(messages.isOrdered() ? Rounds.of(unsent) : List.of(unsent));
+            rounds.addAll(isOrdered ? Rounds.of(unsent) : List.of(unsent));
         }
         return rounds;
     }

@@ -13,8 +13,7 @@ import java.util.function.Function;
 /** Collects what the server says about the messages of a channel. The client's thread reports, and the sink's thread waits. */
 final class Confirms {
 
-    private static final Outcome NACKED = Outcome.unavailable(
-            "a queue of RabbitMQ refuses the message, because it is full or unavailable; consume its messages or raise its limit");
+    private static final String FULL = "a queue of RabbitMQ refuses the message, because it is full or unavailable; consume its messages or raise its limit";
 
     private final Channel channel;
 
@@ -24,14 +23,15 @@ final class Confirms {
     private final Map<String, Outcome> outcomes = new HashMap<>();
 
     /** @param unroutable returns the outcome for a routing key that leads to no queue */
-    Confirms(Channel channel, Function<String, Outcome> unroutable) throws IOException {
+    Confirms(Channel channel, Function<String, Outcome> unroutable, long pauseMillis) throws IOException {
+Outcome nacked = new Outcome(Outcome.Fault.DESTINATION, FULL, false, pauseMillis);
         this.channel = channel;
         channel.confirmSelect();
         channel.addReturnListener(
                 message -> returned(message.getProperties().getMessageId(), unroutable.apply(message.getRoutingKey())));
         channel.addConfirmListener(
                 (number, multiple) -> settle(number, multiple, Outcome.ACCEPTED),
-                (number, multiple) -> settle(number, multiple, NACKED));
+                (number, multiple) -> settle(number, multiple, nacked));
         channel.addShutdownListener(cause -> wake());
     }
 

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Finds out whether a queue would drop messages. AMQP cannot read a queue's arguments, but the server refuses a declaration that differs
@@ -53,6 +54,17 @@ final class QueueInspection {
     }
 
     private static Optional<String> lossBy(Map<String, Object> arguments) {
+        if (arguments.containsKey("x-expires")) {
+            return Optional.of(
+                    "is deleted with its messages when it has had no consumer for its x-expires; declare it without that");
+        }
+        if ("stream".equals(arguments.get("x-queue-type"))) {
+            return Stream.of("x-max-length-bytes", "x-max-age")
+                    .filter(arguments::containsKey)
+                    .findFirst()
+                    .map(limit ->
+                            "is a stream that drops unread messages beyond its " + limit + "; declare it without that");
+        }
         if (arguments.containsKey("x-dead-letter-exchange")) {
             return Optional.empty();
         }

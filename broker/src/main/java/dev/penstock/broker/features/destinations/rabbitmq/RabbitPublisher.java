@@ -1,13 +1,10 @@
 package dev.penstock.broker.features.destinations.rabbitmq;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.penstock.broker.features.destinations.queues.Publisher;
 import dev.penstock.broker.features.destinations.queues.QueueMessage;
-import dev.penstock.broker.features.destinations.queues.QueueMessages;
 import dev.penstock.broker.features.destinations.queues.QueueSink;
 import dev.penstock.broker.features.destinations.queues.SinkFailure;
 import dev.penstock.broker.features.destinations.queues.SocketDeadline;
@@ -17,13 +14,15 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 
 /** Publishes persistent messages on one channel with confirms. A message that reaches no queue is a failure. */
 final class RabbitPublisher implements Publisher {
 
     private static final int PERSISTENT = 2;
     private static final int CLOSE_MILLIS = 1_000;
+
+    /** While one queue of an exchange is full, each attempt gives the others the message again. */
+    private static final long REPEAT_MILLIS = 30_000;
 
     private record Publication(String route, AMQP.BasicProperties properties, byte[] body) {
 
@@ -44,7 +43,7 @@ final class RabbitPublisher implements Publisher {
         this.settings = settings;
         this.login = login;
         this.channel = login.connection().createChannel();
-        this.confirms = new Confirms(channel, this::unroutable);
+        this.confirms = new Confirms(channel, this::unroutable, settings.queue().isPresent() ? 0 : REPEAT_MILLIS);
         login.connection().addBlockedListener(reason -> alarm = reason, () -> alarm = "");
     }
 
@@ -61,44 +60,37 @@ final class RabbitPublisher implements Publisher {
     }
 
     @Override
-    public void check(List<String> routes) throws InterruptedException {
+    public void check(List<String> routes) {
+        routes.forEach(RabbitPublisher::requireShort);
         try {
+            rehearse(routes.isEmpty() ? List.of("") : routes);
             if (settings.queue().isPresent()) {
-                checkQueue(settings.queue().get());
-            } else if (routes.isEmpty()) {
-                channel.exchangeDeclarePassive(settings.exchange());
-            } else {
-                routes.forEach(RabbitPublisher::requireShort);
-                probe(routes, true);
+                channel.queueDeclarePassive(settings.queue().get());
+                QueueInspection.findLoss(login.connection(), settings.queue().get())
+                        .ifPresent(loss -> settings.options().refuseLoss(settings.target() + " " + loss));
             }
         } catch (IOException | ShutdownSignalException e) {
             throw new SinkFailure(Closure.of(e).outcome(settings), e);
         }
     }
 
-    private void checkQueue(String queue) throws IOException, InterruptedException {
-        // No queue has the empty name, so this tests only the permission.
-        probe(List.of(""), false);
-        channel.queueDeclarePassive(queue);
-        QueueInspection.findLoss(login.connection(), queue)
-                .ifPresent(loss -> settings.options().refuseLoss(settings.target() + " " + loss));
+    @Override
+    public List<String> warnings() {
+        return settings.queue().isPresent() || settings.options().allowsLoss()
+                ? List.of()
+                : List.of(
+                        "the sink cannot see the queues behind " + settings.target()
+                                + "; an event without a route holds the sink, and you must check yourself that the queues drop nothing");
     }
 
-    /** Only a message shows whether an exchange has a route. These expire at once, so only a consumer that is waiting gets one. */
-    private void probe(List<String> routes, boolean mustBeRouted) throws InterruptedException {
-        List<Publication> probes = routes.stream()
-                .map(route -> new Publication(
-                        route,
-                        properties(UUID.randomUUID().toString(), Map.of(QueueMessages.ACTION, "test"))
-                                .expiration("0")
-                                .build(),
-                        QueueMessages.TEST_BODY.getBytes(UTF_8)))
-                .toList();
-        for (Outcome outcome : send(probes, mustBeRouted)) {
-            if (!outcome.isAccepted() && !outcome.equals(QueueSink.NOT_SENT)) {
-                throw new SinkFailure(outcome);
-            }
+    /** The server checks the exchange and the permissions at once. The transaction is rolled back, because a stream would keep any message. */
+    private void rehearse(List<String> routes) throws IOException {
+        Channel trial = login.connection().createChannel();
+        trial.txSelect();
+        for (String route : routes) {
+            trial.basicPublish(settings.exchange(), route, null, new byte[0]);
         }
+        trial.txRollback();
     }
 
     @Override
@@ -116,16 +108,14 @@ final class RabbitPublisher implements Publisher {
 
     @Override
     public List<Outcome> publish(List<QueueMessage> messages) throws InterruptedException {
-        return send(
-                messages.stream()
-                        .map(message -> new Publication(
-                                message.route(),
-                                properties(message.event().id(), message.headers())
-                                        .deliveryMode(PERSISTENT)
-                                        .build(),
-                                message.body()))
-                        .toList(),
-                true);
+        return send(messages.stream()
+                .map(message -> new Publication(
+                        message.route(),
+                        properties(message.event().id(), message.headers())
+                                .deliveryMode(PERSISTENT)
+                                .build(),
+                        message.body()))
+                .toList());
     }
 
     private AMQP.BasicProperties.Builder properties(String id, Map<String, String> headers) {
@@ -135,14 +125,14 @@ final class RabbitPublisher implements Publisher {
                 .headers(Collections.<String, Object>unmodifiableMap(headers));
     }
 
-    private List<Outcome> send(List<Publication> publications, boolean mustBeRouted) throws InterruptedException {
+    private List<Outcome> send(List<Publication> publications) throws InterruptedException {
         long deadlineNanos = settings.options().deadlineNanos();
         SocketDeadline deadline =
                 new SocketDeadline(login.socket(), settings.options().waitMillis());
         try {
             for (Publication one : publications) {
                 confirms.expect(one.id());
-                channel.basicPublish(settings.exchange(), one.route, mustBeRouted, one.properties, one.body);
+                channel.basicPublish(settings.exchange(), one.route, true, one.properties, one.body);
             }
         } catch (IOException | ShutdownSignalException closed) {
             // The channel has the reason, and the earlier messages may still have been confirmed.

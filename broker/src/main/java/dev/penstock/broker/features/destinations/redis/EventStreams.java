@@ -82,7 +82,10 @@ record EventStreams(RedisConnection redis, RedisSettings settings, Routing routi
             }
             return plan(events.subList(0, before), batch);
         }
-        commands.addAll(trims(keys));
+        // A full Redis refuses the whole transaction, so room is made before it.
+        List<RedisCommand> trims = trims(keys);
+        redis.pipeline(trims).forEach(RedisReply::requireSuccess);
+        commands.addAll(settings.options().allowsLoss() ? trims : List.of());
         return new Writes(commands, planned);
     }
 
@@ -146,7 +149,21 @@ record EventStreams(RedisConnection redis, RedisSettings settings, Routing routi
         return IntStream.range(0, keys.size())
                 .filter(i ->
                         !groups.get(i).isError() && !groups.get(i).elements().isEmpty())
-                .mapToObj(i -> RedisCommand.of("XTRIM", keys.get(i), "MAXLEN", "~", maxLength, "ACKED"))
+                .mapToObj(i -> RedisCommand.of(
+                        "XTRIM", keys.get(i), "MAXLEN", Math.max(maxLength, unacknowledged(groups.get(i))), "ACKED"))
                 .toList();
+    }
+
+    /** The trim is exact, because Redis 8.2.2 and 8.4.0 ignore an approximate one. With a length that it cannot reach, it would read all entries. */
+    private static long unacknowledged(RedisReply groups) {
+        return groups.elements().stream()
+                .map(RedisReply::elements)
+                .mapToLong(fields -> IntStream.range(0, fields.size() / 2)
+                        .filter(i -> Set.of("pending", "lag")
+                                .contains(fields.get(2 * i).text()))
+                        .mapToLong(i -> fields.get(2 * i + 1).number())
+                        .sum())
+                .max()
+                .orElse(0);
     }
 }

@@ -113,7 +113,8 @@ class RabbitSinkTest extends QueueContract {
         Sink sink = newSink();
         SinkEvent[] changes = {rows.insert("customers", "null"), rows.insert("orders", "null")};
 
-        assertFault(check(sink), Fault.NEEDS_REPAIR, "no route", "public.customers");
+        assertThat(check(sink)).isEqualTo(Outcome.ACCEPTED);
+        assertThat(sink.warnings()).singleElement().asString().contains("without a route holds the sink");
         assertFault(TestSinks.send(sink, changes).get(0), Fault.NEEDS_REPAIR, "no route");
         channel.queueBind(name, name, "#");
         write(sink, changes);

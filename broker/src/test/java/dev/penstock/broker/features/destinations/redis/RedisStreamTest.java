@@ -145,7 +145,6 @@ class RedisStreamTest extends QueueContract {
             Sink sink = sinkWith("endpoint: 'redis://127.0.0.1:" + forgetful.port() + "'");
             assertThat(check(sink)).isEqualTo(Outcome.ACCEPTED);
             assertThat(sink.warnings()).singleElement().asString().contains("appendonly yes");
-            
         }
     }
 

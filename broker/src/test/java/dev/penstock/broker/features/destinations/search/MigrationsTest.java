@@ -68,7 +68,8 @@ class MigrationsTest {
     docs  | id int8, stock int8, note text | ''
     docs  | id int4, stock numeric         | the index cannot give the fields .stock. the new types .*
     """)
-    void shouldReportTheFieldsThatCannotFollowTheirColumns(String table, String columns, String expected) throws Exception {
+    void shouldReportTheFieldsThatCannotFollowTheirColumns(String table, String columns, String expected)
+            throws Exception {
         // The row has no version, so its types are those of the oldest one.
         send(rows.insert("{'id':1,'stock':1}"));
 

@@ -18,7 +18,6 @@ import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkColumn;
 import dev.penstock.sinks.SinkEvent;
-import dev.penstock.sinks.SourceTables;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.TableName;
@@ -144,7 +143,7 @@ public final class CopyChanges {
         Optional<Route> route = Optional.empty();
         if (event.version().isPresent()) {
             route = Optional.of(routes.of(event, batch)).filter(found -> !found.outdated());
-            
+
         } else if (!routes.skipsUnversioned(event, batch)) {
             route = tables.existing(settings.target(event)).map(table -> new Route(from, table));
         }

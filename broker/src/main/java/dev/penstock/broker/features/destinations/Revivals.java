@@ -1,0 +1,71 @@
+package dev.penstock.broker.features.destinations;
+
+import dev.penstock.broker.base.net.Ignored;
+import dev.penstock.broker.base.ports.SourceView;
+import dev.penstock.broker.engine.settings.SettingValues;
+import dev.penstock.broker.features.destinations.types.StoredSink;
+import dev.penstock.broker.features.groups.GroupWriter;
+import dev.penstock.storage.model.GroupChange;
+import dev.penstock.storage.model.GroupParts;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tests the disabled sinks now and then, and resumes those that pass. A webhook stays disabled, because its test is a request. Thread-safe. */
+final class Revivals {
+    private static final Logger LOG = LoggerFactory.getLogger(Revivals.class);
+    private static final long FIRST_PAUSE_MILLIS = 20_000;
+    private static final long LONGEST_PAUSE_MILLIS = 900_000;
+
+    /** The pause also grows while a sink passes its test and is disabled again. */
+    private record Attempt(long dueMillis, long pauseMillis) {}
+
+    private final SinkService service;
+    private final Map<Integer, Attempt> next = new ConcurrentHashMap<>();
+
+    Revivals(SinkService service) {
+        this.service = service;
+    }
+
+    void look(List<StoredSink> sinks, long wallMillis) {
+        next.values().removeIf(attempt -> wallMillis > attempt.dueMillis + LONGEST_PAUSE_MILLIS);
+        for (StoredSink sink : sinks) {
+            if (sink.isWebhook() || sink.disabled().isEmpty() || SinkPositions.needsDecision(sink.disabled())) {
+                continue;
+            }
+            Attempt attempt = next.computeIfAbsent(
+                    sink.group().id(), first -> new Attempt(wallMillis + FIRST_PAUSE_MILLIS, FIRST_PAUSE_MILLIS));
+            if (wallMillis >= attempt.dueMillis) {
+                long pause = Math.min(attempt.pauseMillis * 3 / 2, LONGEST_PAUSE_MILLIS);
+                next.put(sink.group().id(), new Attempt(wallMillis + pause, pause));
+                Ignored.outcome(CompletableFuture.completedFuture(sink).thenCompose(this::revive));
+            }
+        }
+    }
+
+    private CompletableFuture<?> revive(StoredSink sink) {
+        return service.test(
+                        sink,
+                        new SinkService.Change(sink.group().id(), SinkService.NO_CHANGE, SettingValues.NONE),
+                        SourceView.Published.UNKNOWN)
+                .thenAccept(tested -> {
+                    if (tested.outcome().isAccepted()) {
+                        LOG.info("Sink {} passes its test again, and is resumed", sink.name());
+                        Ignored.outcome(service.write(
+                                sink.name(),
+                                now -> now.revision() == sink.revision()
+                                        ? now.withHealth(
+                                                new GroupChange.Builder()
+                                                        .paused(false)
+                                                        .build(),
+                                                Optional.empty(),
+                                                0)
+                                        : new GroupWriter.Edit(SinkService.NO_CHANGE, GroupParts.NONE)));
+                    }
+                });
+    }
+}
