@@ -35,6 +35,13 @@ export const documents = {
     async 'should show a real document of the ticked tables, build it, change it and delete it'(tab, demo) {
         await define(tab, demo);
 
+        await sql(demo.postgres, 'alter publication penstock drop table tracks', 'update albums set title = \'Blues\'');
+        await press(tab, 'Publish public.tracks');
+        await unfold(tab, 'Run it as another role');
+        await type(tab, 'Role', 'postgres');
+        await press(tab, 'Add the table');
+        await sees(tab, /^Live$/);
+
         await press(tab, 'Edit');
         await tick(tab, /^tracks/);
         await unfold(tab, 'Join a table without a foreign key');

@@ -1,7 +1,7 @@
 // What an operator changes later, on the node of the walk.
 import assert from 'node:assert/strict';
 import {api, sql, until} from './programs.js';
-import {assertAccessible, confirm, connectTo, press, pressAndConfirm, sees, type, unfold, visit} from './tab.js';
+import {assertAccessible, confirm, connectTo, press, pressAndConfirm, sees, tick, type, unfold, visit} from './tab.js';
 
 /** @param {Tab} tab @param {Target} node */
 async function edit(tab, node) {
@@ -82,7 +82,7 @@ async function crossAGap(tab, url) {
     await visit(tab, '#/sources');
     await connectTo(tab, url, 'second');
     await unfold(tab, 'Use a slot or publication that I made myself');
-    await type(tab, 'Slot', 'own');
+    await tick(tab, /^Use the slot own/);
     await type(tab, 'Publication', 'own');
     await press(tab, 'Capture 1 table');
     await sees(tab, 'Your filter on real events');

@@ -124,10 +124,9 @@ async function push({tab, url, node, context}) {
         requests.push({line: `${request.method} ${request.url} ${request.headers.authorization}`, events});
         response.writeHead(204).end();
     });
-    await visit(tab, '#/new-consumer');
+    await visit(tab, '#/new-destination?purpose=endpoint');
     await chooseOrders(tab, 'hook');
     await type(tab, 'Expression', 'record.amount > 100 AND record.status = \'new\' AND record.id IS NOT NULL');
-    await tick(tab, /^Webhook/);
     await tab.getByLabel('Method').selectOption('PUT');
     await press(tab, 'Add a header');
     const fields = {'URL': `http://localhost:${port}/api`, 'Path': '/orders', 'Timeout': '40s', 'Batch size': '5',
@@ -138,7 +137,7 @@ async function push({tab, url, node, context}) {
     await press(tab, 'Send a test request');
     await sees(tab, 'The endpoint answered with the status 204');
     await assertAccessible(tab);
-    await press(tab, 'Create the group');
+    await press(tab, 'Add the destination');
     await sees(tab, /^whsec_/);
 
     await order(url, 2);

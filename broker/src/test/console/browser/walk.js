@@ -63,17 +63,19 @@ async function consume(tab, url) {
 
 /** A second database gets the existing rows without one column. @param {Tab} tab @param {string} copy its URL */
 async function copyTable(tab, copy) {
-    await visit(tab, '#/new-consumer');
+    await press(tab, 'Destinations');
+    await sees(tab.getByRole('table'), 'hook');
+    await assertAccessible(tab);
+    await press(tab, 'Add a destination');
     await type(tab, 'Name', 'copy');
     await tick(tab, /public\.people/);
-    await tick(tab, /^Existing rows/);
     await press(tab, 'Add a rule for a column');
     await type(tab, 'Table of rule 1', 'public.people');
     await type(tab, 'Column of rule 1', 'name');
     await tab.getByLabel('Rule 1', {exact: true}).selectOption('Mask');
     await sees(tab, '"name": "Ada"');
     await sees(tab, '"name": "***"');
-    await tick(tab, /^Sink/);
+    await tick(tab, /^Mirror/);
     await type(tab, 'Database', `${copy}_misspelt`);
     await press(tab, 'Test the connection');
     await sees(tab, /does not exist/);
@@ -81,16 +83,16 @@ async function copyTable(tab, copy) {
     await press(tab, 'Test the connection');
     await sees(tab.getByRole('alert'), 'people');
     assert.doesNotMatch(await tab.getByRole('alert').innerText(), /invoices/);
-    await unfold(tab, 'More settings');
-    await tick(tab, /^Create tables/);
+    await sees(tab, /^Create tables/);
+    await tick(tab, /^Mirror/);
     await press(tab, 'Test the connection');
     await sees(tab, 'accepts the settings');
     assert.doesNotMatch(await tab.locator('main').textContent() ?? '', /hunter2/);
     await assertAccessible(tab);
-    await press(tab, 'Create the group');
+    await press(tab, 'Add the destination');
     await until('the copied row', async () => (await sql(copy, 'select name from people').catch(() => []))[0]?.name === '***');
 
-    await press(tab, 'Open the group');
+    await sees(tab.getByRole('row', {name: /public\.people/}), 'Current');
     await sees(tab, 'masks name');
     await press(tab, 'Edit the destination');
     await unfold(tab, 'More settings');
@@ -121,11 +123,12 @@ export const walk = {
             requests.push(`${request.headers['x-token']} ${await text(request)}`);
             response.writeHead(204).end();
         });
-        await visit(tab, '#/new-consumer');
+        await visit(tab, '#/new-destination');
+        await tick(tab, /^Call an endpoint/);
+        await sees(tab, 'Send a test request');
         await type(tab, 'Name', 'hook');
         await tick(tab, /public\.people/);
         await tick(tab, /^Existing rows/);
-        await tick(tab, /^Webhook/);
         await type(tab, 'URL', `http://127.0.0.1:${port}/hook`);
         await press(tab, 'Add a header');
         await type(tab, 'Name of header 1', 'X-Token');
@@ -133,7 +136,7 @@ export const walk = {
         await press(tab, 'Send a test request');
         await sees(tab, 'The endpoint answered with the status 204');
         assert.doesNotMatch(await tab.locator('main').textContent() ?? '', /sesame/);
-        await press(tab, 'Create the group');
+        await press(tab, 'Add the destination');
         await sees(tab, /^whsec_/);
         await until('the existing row', () => requests.some((request) => /^sesame .*"Ada"/.test(request)));
 
@@ -148,6 +151,41 @@ export const walk = {
     async 'should create a sink that copies a table with a masked column'(tab, node) {
         await sql(node.postgres, 'create database walk_copy owner walker');
         await copyTable(tab, `${urlOf(node)}_copy`);
+    },
+
+    async 'should offer the remedy of a held sink in its alert'(tab, node) {
+        const copy = `${urlOf(node)}_copy`;
+        await sql(copy, 'alter table people add check (id <> 13)');
+        await sql(urlOf(node), 'insert into people values (13, \'Eve\')', 'update people set id = 14 where id = 13');
+        await visit(tab, '#/destinations/copy');
+        const alert = tab.getByRole('listitem').filter({hasText: 'sink_held'});
+        await sees(alert, 'Skip the event');
+        await assertAccessible(tab);
+        await press(alert, 'Skip the event of copy');
+        await confirm(tab, 'Skip the event');
+        await until('the later row', async () => (await sql(copy, 'select from people where id = 14')).length === 1);
+    },
+
+    async 'should show only the settings that apply to the purpose'(tab) {
+        await visit(tab, '#/new-destination?purpose=index');
+        await tab.getByLabel('Type of the destination').selectOption('redis');
+        await sees(tab, '--structure cache');
+        assert.doesNotMatch(await tab.locator('main').textContent() ?? '', /Max length|CloudEvent|Any order/);
+        await tick(tab, /^Send to a queue/);
+        await sees(tab, /^SASL$/);
+        await assertAccessible(tab);
+    },
+
+    async 'should search the manual, and follow a link to a section that has moved'(tab) {
+        const [manual] = await Promise.all([tab.waitForEvent('popup'), press(tab, 'Manual')]);
+        await press(manual.getByRole('navigation'), 'What can lose data');
+        await sees(manual.getByRole('heading'), 'What can lose data');
+        await type(manual, 'Search the manual', 'replay offset');
+        await sees(manual.getByRole('list', {name: 'Search results'}), 'Replay from an offset');
+        await assertAccessible(manual);
+        await manual.goto(new URL('../recipes/sink-postgres.html#foreign-keys', manual.url()).href);
+        await manual.waitForURL('**/reference/sink-postgres.html#foreign-keys');
+        await manual.close();
     },
 
     async 'should add a table and backfill it'(tab) {

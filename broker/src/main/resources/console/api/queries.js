@@ -87,6 +87,9 @@ export const attempts = ({delivery, name}) => get([`${delivery}s`, name, 'attemp
 /** @type {() => Api.Query<Api.SinkTypes>} */
 export const sinkTypes = () => get(['sink-types']);
 
+/** @type {() => Api.Query<{sinks: Api.Sink[]}>} */
+export const destinations = () => get(['sinks'], {all: true});
+
 /** @type {(name: string) => Api.Query<Api.Sink>} */
 export const sink = (name) => get(['sinks', name]);
 

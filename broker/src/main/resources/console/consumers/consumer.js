@@ -4,7 +4,7 @@ import {useQuery, useStore} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
 import {me} from '../api/session.js';
 import {href} from '../logic/address.js';
-import {groupStatus, groupText, waiting} from '../logic/consumers.js';
+import {destinationStatus, groupStatus, groupText, isDestination, sectionOf, waiting} from '../logic/consumers.js';
 import {count, counted} from '../logic/format.js';
 import {topicOf} from '../logic/manual.js';
 import {allows} from '../logic/scopes.js';
@@ -16,25 +16,17 @@ import {component, h} from '../ui/h.js';
 import {loaded, PageHead, tabs} from '../ui/layout.js';
 import {rangeSwitch} from '../ui/range.js';
 import {badge, isolated} from '../ui/text.js';
-import {Attempts} from './attempts.js';
+import {Attempts} from '../destinations/attempts.js';
 import {DeadLetters} from './dead-letters.js';
 import {Seek, Settings} from './dialogs.js';
 import {Messages} from './messages.js';
-import {sinkCard} from './sink.js';
+import {sinkCard} from '../destinations/sink.js';
 import {Charts, groupFigures, settingsCard} from './summary.js';
 import {Trouble, useDestination} from './trouble.js';
-import {Verification} from './verification.js';
-import {endpointCard} from './webhook.js';
+import {Verification} from '../destinations/verification.js';
+import {endpointCard} from '../destinations/webhook.js';
 
 /** @typedef {import('./trouble.js').Destination} Destination */
-
-/** The destination knows of a fault before there is an alert. @param {Destination} destination @returns {Status | undefined} */
-function faultOf(destination) {
-    if (destination?.state === 'disabled') {
-        return {tone: 'bad', word: 'Disabled'};
-    }
-    return destination?.state === 'active' && destination.failing_since ? {tone: 'bad', word: 'Failing'} : undefined;
-}
 
 /** @param {Api.Group} group @param {Destination} destination */
 function buttons(group, destination) {
@@ -49,10 +41,10 @@ function buttons(group, destination) {
                 () => `${name} is paused. Its events wait.`),
         dialogButton({label: 'Seek', icon: 'history'}, `Seek ${name}`, Seek({group})),
         confirmButton({label: 'Delete', look: 'danger'}, {
-            question: `Delete the group ${name}?`,
+            question: `Delete the ${isDestination(group) ? 'destination' : 'group'} ${name}?`,
             consequence: `This deletes its position, ${counted(unfinished, 'unacknowledged message')} and `
                 + `${counted(group.dead_letters ?? 0, 'dead letter')}, and cannot be undone. The stream keeps its events.`,
-            action: actions.deleteGroup(group), done: () => `${name} is deleted.`, next: () => go('#/consumers'),
+            action: actions.deleteGroup(group), done: () => `${name} is deleted.`, next: () => go(href([sectionOf(group)])),
         }),
     ];
 }
@@ -73,13 +65,17 @@ function body(route, group, destination) {
         groupFigures(group),
         h('div.tab-row',
             tabs('Views of the group', [
-                link('Overview', ''), link('Messages', 'messages'), link('Dead letters', 'dead-letters', group.dead_letters),
-                ...(group.delivery === 'webhook' || group.delivery === 'sink' ? [link('Attempts', 'attempts')] : []),
+                link('Overview', ''), ...(group.delivery === 'sink' ? [] : [link('Messages', 'messages')]),
+                link('Dead letters', 'dead-letters', group.dead_letters),
+                ...(isDestination(group) ? [link('Attempts', 'attempts')] : []),
             ]),
             !view && allows(me().scopes, 'monitor') && rangeSwitch(route)),
-        view ? view() : [Charts({route, group}), h('div.columns', settingsCard(group, edit),
-            destination && ('type' in destination ? sinkCard(destination) : endpointCard(destination))),
-        destination && 'type' in destination && Verification({name: destination.name})],
+        view ? view() : [
+            destination && 'type' in destination && Verification({name: destination.name}),
+            Charts({route, group}),
+            h('div.columns', settingsCard(group, edit),
+                destination && ('type' in destination ? sinkCard(destination) : endpointCard(destination))),
+        ],
     ];
 }
 
@@ -92,8 +88,8 @@ export const page = component(({route}) => {
     const {alerts} = useStore(watched);
     return [
         PageHead({
-            title: name, parent: ['Groups', '#/consumers'], help: topicOf(group),
-            status: group && badge(faultOf(destination) ?? groupStatus(group, Date.now(), alerts)),
+            title: name, parent: [isDestination(group) ? 'Destinations' : 'Groups', href([sectionOf(group)])], help: topicOf(group),
+            status: group && badge(destination ? destinationStatus(destination, alerts) : groupStatus(group, Date.now(), alerts)),
             lead: group && isolated(groupText(group)),
             actions: group && buttons(group, destination),
         }),

@@ -40,12 +40,12 @@ const Tables = component(({stream, names, chosen, onChange}) => {
 });
 
 /** @param {string} stream @param {Api.Table[]} published @param {Api.Filter} filter @param {(filter: Api.Filter) => void} onChange */
-export function filterFields(stream, published, filter, onChange) {
+export function filterFields(stream, published, filter, onChange, hasActions = true) {
     const chosen = filter.actions ?? [];
     return [
         Tables({stream, names: published.map(({name}) => name), chosen: filter.tables ?? [],
             onChange: (tables) => onChange({...filter, tables})}),
-        fieldset('Actions',
+        hasActions && fieldset('Actions',
             h('div.actions', [...new Set([...ACTIONS, ...chosen])].map((action) =>
                 checkbox(action, chosen.includes(action), (checked) => onChange({...filter, actions: toggled(chosen, action, checked)})))),
             h('p.hint', 'If you tick none, it gets all. Existing rows have the action read.')),

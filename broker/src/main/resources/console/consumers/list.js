@@ -2,7 +2,7 @@ import {useQuery, useSettled} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
 import {me} from '../api/session.js';
 import {href} from '../logic/address.js';
-import {groupStatus, groupText, waiting} from '../logic/consumers.js';
+import {groupStatus, groupText, sectionOf, waiting} from '../logic/consumers.js';
 import {count, rate, seconds} from '../logic/format.js';
 import {refusal} from '../logic/scopes.js';
 import {amend} from '../shell/router.js';
@@ -27,7 +27,7 @@ function list(query, {groups, total, next}) {
     return [
         table('Groups', groups, ({name}) => name, [
             {title: 'Name', kind: 'wide', sort: {href: at({sort: undefined}), order: byBacklog ? undefined : 'ascending'},
-                cell: (group) => [nameLink(href(['consumers', group.name]), group.name), h('span.hint', isolated(groupText(group)))]},
+                cell: (group) => [nameLink(href([sectionOf(group), group.name]), group.name), h('span.hint', isolated(groupText(group)))]},
             {title: 'State', cell: (group) => mark(groupStatus(group, Date.now(), watched.get().alerts))},
             {title: 'Waiting', kind: 'number', sort: {href: at({sort: 'backlog'}), order: byBacklog ? 'descending' : undefined},
                 cell: (group) => count(waiting(group))},

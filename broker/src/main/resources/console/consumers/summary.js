@@ -33,9 +33,11 @@ function askedNote({activity}) {
 
 /** @param {Api.Group} group */
 export const groupFigures = (group) => figures([
-    ['Waiting', count(waiting(group)), Boolean(group.parked) && `${counted(group.parked ?? 0, 'key')} blocked`],
-    ['In flight', count(group.in_flight)],
-    ['Delayed', count(group.delayed)],
+    group.delivery === 'sink'
+        ? ['Not written yet', count((waiting(group) ?? 0) + (group.in_flight ?? 0) + (group.delayed ?? 0))]
+        : ['Waiting', count(waiting(group)), Boolean(group.parked) && `${counted(group.parked ?? 0, 'key')} blocked`],
+    group.delivery !== 'sink' && ['In flight', count(group.in_flight)],
+    group.delivery !== 'sink' && ['Delayed', count(group.delayed)],
     ['Dead letters', count(group.dead_letters)],
     ['Oldest message', group.oldest_unsettled_age === 0 ? 'none' : seconds(group.oldest_unsettled_age)],
     group.delivery === 'pull' && ['Last asked', lastAsked(group), askedNote(group)],

@@ -27,8 +27,15 @@ const ruleRow = (rule, number, tables, replace) => fieldRow(
         && Field({label: `New name of rule ${number}`, value: rule.to, onInput: (to) => replace([{...rule, to}]), required: true}),
     button({label: 'Delete', about: `rule ${number}`, onClick: () => replace([])}));
 
-/** @type {Component<{stream: string, fields: Fields, onChange: (fields: Fields) => void}>} */
-export const TransformFields = component(({stream, fields, onChange}) => {
+/** @type {[string, string][]} */
+const FORMATS = [
+    ['native', 'The whole event'], ['row', 'The bare row'], ['cloudevents', 'A CloudEvent'], ['debezium', 'As Debezium writes it'],
+    ['debezium-schema', 'Debezium with the schema of Kafka Connect'], ['debezium-legacy', 'Debezium’s envelope with Penstock’s values'],
+    ['sequin', 'As Sequin writes it'], ['body', 'Built by an expression'],
+];
+
+/** @type {Component<{stream: string, fields: Fields, onChange: (fields: Fields) => void, formats?: [string, string][]}>} */
+export const TransformFields = component(({stream, fields, onChange, formats = FORMATS}) => {
     const {rules, format, body, context = true} = fields;
     const tables = useTableNames(stream);
     return [
@@ -42,11 +49,8 @@ export const TransformFields = component(({stream, fields, onChange}) => {
             (allowsUnknown) => onChange({...fields, allowsUnknown})),
         checkbox(`Hide the context of transactions${Array.isArray(context) ? `, except ${context.join(', ')}` : ''}`, context !== true,
             (hidden) => onChange({...fields, context: hidden ? false : undefined})),
-        Select({label: 'Message', value: format, onChange: (word) => onChange({...fields, format: word}), options: [
-            ['native', 'The whole event'], ['row', 'The bare row'], ['cloudevents', 'A CloudEvent'], ['debezium', 'As Debezium writes it'],
-            ['debezium-schema', 'Debezium with the schema of Kafka Connect'], ['debezium-legacy', 'Debezium as in Penstock 0.2'],
-            ['sequin', 'As Sequin writes it'], ['body', 'Built by an expression'],
-        ], hint: helpLink('formats', 'Help on formats')}),
+        formats.length > 0 && Select({label: 'Message', value: format, onChange: (word) => onChange({...fields, format: word}),
+            options: formats, hint: helpLink('formats', 'Help on formats')}),
         format === 'body' && TextArea({label: 'Expression of the message', value: body, required: true,
             onInput: (text) => onChange({...fields, body: text}),
             hint: ['An example is ', mono('{"text": "Order " + record.id + " is " + record.status}'), '.']}),

@@ -20,6 +20,7 @@ import {checks, realDocument} from './preview.js';
 /** @param {Api.Documents} documents */
 const buttons = ({name, stream, table: derived}) => [
     adminButton({label: 'Create a group', look: 'primary', href: href(['new-consumer'], {stream, table: derived})}),
+    adminButton({label: 'Add a destination', href: href(['new-destination'], {stream, table: derived, purpose: 'index'})}),
     adminButton({label: 'Edit', href: href(['new-documents'], {stream, edit: name})}),
     confirmButton({label: 'Rebuild'}, {
         question: `Build ${name} again?`, consequence: 'Penstock reads all tables again, and each reader gets every document.',

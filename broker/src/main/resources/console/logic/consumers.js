@@ -12,7 +12,7 @@ const kindOf = (group) => (group.queue ? 'Queue' : KINDS[group.delivery ?? 'pull
 /** The messages that wait for their first or next delivery. @param {Api.Group} group */
 export const waiting = (group) => (group.backlog === undefined ? undefined : group.backlog + (group.ready ?? 0));
 
-/** @param {Api.Group} group @param {Api.Alert} alert */
+/** @param {{name: string}} group @param {Api.Alert} alert */
 export const isAbout = ({name}, {subject, subject_kind: kind}) => subject === name && ['group', 'webhook', 'sink'].includes(kind);
 
 /** @type {Record<string, string>} by the code of the alert. The figures of a group do not show these. */
@@ -21,10 +21,41 @@ const FAULTS = {
     sink_held: 'Held', sink_gap: 'Has a gap', sink_stale: 'Stale', sink_differs: 'Differs', messages_lost: 'Lost messages',
 };
 
+/** @param {{name: string}} group @param {Api.Alert[]} alerts */
+const faultOf = (group, alerts) => alerts.filter((alert) => isAbout(group, alert)).map(({code}) => FAULTS[code]).find(Boolean);
+
+/** @param {Api.Group | undefined} group */
+export const isDestination = (group) => group?.delivery === 'sink' || group?.delivery === 'webhook';
+
+/** The first segment of the address of its page. @param {Api.Group | undefined} group */
+export const sectionOf = (group) => (isDestination(group) ? 'destinations' : 'consumers');
+
+/** A destination knows of a fault before there is an alert. @param {Api.Sink | Api.Webhook} destination @param {Api.Alert[]} [alerts] */
+export function destinationStatus(destination, alerts = []) {
+    const fault = faultOf(destination, alerts);
+    const copy = 'copy' in destination ? destination.copy : undefined;
+    /** @type {[applies: unknown, tone: Tone, word: string][]} */
+    const states = [
+        [destination.state === 'disabled', 'bad', 'Disabled'],
+        ['held' in destination, 'bad', 'Held'],
+        [fault, 'bad', fault ?? ''],
+        [destination.state === 'paused', 'idle', 'Paused'],
+        [destination.failing_since, 'bad', 'Failing'],
+        [destination.dead_letters, 'warn', 'Dead letters'],
+        [destination.delayed, 'warn', 'Retrying'],
+        [copy?.stale, 'warn', 'Stale'],
+        [copy?.filling, 'info', 'Filling'],
+        [destination.backlog || destination.in_flight, 'good', 'Working'],
+        [copy?.partial, 'info', 'Partial'],
+    ];
+    const [, tone = 'good', word = 'Caught up'] = states.find(([applies]) => applies) ?? [];
+    return {tone, word};
+}
+
 /** @param {Api.Group} group @param {number} nowMillis @param {Api.Alert[]} [alerts] @returns {Status} */
 export function groupStatus(group, nowMillis, alerts = []) {
     const {activity} = group;
-    const fault = alerts.filter((alert) => isAbout(group, alert)).map(({code}) => FAULTS[code]).find(Boolean);
+    const fault = faultOf(group, alerts);
     if (fault) {
         return {tone: 'bad', word: fault};
     }

@@ -38,3 +38,21 @@ export const manualHref = (place) => `manual/${place.replace('.md', '.html')}`;
 
 /** Splits a message of the server, so that each second part is a place in the manual that it names. @param {string} text */
 export const splitAtPlaces = (text) => text.split(/(?<![\w/])docs\/([a-z-]+\/[a-z-]+\.md(?:#[\w-]+)?)/);
+
+/** @typedef {{href: string, title: string, text: string}} Section */
+
+/**
+ * The sections that have all words, each with an excerpt. Those with more of the words in their titles come first.
+ * @param {Section[]} sections @param {string} query @returns {Section[]}
+ */
+export function findSections(sections, query) {
+    const words = query.toLowerCase().split(/\s+/).filter(Boolean);
+    const hits = (/** @type {string} */ text) => words.filter((word) => text.toLowerCase().includes(word)).length;
+    const excerpt = (/** @type {string} */ text) => {
+        const start = text.lastIndexOf(' ', text.toLowerCase().indexOf(words[0] ?? '') - 60) + 1;
+        return `${start > 1 ? '…' : ''}${text.slice(start, start + 180)}…`;
+    };
+    return sections.filter(({title, text}) => words.length > 0 && hits(`${title} ${text}`) === words.length)
+        .sort((one, other) => hits(other.title) - hits(one.title))
+        .slice(0, 20).map((section) => ({...section, text: excerpt(section.text)}));
+}

@@ -1,14 +1,13 @@
 // The alerts of the cluster, each with its fix.
-import * as actions from '../api/actions.js';
 import {useStore} from '../api/hooks.js';
 import {href} from '../logic/address.js';
 import {count} from '../logic/format.js';
 import {TOPICS} from '../logic/manual.js';
 import {watched} from '../shell/watch.js';
-import {confirmButton} from '../ui/action.js';
 import {component, h} from '../ui/h.js';
 import {card, disclosure} from '../ui/layout.js';
 import {badge, manualLink, mono, nameLink, prose, Time} from '../ui/text.js';
+import {remedies} from './remedies.js';
 
 const OPEN = 4;
 
@@ -23,18 +22,10 @@ const SEVERITIES = {
 function subjectLink({subject, subject_kind: kind}) {
     const segments = {
         cluster: undefined, node: ['cluster'], source: ['sources', subject], stream: ['sources'], documents: ['documents', subject],
-        group: ['consumers', subject], webhook: ['consumers', subject], sink: ['consumers', subject],
+        group: ['consumers', subject], webhook: ['destinations', subject], sink: ['destinations', subject],
     }[kind];
     return segments && [nameLink(href(segments), `${kind} ${subject}`), ' · '];
 }
-
-/** @param {string} group */
-const acceptLoss = (group) => confirmButton({label: 'Accept the loss', about: `of ${group}`, small: true}, {
-    question: `Accept that ${group} has lost messages?`,
-    consequence: 'This ends the alert until the group loses another message. The lost ones do not come back, '
-        + 'but a backfill brings the current rows.',
-    action: actions.acceptLoss(group), done: () => `The loss of ${group} is accepted.`,
-});
 
 /** @param {Api.Alert[]} alerts */
 const list = (alerts) => h('ul.findings', alerts.map((alert) => h('li', {key: `${alert.code} ${alert.subject_kind} ${alert.subject}`},
@@ -44,7 +35,7 @@ const list = (alerts) => h('ul.findings', alerts.map((alert) => h('li', {key: `$
         h('p.muted', prose(alert.fix)),
         h('p.hint', subjectLink(alert), manualLink(`${TOPICS.runbook}#${alert.code}`, mono(alert.code)),
             ' · since ', Time({at: alert.since})),
-        alert.code === 'messages_lost' && h('div.actions', acceptLoss(alert.subject))))));
+        remedies(alert)))));
 
 /** Shows nothing if there are none. @type {Component<{title?: string, about: (alert: Api.Alert) => boolean}>} */
 export const Alerts = component(({title = 'Alerts', about}) => {

@@ -18,6 +18,7 @@ const SECTIONS = [
     ['Table history', 'table', ['tables']],
     ['Documents', 'document', ['documents', 'new-documents']],
     ['Groups', 'consumer', ['consumers', 'new-consumer', 'new-queue', 'try']],
+    ['Destinations', 'arrow', ['destinations', 'new-destination']],
     ['Cluster', 'cluster', ['cluster']],
     ['Backups', 'backup', ['backups']],
     ['Keys', 'key', ['keys']],

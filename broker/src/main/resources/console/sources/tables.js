@@ -43,7 +43,7 @@ export const tableList = (tables, name, ...more) => (tables.length === 0
     ]), tables.length > LISTED && pager(`These are ${LISTED} of ${count(tables.length)} tables. Search to see the others.`)]);
 
 /** @type {Component<{source: string, name: string}>} */
-const Publish = component(({source, name}) => {
+export const Publish = component(({source, name}) => {
     const [roleFields, role] = useOtherRole();
     return actionForm({action: actions.addTable(source, name, role), label: 'Add the table', done: () => `${name} is published.`},
         h('p', 'Penstock adds it to the publication, and captures its changes from then on. For its existing rows, start a backfill.'),

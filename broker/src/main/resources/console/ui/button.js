@@ -12,16 +12,16 @@ import {toast} from './toasts.js';
  * @property {boolean} [small]
  * @property {import('./icons.js').IconName} [icon]
  * @property {boolean} [busy]
- * @property {string} [refusal] why it cannot be used. It can still get the focus, and says so when it is pressed
+ * @property {string} [refusal] why it cannot be used. This stands beside the button, and a small one says it when it is pressed
  */
 
 /** @param {Button} props */
 export function button({label, onClick, href, about, look, small, icon: name, busy, refusal}) {
     const shared = {'class': [look, small && 'small'].filter(Boolean).join(' '), 'aria-label': about && `${label} ${about}`};
     if (refusal) {
-        return h('button.button', {...shared, 'type': 'button', 'aria-disabled': true, 'title': refusal,
+        return [h('button.button', {...shared, 'type': 'button', 'aria-disabled': true, 'title': refusal,
             'onClick': () => toast('info', refusal)},
-            icon('lock'), label);
+            icon('lock'), label), !small && h('span.hint.refusal', refusal)];
     }
     const content = [busy ? h('span.spinner') : name && icon(name), label];
     return href

@@ -21,13 +21,18 @@ import {stepper} from './steps.js';
 
 /** @typedef {Api.Database & {name: string}} Named */
 
-/** The publication cannot be judged before the tables are chosen. @param {Api.Report} report */
-const beforeTables = (report) => ({...report, findings: report.findings.filter(({check}) => check !== 'publication')});
+/** The publication and unread slots cannot be judged before the next step has chosen among them. @param {Api.Report} report */
+const beforeTables = (report) =>
+    ({...report, findings: report.findings.filter(({check}) => !['publication', 'other_slots'].includes(check))});
+
+/** The slots of this database that nobody reads. @param {Api.Report} report */
+const unreadSlots = ({findings, database: own}) => [...findings.find(({check}) => check === 'other_slots')?.found
+    .matchAll(/(\w+) \(database ([^,)]+)/g) ?? []].flatMap(([, slot = '', database]) => (database === own ? [slot] : []));
 
 /** @param {Named} database @param {(report: Api.Report) => void} onDone @returns {import('../sources/report.js').Fixer} */
 const fixer = (database, onDone) => ({action: (statements, as) => actions.fixDatabase(database, statements, as), onDone});
 
-/** @type {Component<{first: Named | undefined, onNext: (database: Named) => void}>} */
+/** @type {Component<{first: Named | undefined, onNext: (database: Named, slots: string[]) => void}>} */
 const Connection = component(({first, onNext}) => {
     const taken = useStore(watched).cluster?.sources.map(({name}) => name) ?? [];
     const [fields, set] = useForm({url: first?.url ?? '', name: first?.name ?? ''});
@@ -35,7 +40,7 @@ const Connection = component(({first, onNext}) => {
     const {busy, error, run} = useRunner();
     const database = {url: fields.url.trim(), name: fields.name || (taken.includes('main') ? '' : 'main')};
     const report = JSON.stringify(checked?.database) === JSON.stringify(database) && !error ? checked?.report : undefined;
-    const show = (/** @type {Api.Report} */ found) => setChecked({database, report: beforeTables(found)});
+    const show = (/** @type {Api.Report} */ found) => setChecked({database, report: found});
     const action = actions.checkDatabase(database);
     return [
         card({}, form(() => run(async () => show(await send(action))),
@@ -50,10 +55,10 @@ const Connection = component(({first, onNext}) => {
             h('div.actions', adminButton({label: report ? 'Check again' : 'Check the database',
                 look: report?.server ? undefined : 'primary', busy}),
                 h('span.hint', 'Checking changes nothing in your database.')))),
-        report && card({title: 'The doctor’s checks'}, reportView(report, fixer(database, show)),
+        report && card({title: 'The doctor’s checks'}, reportView(beforeTables(report), fixer(database, show)),
             disclosure('Show the equivalent command', equivalent(action)),
             report.server && h('div.actions',
-                button({label: 'Choose tables', look: 'primary', icon: 'arrow', onClick: () => onNext(database),
+                button({label: 'Choose tables', look: 'primary', icon: 'arrow', onClick: () => onNext(database, unreadSlots(report)),
                     refusal: taken.includes(database.name) ? 'Give the source a name that no other has.' : undefined}))),
     ];
 });
@@ -96,8 +101,8 @@ async function add(source) {
     go(href(['new-consumer'], {stream}));
 }
 
-/** @type {Component<{database: Named, onBack: () => void}>} */
-const TableChoice = component(({database, onBack}) => {
+/** @type {Component<{database: Named, slots: string[], onBack: () => void}>} */
+const TableChoice = component(({database, slots, onBack}) => {
     const [{slot, publication, ticked, round}, set] =
         useForm({slot: '', publication: '', ticked: /** @type {string[] | undefined} */ (undefined), round: 0});
     const own = {...database, slot: slot.trim() || undefined, publication: publication.trim() || undefined};
@@ -115,6 +120,8 @@ const TableChoice = component(({database, onBack}) => {
             ? empty('source', 'This database has no tables', 'Create one with a primary key, then go back and check again.')
             : Picker({tables: data.tables, chosen: tables, onChange: (chosen) => set({ticked: chosen})})))),
         card({}, form(capture,
+            slots.map((name) => checkbox(`Use the slot ${name}`, slot === name, (checked) => set({slot: checked ? name : ''}),
+                'Nobody reads it. Tick this if you made it for Penstock, and name its publication below.')),
             disclosure('Use a slot or publication that I made myself', fieldRow(
                 Field({label: 'Slot', value: slot, onInput: (text) => set({slot: text}), code: true,
                     hint: 'It must use the plugin pgoutput.'}),
@@ -130,15 +137,16 @@ const TableChoice = component(({database, onBack}) => {
 
 /** @type {Page} */
 export const page = component(() => {
-    const [{database, step}, set] = useForm({database: /** @type {Named | undefined} */ (undefined), step: 0});
+    const [{database, slots, step}, set] =
+        useForm({database: /** @type {Named | undefined} */ (undefined), slots: /** @type {string[]} */ ([]), step: 0});
     return h('div.walk', {key: step},
         stepper(step),
         database && step === 1
             ? [PageHead({title: 'Choose tables', help: 'publications', takesFocus: true,
                 lead: 'Penstock creates a publication for them and a replication slot, unless you name your own. '
                     + 'You can add more tables later.'}),
-            TableChoice({database, onBack: () => set({step: 0})})]
+            TableChoice({database, slots, onBack: () => set({step: 0})})]
             : [PageHead({title: 'Connect a database', help: 'postgres', takesFocus: database !== undefined,
                 lead: 'Penstock reads Postgres 14 or later through logical replication.'}),
-            Connection({first: database, onNext: (checked) => set({database: checked, step: 1})})]);
+            Connection({first: database, onNext: (checked, unread) => set({database: checked, slots: unread, step: 1})})]);
 });

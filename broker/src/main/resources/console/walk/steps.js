@@ -8,7 +8,7 @@ import {unseen} from '../ui/text.js';
 export const STEPS = [
     ['Connect', 'Paste a connection string. Penstock checks the server, and says what it lacks.'],
     ['Choose tables', 'Tick the tables whose changes you want.'],
-    ['Create a group', 'Choose what it gets, and whether it pulls or is called.'],
+    ['Create a group', 'Choose what your program gets, or let Penstock write to a destination.'],
     ['Copy the code', 'Generate a key, and take working code in your language.'],
     ['Change a row', 'Watch the event arrive and be acknowledged.'],
 ];

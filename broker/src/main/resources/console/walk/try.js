@@ -6,11 +6,11 @@ import {send} from '../api/http.js';
 import * as queries from '../api/queries.js';
 import {clientUrl, me} from '../api/session.js';
 import {Trouble, useDestination} from '../consumers/trouble.js';
-import {signingSecret} from '../consumers/webhook.js';
+import {signingSecret} from '../destinations/webhook.js';
 import {useListing} from '../events/listing.js';
 import {eventTable} from '../events/parts.js';
 import {href} from '../logic/address.js';
-import {filterText, messageStatus} from '../logic/consumers.js';
+import {filterText, isDestination, messageStatus, sectionOf} from '../logic/consumers.js';
 import {counted, shortened, UNKNOWN} from '../logic/format.js';
 import {topicOf} from '../logic/manual.js';
 import {refusal} from '../logic/scopes.js';
@@ -135,7 +135,8 @@ export const page = component(({route}) => {
     return h('div.walk.broad',
         !isQueue && stepper(isDone ? 5 : hasKey || secret || isSink ? 4 : 3),
         PageHead({title: `Try ${name}`, help: topicOf(state.data), lead: isQueue ? 'Run the code, and send it a message.' : lead,
-            actions: button({label: 'Open the group', look: isDone ? 'primary' : undefined, href: href(['consumers', name])})}),
+            actions: button({label: `Open the ${isDestination(state.data) ? 'destination' : 'group'}`, look: isDone ? 'primary' : undefined,
+                href: href([sectionOf(state.data), name])})}),
         loaded(state, (group) => {
             const refused = refusal(me(), ['read'], group.stream);
             return [

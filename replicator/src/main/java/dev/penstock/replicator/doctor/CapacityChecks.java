@@ -122,7 +122,7 @@ final class CapacityChecks {
                 "nobody reads " + idle.stream().map(CapacityChecks::described).collect(Collectors.joining(", ")),
                 "a slot that nobody reads retains WAL until the disk is full, which stops the database, and Penstock with it",
                 new Fix(
-                        "find out whose they are; drop those that nobody needs",
+                        "if you made one for Penstock, name it as the source's slot; drop only those that nobody needs",
                         idle.stream()
                                 .map(slot -> "SELECT pg_drop_replication_slot(" + SqlText.literal(slot.name()) + ")")
                                 .toList(),

@@ -13,7 +13,8 @@ import java.util.function.Function;
 /** Collects what the server says about the messages of a channel. The client's thread reports, and the sink's thread waits. */
 final class Confirms {
 
-    private static final String FULL = "a queue of RabbitMQ refuses the message, because it is full or unavailable; consume its messages or raise its limit";
+    private static final String FULL =
+            "a queue of RabbitMQ refuses the message, because it is full or unavailable; consume its messages or raise its limit";
 
     private final Channel channel;
 
@@ -24,7 +25,7 @@ final class Confirms {
 
     /** @param unroutable returns the outcome for a routing key that leads to no queue */
     Confirms(Channel channel, Function<String, Outcome> unroutable, long pauseMillis) throws IOException {
-Outcome nacked = new Outcome(Outcome.Fault.DESTINATION, FULL, false, pauseMillis);
+        Outcome nacked = new Outcome(Outcome.Fault.DESTINATION, FULL, false, pauseMillis);
         this.channel = channel;
         channel.confirmSelect();
         channel.addReturnListener(

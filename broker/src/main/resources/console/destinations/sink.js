@@ -11,6 +11,7 @@ import {component, h} from '../ui/h.js';
 import {card, disclosure, facts, loaded} from '../ui/layout.js';
 import {mono, prose, Time} from '../ui/text.js';
 import {ConnectionTest} from './connection-test.js';
+import {HINTS} from './hints.js';
 
 /** @typedef {import('../logic/sinks.js').SinkFields} Fields */
 
@@ -21,7 +22,7 @@ export const definitionsOf = ({types, settings}, type) => [...types.find(({name}
 /** @param {Api.SinkSetting} setting @param {string} value @param {(text: string) => void} onInput @param {boolean} isStored */
 function field(setting, value, onInput, isStored) {
     const label = titleOf(setting.name);
-    const hint = prose(setting.description);
+    const hint = prose(HINTS[setting.name] ?? setting.description);
     const fallback = textOf(setting, setting.default);
     const placeholder = setting.secret && isStored ? 'Unchanged' : fallback;
     switch (setting.kind) {
@@ -42,7 +43,7 @@ function field(setting, value, onInput, isStored) {
 const same = (word) => [word, word];
 
 /** Most sinks that have one of these settings need it, although none is required. */
-const USUAL = ['user', 'skip_triggers', 'access_key_id', 'exchange', 'queue', 'structure'];
+const USUAL = ['mirror', 'create_tables', 'create_topics', 'skip_triggers', 'tls', 'sasl', 'user', 'access_key_id', 'exchange', 'queue'];
 
 /** Where to connect and as whom, and what most sinks need. @param {Api.SinkSetting} setting */
 const isAlwaysShown = ({name, kind, required, secret}) => required || USUAL.includes(name) || (secret && kind !== 'pem');
@@ -88,32 +89,34 @@ const Edit = component(({sink: {name, type, settings}}) => {
 });
 
 /** @param {string} name */
-const acceptGap = (name) => confirmButton({label: 'Accept the gap', about: `of ${name}`, small: true}, {
-    question: `Accept that the destination of ${name} lacks changes?`,
-    consequence: 'This ends the alert and repairs nothing. For a Postgres copy or a search index, use Repair instead.',
-    action: actions.acceptSinkGap(name), done: () => `The gap of ${name} is accepted.`,
+export const acceptDifferences = (name) => confirmButton({label: 'Accept as it is', about: `at ${name}`, small: true}, {
+    question: `Accept that the destination of ${name} differs from its source?`,
+    consequence: 'This ends the alert and repairs nothing.',
+    action: actions.acceptSinkGap(name), done: () => `The differences of ${name} are accepted.`,
 });
 
 /** @param {string} name @param {string} at the offset @param {'event' | 'transaction'} what */
 const skip = (name, at, what) => confirmButton({label: `Skip the ${what}`, about: `of ${name}`, small: true}, {
     question: `Skip the ${what} at offset ${offset(at)}?`,
-    consequence: 'The destination never gets it, and so differs from the source. After a repair the sink would go on by itself.',
+    consequence: 'The destination does not get it. If you remove the cause there instead, the sink goes on by itself.',
     action: actions.skipSinkEvent(name, at, what === 'transaction'), done: () => `The ${what} is skipped.`,
 });
 
-/** @param {string} name @param {NonNullable<Api.Sink['held']>} held */
-const heldEvent = (name, {offset: at, action, table, key}) => h('div.actions',
-    h('span', `offset ${offset(at)}: `, mono([action, table, key].filter(Boolean).join(' '))),
-    skip(name, at, 'event'), skip(name, at, 'transaction'));
+/** @param {Api.Sink} sink */
+export const skipButtons = ({name, held}) => held && [skip(name, held.offset, 'event'), skip(name, held.offset, 'transaction')];
+
+/** @param {NonNullable<Api.Sink['held']>} held */
+const heldEvent = ({offset: at, action, table, key}) => [`offset ${offset(at)}: `, mono([action, table, key].filter(Boolean).join(' '))];
+
+/** @param {Api.Sink} sink @param {{label: string, about: string}} words */
+export const editSink = (sink, words) => dialogButton({...words, small: true}, `Destination of ${sink.name}`, Edit({sink}));
 
 /** @param {Api.Sink} sink */
-export const sinkCard = (sink) => card({title: 'Destination',
-    actions: dialogButton({label: 'Edit', about: 'the destination', small: true}, `Destination of ${sink.name}`, Edit({sink}))},
-facts([
+export const sinkCard = (sink) => card({title: 'Destination', actions: editSink(sink, {label: 'Edit', about: 'the destination'})}, facts([
     ['Type', titleOf(sink.type)],
     ['Address', mono(sink.destination)],
     sink.failing_since !== null && ['Failing since', Time({at: sink.failing_since})],
-    sink.held !== undefined && ['Held at', heldEvent(sink.name, sink.held)],
-    sink.gap !== null && ['Gap', h('div.actions', `at offset ${offset(sink.gap.offset)}`, acceptGap(sink.name))],
+    sink.held !== undefined && ['Held at', heldEvent(sink.held)],
+    sink.gap !== null && ['Gap', `at offset ${offset(sink.gap.offset)}`],
     proposesSkipping(sink.warnings) && ['Triggers', h('div.actions', 'They fire.', skipTriggersOf(sink.name))],
 ]), sinkTest(actions.testSink(sink.name), skipTriggersOf(sink.name)));

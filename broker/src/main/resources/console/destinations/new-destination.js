@@ -1,0 +1,76 @@
+// A new sink or webhook, beginning with what it is for.
+import * as actions from '../api/actions.js';
+import {useForm, useQuery} from '../api/hooks.js';
+import * as queries from '../api/queries.js';
+import {maxDeliveriesField, removalField} from '../consumers/dialogs.js';
+import {WithStream} from '../events/parts.js';
+import {endpointFieldsOf, endpointOf} from '../logic/endpoint.js';
+import {applies, purposeOf, PURPOSES, typesOf} from '../logic/purposes.js';
+import {changesOf, titleOf} from '../logic/sinks.js';
+import {amend} from '../shell/router.js';
+import {button} from '../ui/button.js';
+import {Choice, Select} from '../ui/form.js';
+import {component, h} from '../ui/h.js';
+import {card, loaded, PageHead} from '../ui/layout.js';
+import {helpLink} from '../ui/text.js';
+import {behaviour, consumerOf, firstFields, GroupForm, shape, startChoice} from '../walk/group-form.js';
+import {definitionsOf, sinkFields, sinkTest} from './sink.js';
+import {endpointFields, testRequest} from './webhook.js';
+
+/** @typedef {{stream: string, choice: Child, table?: string, all: Api.SinkTypes, purpose: import('../logic/purposes.js').Purpose}} Props */
+
+const LABEL = 'Add the destination';
+
+/** @type {Component<Props>} */
+const NewWebhook = component(({stream, choice, table, all}) => {
+    const [fields, set] = useForm({...firstFields(table), ...endpointFieldsOf()});
+    const definitions = definitionsOf(all, 'webhook');
+    const endpoint = endpointOf(definitions, fields);
+    return GroupForm({
+        stream, choice, fields, set, getsEvents: true, label: LABEL, more: removalField(fields, false, (removes) => set({removes})),
+        action: actions.createWebhook(consumerOf(stream, fields), endpoint, definitions),
+    },
+    card({title: 'Where they go', actions: helpLink('webhooks')},
+        endpointFields(definitions, fields, set), testRequest(actions.testEndpoint(endpoint, definitions)),
+        maxDeliveriesField(fields.most, (most) => set({most}))),
+    behaviour(fields, set), shape(stream, fields, set));
+});
+
+/** @type {Component<Props>} */
+const NewSink = component(({stream, choice, table, all, purpose}) => {
+    const types = typesOf(purpose, all.types.map(({name}) => name));
+    /** @type {import('../logic/sinks.js').SinkFields} */
+    const untouched = purpose.keepsRows ? {mirror: 'true'} : {};
+    const [typed, set] = useForm({...firstFields(table), ordering: 'key', type: types[0] ?? '', sink: untouched});
+    const {type, sink} = typed;
+    const isMirror = sink.mirror === 'true';
+    const fields = isMirror ? {...typed, start: 'latest', removes: '', filter: {...typed.filter, actions: undefined}} : typed;
+    const definitions = definitionsOf(all, type);
+    const shown = definitions.filter(({name}) => applies(purpose, isMirror, name));
+    const settings = {...purpose.types[type], ...changesOf(shown, sink)};
+    const action = actions.createSink(consumerOf(stream, fields, 'key'), type, settings, definitions);
+    return GroupForm({
+        stream, choice, fields, set, action, getsEvents: !isMirror, label: LABEL, next: purpose.keepsRows ? 'destinations' : 'try',
+        more: !isMirror && [removalField(fields, true, (removes) => set({removes})), startChoice(fields, set)],
+    },
+    card({title: 'Where they go', actions: helpLink('sinks')},
+        types.length > 1 && Select({label: 'Type of the destination', value: type, options: types.map((name) => [name, titleOf(name)]),
+            onChange: (word) => set({type: word, sink: untouched})}),
+        sinkFields(shown, sink, (changed) => set({sink: changed})),
+        sinkTest(actions.testDestination(action),
+            button({label: 'Set skip_triggers', small: true, onClick: () => set({sink: {...sink, skip_triggers: 'true'}})}))),
+    shape(stream, fields, set, purpose.formats));
+});
+
+/** @type {Page} */
+export const page = component(({route}) => {
+    const purpose = purposeOf(route.query.purpose);
+    const Form = purpose.name === 'endpoint' ? NewWebhook : NewSink;
+    return h('div.walk.broad',
+        PageHead({title: 'Add a destination', parent: ['Destinations', '#/destinations'], help: 'sinks',
+            lead: 'Penstock writes the changes there by itself, and tries again until they have arrived.'}),
+        card({}, Choice({label: 'What is it for?', value: purpose.name, onChange: (name) => amend({purpose: name}),
+            options: PURPOSES.map(({name, title, meaning}) => [name, title, meaning])})),
+        loaded(useQuery(queries.sinkTypes()), (all) => WithStream({route,
+            view: (stream, choice) => Form({stream, choice, table: route.query.table, all, purpose, key: `${stream} ${purpose.name}`})})));
+});

@@ -1,0 +1,109 @@
+// What the forms for a consumer group and for a destination have in common.
+import {useRunner} from '../api/hooks.js';
+import {send} from '../api/http.js';
+import {filterFields, FilterTrial, tidy} from '../consumers/filter.js';
+import {TransformFields, TransformTrial} from '../consumers/transform.js';
+import {useTables} from '../events/parts.js';
+import {href} from '../logic/address.js';
+import {selectedTables} from '../logic/conditions.js';
+import {fieldsOf, transformOf} from '../logic/transform.js';
+import {go} from '../shell/router.js';
+import {adminButton, announce} from '../ui/action.js';
+import {equivalent} from '../ui/code.js';
+import {checkbox, Choice, Field, fieldRow, form, NAME_PATTERN} from '../ui/form.js';
+import {component, h} from '../ui/h.js';
+import {card, problem} from '../ui/layout.js';
+import {issued} from './steps.js';
+
+export const DEFAULTS = {
+    name: '', filter: /** @type {Api.Filter} */ ({}), mode: 'changes', ordering: 'none', start: 'latest',
+    most: '', removes: '', wantsOldValues: false, shape: fieldsOf(),
+};
+
+/** @typedef {typeof DEFAULTS} Fields @typedef {(change: Partial<Fields>) => void} Setter */
+
+/** @param {string | undefined} table one that the address names @returns {Fields} */
+export const firstFields = (table) => (table ? {...DEFAULTS, filter: {tables: [table]}, start: 'rows'} : DEFAULTS);
+
+/** Existing rows have the action read, so a filter that asks for them has to let it pass. @param {Fields} fields */
+function filterOf({filter, start}) {
+    const given = tidy(filter);
+    return start === 'rows' && given.actions ? {...given, actions: [...new Set([...given.actions, 'read'])]} : given;
+}
+
+/**
+ * Defaults are left out, so that the command is as short as one that a person would type.
+ * @param {string} stream @param {Fields} fields @param {string} [usualOrdering] that of its kind
+ */
+export function consumerOf(stream, fields, usualOrdering = 'none') {
+    const {name, mode, ordering, start, most, removes} = fields;
+    return {
+        name: name || 'NAME', stream, filter: filterOf(fields), mode: mode === 'rows' ? mode : undefined,
+        ordering: ordering === usualOrdering && mode !== 'rows' ? undefined : ordering, transform: transformOf(fields.shape),
+        start: start === 'earliest' ? start : undefined, exclusive_backfill: start === 'rows' || undefined,
+        max_deliveries: Number(most) || undefined, remove_unmatched: removes === '' ? undefined : removes === 'true',
+    };
+}
+
+/** @param {Fields} fields @param {Setter} set */
+export const startChoice = ({start}, set) => Choice({label: 'Begin with', value: start, onChange: (value) => set({start: value}), options: [
+    ['latest', 'New changes', 'Only what happens from now on.'],
+    ['rows', 'Existing rows', 'Each row of its tables, and then new changes.'],
+    ['earliest', 'Stored events', 'All that the stream has kept.'],
+]});
+
+/** @param {Fields} fields @param {Setter} set */
+export const behaviour = (fields, set) => card({title: 'How it gets them'},
+    startChoice(fields, set),
+    Choice({label: 'If a row changes several times', value: fields.mode, options: [
+        ['changes', 'Every change', 'For audits, mails and workflows.'],
+        ['rows', 'The newest version', 'Skips older versions that still wait. It gets no deletes and no truncates.'],
+    ], onChange: (value) => set({mode: value, ordering: value === 'rows' ? 'key' : fields.ordering})}),
+    fields.mode !== 'rows' && Choice({label: 'Order', value: fields.ordering, onChange: (value) => set({ordering: value}), options: [
+        ['none', 'Any order', 'A failing message holds up no other.'],
+        ['key', 'In order for each row', 'A change waits until the earlier ones of its row are acknowledged.'],
+    ]}));
+
+/** @param {string} stream @param {Fields} fields @param {Setter} set @param {[string, string][]} [formats] those that apply, if not all */
+export function shape(stream, fields, set, formats) {
+    const transform = transformOf(fields.shape);
+    return card({title: 'In which shape'},
+        TransformFields({stream, fields: fields.shape, formats, onChange: (changed) => set({shape: changed})}),
+        transform && TransformTrial({stream, filter: filterOf(fields), transform}));
+}
+
+/**
+ * The name, the filter with its trial, the cards that are its children, and the button. `more` stands below the filter.
+ * Actions and old values apply only if it `getsEvents`, and not rows.
+ * @type {Component<{stream: string, choice: Child, fields: Fields, set: Setter, more: Child, getsEvents: boolean,
+ *     action: Api.Action<{secret?: string}>, label: string, refusal?: string, next?: string}>}
+ */
+export const GroupForm = component((props) => {
+    const {stream, choice, fields, set, more, getsEvents, action, label, refusal, next = 'try', children} = props;
+    const published = useTables(stream) ?? [];
+    const selected = selectedTables(published, fields.filter.tables);
+    const lacking = selected.filter((table) => table.replica_identity !== 'full').map(({name}) => name);
+    const {busy, error, run} = useRunner();
+    async function create() {
+        const {secret} = await send(action);
+        issued.set({consumer: fields.name, secret});
+        announce(action, `${fields.name} is created.`);
+        go(href([next, fields.name]));
+    }
+    return form(() => run(create), h('div.with-aside',
+        card({title: 'What it gets'},
+            fieldRow(Field({label: 'Name', value: fields.name, onInput: (name) => set({name}), required: true, pattern: NAME_PATTERN,
+                placeholder: 'billing', hint: 'Letters, digits, - and _.'}), choice),
+            filterFields(stream, published, fields.filter, (filter) => set({filter}), getsEvents),
+            more,
+            getsEvents && checkbox('It needs old values', fields.wantsOldValues, (wantsOldValues) => set({wantsOldValues}),
+                selected.length > 0 && lacking.length === 0 ? 'The updates and deletes of these tables have them.'
+                    : 'Without them, an update does not say what has changed, and a delete has only the key.')),
+        h('aside', {'aria-label': 'Trial of the filter'}, h('div.sticky', {tabIndex: 0},
+            card({title: 'Your filter on real events'}, FilterTrial({stream, filter: filterOf(fields),
+                settings: fields.mode === 'rows' ? {mode: 'rows'} : {},
+                more: {needs_full_identity: fields.wantsOldValues ? lacking : []}})))),
+        children,
+        card({}, equivalent(action), problem(error),
+            h('div.actions', adminButton({label, look: 'primary', icon: 'arrow', busy, refusal})))));
+});
