@@ -20,15 +20,18 @@ import org.jspecify.annotations.Nullable;
  * no clock. Its runner tells it what has happened, and then calls {@link #step} to get the effects.
  *
  * <p>Every failure and every change has the same remedy. The {@link Run} ends, the {@link Progress} is stored, and a new run begins at the
- * first event that is not confirmed. So two runs never overlap.
+ * first event that is not confirmed. These invariants hold:
+ *
+ * <ul>
+ *   <li>Two runs never overlap, and at most one position is being stored.
+ *   <li>A run begins only from a stored position, and when its {@link Restart} is due.
+ *   <li>Only an outcome for the present settings changes the sink's health, pace or hold.
+ * </ul>
  */
 final class Follower {
 
     /** Keeps a sink that only defers its events from occupying a processor. */
     private static final long DEFERRED_MILLIS = 10;
-
-    /** A transaction whose end did not reach the log is begun again after this time, or as soon as the log grows. */
-    private static final long STALLED_MILLIS = 300_000;
 
     /** The applied state, as far as it concerns the sink. */
     record Seen(GroupState group, long streamEnd) {}
@@ -46,8 +49,7 @@ final class Follower {
     private @Nullable Run run;
     private long runs;
     private long boundary = Course.NONE;
-    private long retryMillis = Long.MIN_VALUE;
-    private long stalledAtEnd = Long.MAX_VALUE;
+    private Restart restart = Restart.READY;
     private boolean open;
     private boolean storing;
 
@@ -99,7 +101,7 @@ final class Follower {
 
     void endPause(Now now) {
         setPace(pace.unpaused(), now);
-        retryMillis = Long.MIN_VALUE;
+        restart = Restart.READY;
     }
 
     /** Returns false unless the sink is held at this offset. */
@@ -200,7 +202,7 @@ final class Follower {
                 works(now);
             }
             batch.claim.memory.refusal.ifPresent(refusal -> reservedBytes = refusal.bytes());
-            retryMillis = now.millis() + (verdict.written() == 0 ? DEFERRED_MILLIS : 0);
+            restart = new Restart.Delayed(now.millis() + (verdict.written() == 0 ? DEFERRED_MILLIS : 0));
         } else if (outcome.fault() == Outcome.Fault.BATCH_SIZE) {
             limit = limit.refused(
                     batch.portion.events().stream().mapToLong(batch.claim::size).sum(), now.millis());
@@ -241,8 +243,8 @@ final class Follower {
             progress.giveUp(hold.giveUp(kind, seen.streamEnd));
         } else {
             // A large transaction that is written again and again takes at most half of the destination's time.
-            retryMillis = now.millis()
-                    + Math.max(hold.retryMillis(outcome, maxDeliveries), of.transactionAgeMillis(now.millis()));
+            restart = new Restart.Delayed(now.millis()
+                    + Math.max(hold.retryMillis(outcome, maxDeliveries), of.transactionAgeMillis(now.millis())));
         }
     }
 
@@ -278,12 +280,11 @@ final class Follower {
         if (RedrivenOffset.isRedriven(hold.message()) && seen.group.redriven() == 0) {
             hold.end();
         }
-        if (seen.streamEnd > stalledAtEnd) {
-            retryMillis = Long.MIN_VALUE;
-        }
-        if (progress.isStored() && isDue(Math.max(retryMillis, pace.pausedUntilMillis()), now)) {
+
+        if (progress.isStored()
+                && isDue(Math.max(restart.dueMillis(seen.streamEnd, now), pace.pausedUntilMillis()), now)) {
             run = new Run(progress.course(++runs, seen.group.redriven() > 0, boundary), spec, seen.group);
-            stalledAtEnd = Long.MAX_VALUE;
+            restart = Restart.READY;
             advance(run, now);
         }
     }
@@ -297,8 +298,7 @@ final class Follower {
             readAhead(current);
         } else if (current.isStalled(now.millis())) {
             endRun();
-            stalledAtEnd = seen.streamEnd;
-            retryMillis = now.millis() + STALLED_MILLIS;
+            restart = new Restart.Stalled(seen.streamEnd, now.millis());
         }
         if (current.isCaughtUp()) {
             health.works(spec);
