@@ -1,6 +1,7 @@
-# A Penstock node, built from the archive:
-#   mvn -DskipTests package && docker build -t penstock:0.4.0 deploy
-FROM eclipse-temurin:25-jre-noble
+# A Penstock node, built from the archive that brings its own Java:
+#   mvn -DskipTests package && deploy/bundle.sh deploy/target/penstock-0.4.0-linux-amd64.tar.gz
+#   docker build -t penstock:0.4.0 deploy
+FROM ubuntu:noble
 ARG VERSION=0.4.0
 ARG TARGETARCH
 LABEL org.opencontainers.image.title=Penstock \
@@ -16,13 +17,10 @@ RUN apt-get update \
  && chown penstock:penstock /etc/penstock /var/lib/penstock \
  && chmod 700 /etc/penstock /var/lib/penstock
 
-ADD target/penstock-$VERSION-linux-$TARGETARCH.tar.gz /opt/
+ADD target/penstock-$VERSION-linux-$TARGETARCH-jre.tar.gz /opt/
 RUN ln -s penstock-$VERSION /opt/penstock \
  && ln -s /opt/penstock/penstock /usr/local/bin/penstock \
  && cp /opt/penstock/deploy/single-node.yaml /etc/penstock/penstock.yaml
-
-# A node cannot write beside the program. It also runs without these records, so a builder that is too slow does no harm.
-RUN penstock --train || true
 
 USER penstock
 WORKDIR /var/lib/penstock

@@ -43,7 +43,9 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: |
+            25
+            17
       - name: Build the packages of the tag's version
         env:
           EMAIL: ${{ vars.MAINTAINER_EMAIL }}
@@ -53,7 +55,8 @@ jobs:
           out=$RUNNER_TEMP/packages
           mkdir "$out"
           mvn -DskipTests -Dcyclonedx.skip=false -Dpenstock.url="$url" -Dpenstock.email="${EMAIL:?set the variable MAINTAINER_EMAIL}" package
-          cp "deploy/target/penstock-$version-linux-amd64.tar.gz" deploy/target/*.deb target/penstock-sbom.json "$out"
+          JAVA_HOME=$JAVA_HOME_25_X64 deploy/bundle.sh "deploy/target/penstock-$version-linux-amd64.tar.gz"
+          cp deploy/target/*.tar.gz deploy/target/*.deb target/penstock-sbom.json "$out"
           mvn -Prelease -pl client,client/testcontainers -Dpenstock.url="$url" -DaltDeploymentRepository="out::file://$out/maven" deploy
           (cd client/typescript && npm ci && npm pkg set repository.url="git+$url.git" && npm pack --pack-destination "$out")
           helm package deploy/helm --destination "$out/helm"
@@ -90,7 +93,9 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: |
+            25
+            17
       - name: Build the packages, and run the demo from the archive
         env:
           EMAIL: ${{ vars.MAINTAINER_EMAIL }}
@@ -99,7 +104,8 @@ jobs:
           version=${GITHUB_REF_NAME#v}
           url=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY
           mvn -DskipTests -Dpenstock.url="$url" -Dpenstock.email="${EMAIL:?set the variable MAINTAINER_EMAIL}" package
-          tar xzf "deploy/target/penstock-$version-$PLATFORM.tar.gz" -C "$RUNNER_TEMP"
+          JAVA_HOME=${JAVA_HOME_25_ARM64:-$JAVA_HOME_25_X64} deploy/bundle.sh "deploy/target/penstock-$version-$PLATFORM.tar.gz"
+          tar xzf "deploy/target/penstock-$version-$PLATFORM-jre.tar.gz" -C "$RUNNER_TEMP"
           cd "$RUNNER_TEMP/penstock-$version"
           test -s "client/penstock-client-$version.tgz"
           ./penstock demo --scenario failover --duration 30s

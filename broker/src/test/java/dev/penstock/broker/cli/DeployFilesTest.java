@@ -141,9 +141,9 @@ class DeployFilesTest {
 
     @Test
     void shouldBuildTheImageFromTheArchive() throws IOException {
-        assertThat(dockerfile("ADD")).containsExactly("target/penstock-$VERSION-linux-$TARGETARCH.tar.gz /opt/");
+        assertThat(dockerfile("ADD")).containsExactly("target/penstock-$VERSION-linux-$TARGETARCH-jre.tar.gz /opt/");
         assertThat(Files.readAllLines(DEPLOY.resolve("Dockerfile.dockerignore")))
-                .contains("!target/penstock-*.tar.gz");
+                .contains("!target/penstock-*-jre.tar.gz");
     }
 
     @SuppressWarnings("unchecked")
@@ -223,7 +223,11 @@ class DeployFilesTest {
 
     @Test
     void shouldShowCommandsThatTheProgramKnows() {
-        List<String> lines = Stream.of(ROOT.resolve("docs/production/install.md"), DEPLOY.resolve("compose.yaml"))
+        List<String> lines = Stream.of(
+                        ROOT.resolve("docs/production/install.md"),
+                        ROOT.resolve("docs/production/containers.md"),
+                        ROOT.resolve("docs/reference/install.md"),
+                        DEPLOY.resolve("compose.yaml"))
                 .flatMap(file -> linesOf(file).stream())
                 .toList();
         List<String> commands = lines.stream()

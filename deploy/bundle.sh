@@ -1,0 +1,28 @@
+#!/bin/sh
+# Makes the archive that needs no Java from the plain one, and prints its path. It adds a runtime and the records of --train.
+#   deploy/bundle.sh deploy/target/penstock-0.4.0-linux-amd64.tar.gz
+set -eu
+plain=${1:?usage: bundle.sh ARCHIVE [DIRECTORY]}
+bundle=${2:-$(dirname "$plain")}/$(basename "$plain" .tar.gz)-jre.tar.gz
+
+# All of Java SE, because sinks from plugins may use any of it, and the tools for looking into a running node.
+MODULES=java.se,jdk.charsets,jdk.httpserver,jdk.jcmd,jdk.jfr,jdk.management,jdk.management.agent,jdk.naming.dns,jdk.net
+MODULES=$MODULES,jdk.security.auth,jdk.unsupported,jdk.zipfs
+
+jdk=
+for candidate in /usr/lib/jvm/* /Library/Java/JavaVirtualMachines/*/Contents/Home "${JAVA_HOME:-}"; do
+    if [ -x "$candidate/bin/jlink" ] && grep -qs '^JAVA_VERSION="25' "$candidate/release"; then jdk=$candidate; fi
+done
+: "${jdk:?set JAVA_HOME to a JDK 25}"
+
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+tar -x -z -f "$plain" -C "$work"
+name=$(ls "$work")
+"$jdk/bin/jlink" --add-modules "$MODULES" --no-header-files --no-man-pages --output "$work/$name/runtime"
+# The record of Penstock's classes builds on this one of Java's own.
+"$work/$name/runtime/bin/java" -Xshare:dump >&2
+"$work/$name/penstock" --train
+chmod -R go+rX "$work/$name"
+tar -c -z -f "$bundle" --owner 0 --group 0 -C "$work" "$name"
+echo "$bundle"
