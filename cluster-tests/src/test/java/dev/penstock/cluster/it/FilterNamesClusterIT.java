@@ -9,6 +9,7 @@ import dev.penstock.client.ReceiveOptions;
 import dev.penstock.client.StartAt;
 import dev.penstock.client.Transform;
 import dev.penstock.testkit.OnSharedCluster;
+import dev.penstock.testkit.Seed;
 import dev.penstock.testkit.TestCluster;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -16,12 +17,17 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Filters through renames and over partitions. Postgres says which rows the same condition selects. */
 @Tag("slow")
@@ -133,15 +139,68 @@ class FilterNamesClusterIT {
                 alter table orders rename status to state; insert into orders values (3, 'new'), (4, 'paid')
                 """);
 
+        expectWith(token, paidIn("orders", "state"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void shouldSelectWhatPostgresSelectsAndHideTheSecretThroughRandomMigrations(int round) throws Exception {
+        Random random = new Random(Seed.VALUE + round);
+        sql(PARTITIONED.replace("status text", "status text, pw text")
+                + "; insert into orders values (1, 'paid', 's3cret')");
+        Transform hiding = Transform.none().exclude(schema + ".orders", "pw");
+        client.createGroup(paid("-first", "orders", "status").from(StartAt.earliest()));
+        expect("-first", List.of("1"));
+        await().atMost(MigratedSchema.TIMEOUT)
+                .until(() -> client.testFilter(paid("", "orders", "status"), 1)
+                        .warnings()
+                        .isEmpty());
+        client.createGroup(paid("", "orders", "status").from(StartAt.earliest()).transformedBy(hiding));
+        String token = client.streamTokens()
+                .create(TestCluster.STREAM, paid("", "orders", "status"), hiding, Duration.ofHours(1))
+                .token();
+        Map<String, String> names = new HashMap<>(Map.of("orders", "orders", "status", "status", "pw", "pw"));
+
+        for (int step = 1; step <= 12; step++) {
+            sql(migration(random.nextInt(5), names, step));
+            sql("create table part%1$d partition of %2$s for values from (%1$d0) to (%1$d9)"
+                    .formatted(step, names.get("orders")));
+            // A twin gets the secret as its default.
+            sql("insert into %2$s values (%1$d1, 'new', 's3cret'), (%1$d2, 'paid', 's3cret')"
+                    .formatted(step, names.get("orders")));
+        }
+
+        List<String> selected = paidIn(names.get("orders"), names.get("status"));
+        assertThat(expect("", selected) + expectWith(token, selected)).doesNotContain("s3cret");
+    }
+
+    /** @param names the present name for each first one, which a rename changes */
+    private String migration(int kind, Map<String, String> names, int step) {
+        String alter = "alter table " + names.get("orders");
+        String fresh = "n" + step;
+        return switch (kind) {
+            case 0 -> alter + " rename " + names.put("status", fresh) + " to " + fresh;
+            case 1 -> alter + " rename " + names.put("pw", fresh) + " to " + fresh;
+            case 2 -> "alter table " + names.put("orders", fresh) + " rename to " + fresh;
+            case 3 -> alter + " add if not exists _pgroll_new_" + names.get("pw") + " text default 's3cret'";
+            default ->
+                "alter publication %1$s drop tables in schema %2$s; alter publication %1$s add tables in schema %2$s"
+                        .formatted(TestCluster.PUBLICATION, schema);
+        };
+    }
+
+    /** Returns the response. */
+    private String expectWith(String token, List<String> rows) {
         HttpClient http = HttpClient.newHttpClient();
         HttpRequest read = HttpRequest.newBuilder(
                         URI.create(cluster.uri(0, "/v1/streams/").toString() + TestCluster.STREAM + "?token=" + token))
                 .build();
-        assertThat(await().atMost(MigratedSchema.TIMEOUT)
-                        .until(
-                                () -> ids(http.send(read, HttpResponse.BodyHandlers.ofString())
-                                        .body()),
-                                rows -> rows.contains("4")))
-                .isEqualTo(paidIn("orders", "state"));
+        String got = await().atMost(MigratedSchema.TIMEOUT)
+                .until(
+                        () -> http.send(read, HttpResponse.BodyHandlers.ofString())
+                                .body(),
+                        body -> ids(body).contains(rows.get(rows.size() - 1)));
+        assertThat(ids(got)).isEqualTo(rows);
+        return got;
     }
 }

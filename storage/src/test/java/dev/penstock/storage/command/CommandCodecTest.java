@@ -39,6 +39,7 @@ class CommandCodecTest {
                     GoldenCommands.ofTakeovers(),
                     GoldenCommands.ofBackups(),
                     GoldenCommands.ofOmissions(),
+                    GoldenCommands.ofSinkRecords(),
                     GoldenVersions.commands(),
                     GoldenDocuments.commands(),
                     GoldenCommands.ofWebhooks())

@@ -16,6 +16,7 @@ import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.ReceiveAttempt;
 import dev.penstock.storage.model.Retention;
+import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceSetup;
@@ -364,6 +365,14 @@ public final class GoldenCommands {
         return List.of(
                 new Command.RecordOmission(1, "public.ä", "body", 1 << 30),
                 new Command.RecordOmission(9, "", "content", -1));
+    }
+
+    /** Commands of feature level 7 for the records of sinks. The second comes too late. */
+    public static List<Command> ofSinkRecords() {
+        return List.of(
+                new GroupCommand.RecordSink(1, SinkRecord.Kind.TABLES, 0, new byte[] {1, 2}),
+                new GroupCommand.RecordSink(1, SinkRecord.Kind.TABLES, 0, new byte[] {3}),
+                new GroupCommand.RecordSink(1, SinkRecord.Kind.WRITTEN, 0, new byte[] {4}));
     }
 
     /** Commands of feature level 6 for histories. */

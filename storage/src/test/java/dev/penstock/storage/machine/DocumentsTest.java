@@ -19,7 +19,9 @@ import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.ColumnType;
 import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentProgress;
+import dev.penstock.storage.model.DocumentShape;
 import dev.penstock.storage.model.DocumentState;
+import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.LinkPage;
@@ -27,6 +29,7 @@ import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.TableColumn;
+import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,6 +115,44 @@ class DocumentsTest {
         append(10, progress(11).withProblem(Optional.of(new DocumentProgress.Problem(true, "dropped", 0))), NO_BATCH);
 
         assertThat(trim()).isEqualTo(1);
+    }
+
+    @Test
+    void shouldStoreConditionsAndSentDocumentsByteForByte() {
+        DocumentTree open = new DocumentTree(
+                "items",
+                new TableName("public", "items"),
+                List.of(),
+                true,
+                List.of(new DocumentTree.Join("order_id", "id")),
+                List.of(),
+                Optional.of(new DocumentTree.Condition("(not gone)", List.of("gone"))));
+        DocumentDefinition definition = new DocumentDefinition(
+                "docs", DocumentTree.root(new TableName("public", "orders"), List.of(), List.of(open)), 0, "");
+        DocumentProgress progress = new DocumentProgress(
+                9,
+                1,
+                2,
+                0,
+                DocumentShape.NONE,
+                true,
+                List.of(),
+                DocumentProgress.Oversized.NONE,
+                Optional.empty(),
+                new DocumentProgress.Sent(5, 6, true, false, List.of(7L)));
+        List<Command> commands = new ArrayList<>(OPENING);
+        commands.add(new DocumentCommand.PutDocuments(1, definition, false));
+        commands.add(new DocumentCommand.AppendDocuments(1, "docs", 3, 3, progress, List.of(), NO_BATCH));
+        GoldenRun run =
+                new GoldenRun("sent-documents-v1.txt", new KeyRange(new byte[] {0x2c}, new byte[] {0x2d}), commands);
+
+        run.checkWriting();
+
+        assertThat(run.checkReading())
+                .filteredOn(line -> line.startsWith("ROW"))
+                .singleElement()
+                .asString()
+                .endsWith("0000000000000007");
     }
 
     @Test

@@ -2,16 +2,25 @@ package dev.penstock.broker.features.sources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.broker.expressions.SqlCondition;
+import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.command.DocumentCommand;
 import dev.penstock.storage.command.RetentionCommand;
+import dev.penstock.storage.model.ChangeEvent;
+import dev.penstock.storage.model.DocumentDefinition;
+import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.TableName;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.Statement;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Documents stay right when their definition, the catalog or the publication changes, and when events are lost. */
@@ -30,7 +39,7 @@ class DocumentMigrationsIT extends DocumentsTestBase {
         assertThat(state().progress().linkSet()).isZero();
 
         sql("alter table orders add paid boolean default true");
-        await(() -> news().contains("READ 3"));
+        await(() -> documents().stream().allMatch(document -> document.contains("paid")));
         assertEqualTo(ORDERS_IN_SQL);
 
         sql("alter table products alter title type text using upper(title)");
@@ -99,6 +108,75 @@ class DocumentMigrationsIT extends DocumentsTestBase {
     }
 
     @Test
+    void shouldLearnWhatReadersHaveWhenTheClusterIsUpgraded() throws Exception {
+        level = DocumentDefinition.FEATURE_LEVEL;
+        build(ORDERS);
+
+        submit(new Command.RaiseFeatureLevel(CommandCodec.FEATURE_LEVEL));
+        await(() -> state().progress().sent().isComplete());
+
+        assertThat(after()).doesNotContain("TRUNCATE");
+        assertThat(after("update customers set name = 'Cy' where id = 1")).containsExactly("UPDATE 1");
+        assertThat(text(lastDocument().changes())).isEqualTo("{\"customers\":{\"id\":1,\"name\":\"Ada\"}}");
+        assertThat(after("delete from orders where id = 2")).containsExactly("DELETE 2");
+        assertThat(text(lastDocument().record())).contains("Bo", "pen");
+    }
+
+    private ChangeEvent lastDocument() {
+        return events().stream()
+                .filter(event -> event.subject().derived())
+                .reduce((earlier, later) -> later)
+                .orElseThrow();
+    }
+
+    @Test
+    void shouldDeleteTheDocumentsOfRewrittenKeys() throws Exception {
+        sql("drop table items");
+        build(root("orders"));
+
+        List<String> sent =
+                after("alter table orders alter id type int using id + 2", "update orders set note = 'n' where id = 5");
+
+        assertThat(sent).contains("DELETE 1", "DELETE 2").doesNotContain("TRUNCATE");
+        assertEqualTo("select to_jsonb(o) from orders o");
+    }
+
+    @Test
+    void shouldJoinOnlyTheRowsOfACondition() throws Exception {
+        DocumentTree all = many("items", "order_id", "id");
+        build(root(
+                "orders",
+                new DocumentTree(
+                        "items",
+                        all.table(),
+                        List.of("id"),
+                        true,
+                        all.on(),
+                        List.of(),
+                        Optional.of(SqlCondition.of("product_id = 1 and not id > 100")))));
+
+        assertThat(after("update items set product_id = 3 - product_id")).containsExactly("UPDATE 1");
+        assertEqualTo("""
+    select to_jsonb(o) || jsonb_build_object('items',
+      array(select jsonb_build_object('id', id) from items where order_id = o.id and product_id = 1 and id <= 100)) from orders o""");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "create table heirs () inherits (products), inherit",
+        "alter table customers drop constraint customers_pkey cascade, unique"
+    })
+    void shouldStopAtAJoinThatWouldLoseRows(String migration, String reason) throws Exception {
+        sql("alter table customers replica identity full");
+        build(ORDERS);
+
+        sql(migration, "update orders set note = 'n'");
+
+        await(() -> state().progress().isBroken());
+        assertThat(state().progress().problem().orElseThrow().text()).contains(reason);
+    }
+
+    @Test
     void shouldShowOnlyWhatThePublicationSends() throws Exception {
         build(ORDERS, "for table orders where (id < 3), customers (id), items where (id <> 9), products");
 
@@ -146,7 +224,8 @@ class DocumentMigrationsIT extends DocumentsTestBase {
                 .containsExactlyInAnyOrder("UPDATE 1", "UPDATE 2");
         after("alter table items detach partition old_items", "update customers set name = 'Cy' where id = 2");
         assertEqualTo(ORDERS_IN_SQL);
-        after("truncate old_orders", "update customers set name = 'Di' where id = 2");
+        assertThat(after("truncate old_orders", "update customers set name = 'Di' where id = 2"))
+                .containsExactlyInAnyOrder("DELETE 1", "DELETE 2");
         assertEqualTo(ORDERS_IN_SQL);
     }
 
@@ -160,7 +239,7 @@ class DocumentMigrationsIT extends DocumentsTestBase {
         submit(new RetentionCommand.SetRetention(1, new Retention(0, 1, 0)));
         submit(new RetentionCommand.Trim(1, 1_000));
 
-        assertThat(after("alter table goods rename to products")).containsExactly("TRUNCATE", "READ 2", "READ 3");
+        assertThat(after("alter table goods rename to products")).containsExactly("DELETE 1");
 
         stopLeader();
         sql(

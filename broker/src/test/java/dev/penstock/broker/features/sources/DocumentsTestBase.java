@@ -10,6 +10,7 @@ import dev.penstock.replicator.flow.Replicator;
 import dev.penstock.replicator.flow.SourceStatus;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.command.DocumentCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.kv.InMemoryStore;
@@ -86,6 +87,10 @@ abstract class DocumentsTestBase {
     private long readTo;
     private int taken;
     LocalLog log;
+
+    /** The feature level at the first build. */
+    int level;
+
     SourceConfig config;
 
     @BeforeAll
@@ -109,7 +114,7 @@ abstract class DocumentsTestBase {
         connection = connect();
         sql(SHOP);
         log = new LocalLog(new Machine(new InMemoryStore()));
-        submit(new Command.RaiseFeatureLevel(DocumentDefinition.FEATURE_LEVEL));
+        level = CommandCodec.FEATURE_LEVEL;
         config = new SourceConfig(
                 "main",
                 "jdbc:postgresql://localhost:" + postgres.port() + "/shop",
@@ -174,6 +179,7 @@ abstract class DocumentsTestBase {
     }
 
     List<String> build(DocumentTree tree, String published) throws SQLException {
+        submit(new Command.RaiseFeatureLevel(level));
         sql("create publication penstock " + published);
         submit(new Command.SourceIntent("main", "shop", "penstock", "penstock"));
         define(tree, 0);

@@ -199,6 +199,25 @@ class VerifiedCopiesIT {
     }
 
     @Test
+    void shouldKeepTheChildrenOfARowThatLeavesTheFilter() throws Exception {
+        schema(
+                "family",
+                "create table parents (id int primary key, shown bool); create table children (id int primary key, shown bool, parent int references parents on delete cascade)");
+        sink("family", "");
+        assertThat(cli("sinks", "update", name, "--table", "family.*", "--where", "record.shown == true")
+                        .exitCode())
+                .isZero();
+        sql(SOURCE, "insert into parents values (1, true); insert into children values (1, true, 1)");
+        assertThat(cli("wait", "--group", name).exitCode()).isZero();
+
+        sql(SOURCE, "update parents set shown = false");
+
+        assertThat(cli("wait", "--group", name).exitCode()).isZero();
+        assertThat(rows(COPY, "parents")).isEmpty();
+        assertSameRows("children");
+    }
+
+    @Test
     void shouldNeitherCallEqualNorDeleteWhatItCannotCompare() throws Exception {
         schema("closed", "create table t (id int primary key); create table u (id int primary key)");
         sink("closed", "");

@@ -12,6 +12,7 @@ import dev.penstock.broker.engine.delivery.Latencies;
 import dev.penstock.broker.engine.delivery.MessageCounts;
 import dev.penstock.broker.engine.sinks.Attempt;
 import dev.penstock.broker.features.destinations.ServedSinks;
+import dev.penstock.broker.features.destinations.copies.Copies;
 import dev.penstock.broker.features.groups.stats.TableEvents;
 import dev.penstock.broker.features.health.Scenes;
 import dev.penstock.broker.node.metrics.NodeMetrics.Lane;
@@ -140,6 +141,7 @@ class NodeMetricsTest {
         metrics.countWith(
                 () -> Activities.Counts.NONE, () -> Map.of(new TableEvents.Table("main", "public.orders"), 1L));
         metrics.watchDocuments(() -> List.of(Scenes.documents(Optional.empty(), List.of())));
+        metrics.watchCopies(() -> List.of(Copies.filling()));
         metrics.watchBackups(() -> backups(Optional.of("newest"), true));
         metrics.sinks().sent("copy", batch(1, 0, 0, 20));
         metrics.sinks().existing(Set.of("copy"), Set.of("copy"));

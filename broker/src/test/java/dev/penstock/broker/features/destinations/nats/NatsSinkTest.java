@@ -55,6 +55,7 @@ class NatsSinkTest extends QueueContract {
     static void start(@TempDir Path directory) throws Exception {
         key = NKey.createUser(null);
         server = QueueProcess.nats(directory, FreePorts.one(), """
+                mappings { "mapped.>": ">" }
                 authorization { users: [
                   { user: app, password: secret }
                   { user: narrow, password: secret, permissions: { publish: ["$JS.API.>", "*.public.orders"] } }
@@ -162,6 +163,17 @@ class NatsSinkTest extends QueueContract {
         write(sink, changes);
 
         assertThat(storedOffsets()).containsExactly(2L, 0L, 1L);
+    }
+
+    @Test
+    void shouldWriteThroughAMappingAndFindAnAgeLimit() throws Exception {
+        Sink sink = sinkWith("prefix: mapped." + name);
+        assertThat(check(sink)).isEqualTo(Outcome.ACCEPTED);
+        write(sink, update(rows, 1, 1));
+        assertThat(storedOffsets()).containsExactly(0L);
+
+        streams.updateStream(stream().maxAge(Duration.ofHours(1)).build());
+        assertFault(check(newSink()), Fault.NEEDS_REPAIR, "max_age");
     }
 
     @Test

@@ -80,7 +80,9 @@ class CopyMigrationIT {
                 script.event(Action.DELETE, first, "{'id':2}", "{'id':2}"));
 
         assertThat(rows("t")).containsExactly("{id:1,n_penstock_old_1:one,n:1}");
-        assertThat(script.backfills).containsExactly(1, 1);
+        assertThat(script.backfills)
+                .as("for the migration, the replay and its outdated events")
+                .containsExactly(1, 1, 1);
     }
 
     @Test

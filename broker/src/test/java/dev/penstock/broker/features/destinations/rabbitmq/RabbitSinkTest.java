@@ -150,6 +150,22 @@ class RabbitSinkTest extends QueueContract {
     }
 
     @Test
+    void shouldAcceptAStreamAndAHeadersExchangeButNoQueueThatExpires() throws Exception {
+        replaceQueue("#", Map.of("x-queue-type", "stream"));
+        assertThat(check(sinkWith("exchange: null, queue: " + name))).isEqualTo(Outcome.ACCEPTED);
+
+        replaceQueue("#", Map.of("x-expires", 600_000));
+        assertFault(check(sinkWith("exchange: null, queue: " + name)), Fault.NEEDS_REPAIR, "x-expires");
+
+        channel.queueBind(name, "amq.headers", "", Map.of("penstock-action", "update"));
+        Sink sink = sinkWith("exchange: amq.headers");
+        assertThat(check(sink)).isEqualTo(Outcome.ACCEPTED);
+        assertThat(check(newSink())).isEqualTo(Outcome.ACCEPTED);
+        write(sink, update(rows, 1, 1));
+        assertThat(storedOffsets()).containsExactly(0L);
+    }
+
+    @Test
     void shouldNameWhatIsMissingOrTooLong() throws Exception {
         SinkEvent event = update(rows, 1, 256);
 

@@ -167,6 +167,18 @@ class RedisStreamTest extends QueueContract {
     }
 
     @Test
+    void shouldTrimWhileTheServerIsFull() throws Exception {
+        Sink sink = sinkWith("max_length: 10");
+        write(sink, Stream.generate(() -> update(rows, 1, 1)).limit(300).toArray(SinkEvent[]::new));
+        redis.xgroupCreate(name, "workers", StreamEntryID.XGROUP_LAST_ENTRY, false);
+        redis.configSet("maxmemory", "1");
+
+        assertFault(TestSinks.send(sink, update(rows, 1, 1)).get(0), Fault.DESTINATION, "OOM");
+
+        assertThat(redis.xlen(name)).isLessThanOrEqualTo(10);
+    }
+
+    @Test
     void shouldMakeAFieldOfEachMember() throws Exception {
         write(sinkWith("flatten: true"), update(rows, 1, 1));
 

@@ -20,14 +20,14 @@ class GoneNamesTest {
             add t x; rename t other y |
             rename t state status |
             doubt t state status | s.t.state
-            rename t tenant org | s.t.tenant
+            rename t tenant org |
             drop u state |
             drop t tenant | s.t.tenant
-            rename u total sum | s.u.total
+            rename u total sum |
             rename t name title |
             drop t name | s.t.login
             remove u; create u id state name | s.u.total
-            move t v | s.t
+            move t v |
             """)
     void shouldNameWhatAMigrationHasTakenFromTheGroup(String migration, String expected) {
         Migrations history = new Migrations()
