@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads messages and writes receipts in the form of docs/reference/http-api.md#the-compact-form. Stateless. */
+/** Reads messages and writes receipts in the form of docs/reference/api-groups.md#the-compact-form. Stateless. */
 final class CompactForm extends JsonDeserializer<List<Message>> {
 
     @Override

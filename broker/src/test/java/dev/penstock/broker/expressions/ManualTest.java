@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Every example in the table of docs/recipes/filters.md. */
+/** Every example in the table of docs/reference/filters.md. */
 class ManualTest {
 
     private static final Pattern ROW =
@@ -18,7 +18,7 @@ class ManualTest {
 
     @Test
     void shouldDoWhatTheManualShows() throws IOException {
-        List<Matcher> rows = Files.readAllLines(Path.of("../docs/recipes/filters.md")).stream()
+        List<Matcher> rows = Files.readAllLines(Path.of("../docs/reference/filters.md")).stream()
                 .map(ROW::matcher)
                 .filter(Matcher::matches)
                 .toList();
@@ -40,7 +40,8 @@ class ManualTest {
 
     @Test
     void shouldNameTheBoundsOfTheManual() throws IOException {
-        String manual = Files.readString(Path.of("../docs/recipes/filters.md")).replaceAll("\\s+", " ");
+        String manual =
+                Files.readString(Path.of("../docs/reference/filters.md")).replaceAll("\\s+", " ");
 
         assertThat(manual)
                 .contains("Limits: 4,096 characters, 32 nested levels, 1,000 literals in a list, 16 steps in a path,"

@@ -22,16 +22,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Runs the commands of {@code docs/get-started/quickstart.md} as they stand there, then each of its programs with the key that they made, and
- * those with the Java client in {@code docs/get-started/consuming.md}.
- */
+/** Runs the commands that make the first group of the manual, and then each of its programs with the key that they made. */
 @OnSharedCluster(SampleTables.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class FirstConsumerClusterIT {
-    private static final Path PAGE = Path.of("../docs/get-started/quickstart.md");
-    private static final Path JAVA_CLIENT_PAGE = Path.of("../docs/get-started/consuming.md");
+    private static final Path PAGE = Path.of("../docs/get-started/consuming.md");
+    private static final Path SDK_PAGE = Path.of("../docs/recipes/aws-sdk.md");
+    private static final Path JAVA_CLIENT_PAGE = Path.of("../docs/recipes/java.md");
     private static final Pattern BLOCK = Pattern.compile("```(\\w+)\n(.*?)```", Pattern.DOTALL);
     private static final String GROUP = "my-service";
     private static final List<String> JAVA =
@@ -64,9 +62,9 @@ class FirstConsumerClusterIT {
                 .orElseThrow();
     }
 
-    /** Returns all code of the quickstart in one language. */
+    /** Returns all code of these pages in one language. */
     static String code(String language) throws IOException {
-        return blocks(PAGE)
+        return Stream.concat(blocks(PAGE), blocks(SDK_PAGE))
                 .filter(block -> block.group(1).equals(language))
                 .map(block -> block.group(2))
                 .reduce(String::concat)
@@ -119,6 +117,7 @@ class FirstConsumerClusterIT {
 
     @Test
     void shouldConsumeInPython() throws Exception {
+        assertThat(Path.of("../README.md")).content().contains(code("python"));
         Assumptions.assumeTrue(
                 start(directory, "sh", "-c", "python3 -c 'import boto3'")
                                 .process()

@@ -62,7 +62,8 @@ class TypeScriptExamplesClusterIT {
 
     @Test
     void shouldShowThePrograms() throws IOException {
-        List<String> shown = PROGRAM.matcher(Files.readString(PAGE))
+        List<String> shown = PROGRAM.matcher(
+                        Files.readString(PAGE) + Files.readString(Path.of("../docs/reference/typescript.md")))
                 .results()
                 .map((MatchResult block) -> block.group(1))
                 .toList();

@@ -65,7 +65,7 @@ class SettingsReferenceTest {
 
     private static List<Path> files() throws IOException {
         List<Path> files = new ArrayList<>(List.of(PAGE, Path.of("../docs/internals/stored-format.md")));
-        try (Stream<Path> pages = Files.list(Path.of("../docs/recipes"))) {
+        try (Stream<Path> pages = Files.list(Path.of("../docs/reference"))) {
             pages.filter(page -> page.getFileName().toString().startsWith("sink"))
                     .forEach(files::add);
         }

@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Finds the tables and columns that a group names, and that a migration has taken away since the group was created.  Immutable.
+ * Finds the tables and columns that a group names, and that a migration has taken away since the group was created. Immutable.
  */
 public final class GoneNames {
 
