@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.destinations.redis;
 
+import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.sinks.QueueProcess;
