@@ -8,6 +8,7 @@ import dev.penstock.storage.json.JsonDocument;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventSubject;
+import dev.penstock.storage.model.SentDocument;
 import dev.penstock.storage.model.SourcePosition;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -86,15 +87,15 @@ final class DocumentWriter {
         ChangeEvent found = document.found().orElse(null);
         // A key such as one of citext can change to an equal one, which most destinations take for another.
         boolean isGone = found == null ? !document.oversized() : !Arrays.equals(found.key(), absence.key());
-        SentDocuments.State gone = isGone ? progress.sent().replace(forms.keyOf(absence), null) : null;
+        SentDocument gone = isGone ? progress.sent().replace(forms.keyOf(absence), null) : null;
         if (gone != null || (isGone && !progress.knowsAllSent())) {
             events.add(gone == null ? absence : forms.deleted(absence, gone.record()));
         }
         if (found == null) {
             return;
         }
-        SentDocuments.State now = SentDocuments.State.of(found.record());
-        SentDocuments.State was = progress.sent().replace(forms.keyOf(found), now);
+        SentDocument now = SentDocuments.stateOf(found.record());
+        SentDocument was = progress.sent().replace(forms.keyOf(found), now);
         if (was == null) {
             events.add(first(found, guess));
         } else if (was.digest() != now.digest()) {

@@ -1,18 +1,15 @@
 package dev.penstock.replicator.documents;
 
 import dev.penstock.replicator.log.DocumentLog;
-import dev.penstock.storage.codec.ByteReader;
-import dev.penstock.storage.codec.ByteWriter;
-import dev.penstock.storage.codec.Compressed;
 import dev.penstock.storage.json.JsonDocument;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.KeyHash;
 import dev.penstock.storage.model.LinkPage;
+import dev.penstock.storage.model.SentDocument;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,30 +35,9 @@ final class SentDocuments {
     /** No text of Postgres has it. */
     private static final String SEPARATOR = "\0";
 
-    /** @param digest of the whole document */
-    record State(long digest, byte[] record) {
-        /** The two checksums have different polynomials, and processors compute them far faster than any hash. */
-        static State of(byte[] document) {
-            CRC32 low = new CRC32();
-            CRC32C high = new CRC32C();
-            low.update(document);
-            high.update(document);
-            return new State(
-                    high.getValue() << Integer.SIZE | low.getValue(),
-                    document.length <= MAX_KEPT_BYTES ? document : smallMembers(document));
-        }
-
-        private static byte[] smallMembers(byte[] document) {
-            Map<String, JsonSlice> members = JsonSlice.of(document).members();
-            int most = Math.min(SMALL_MEMBER_BYTES, MAX_KEPT_BYTES / members.size());
-            members.values().removeIf(value -> value.length() > most);
-            return JsonDocument.object(members).bytes();
-        }
-    }
-
     private final DocumentLog log;
     private final long set;
-    private final Map<Long, Map<String, State>> open = new HashMap<>();
+    private final Map<Long, Map<String, SentDocument>> open = new HashMap<>();
     private final Set<Long> changed = new HashSet<>();
     private final Map<Long, byte[]> unconfirmed = new HashMap<>();
     private long openBytes;
@@ -73,21 +49,39 @@ final class SentDocuments {
         this.set = set;
     }
 
+    /** The two checksums have different polynomials, and processors compute them far faster than any hash. */
+    static SentDocument stateOf(byte[] document) {
+        CRC32 low = new CRC32();
+        CRC32C high = new CRC32C();
+        low.update(document);
+        high.update(document);
+        return new SentDocument(
+                high.getValue() << Integer.SIZE | low.getValue(),
+                document.length <= MAX_KEPT_BYTES ? document : smallMembers(document));
+    }
+
+    private static byte[] smallMembers(byte[] document) {
+        Map<String, JsonSlice> members = JsonSlice.of(document).members();
+        int most = Math.min(SMALL_MEMBER_BYTES, MAX_KEPT_BYTES / members.size());
+        members.values().removeIf(value -> value.length() > most);
+        return JsonDocument.object(members).bytes();
+    }
+
     long set() {
         return set;
     }
 
     /** Returns the state before, or null if none is known. A state of null removes the document. */
     @Nullable
-    State replace(List<String> key, @Nullable State state) {
+    SentDocument replace(List<String> key, @Nullable SentDocument state) {
         if (set == 0) {
             return null;
         }
         String text = String.join(SEPARATOR, key);
         long number = pageOf(text);
-        Map<String, State> page = open.computeIfAbsent(number, this::read);
-        State was = state == null ? page.remove(text) : page.put(text, state);
-        if (state == null ? was != null : was == null || was.digest != state.digest) {
+        Map<String, SentDocument> page = open.computeIfAbsent(number, this::read);
+        SentDocument was = state == null ? page.remove(text) : page.put(text, state);
+        if (state == null ? was != null : was == null || was.digest() != state.digest()) {
             changed.add(number);
         }
         return was;
@@ -115,11 +109,9 @@ final class SentDocuments {
 
     List<LinkPage> take() {
         List<LinkPage> pages = new ArrayList<>();
-        ByteWriter out = new ByteWriter(16 << 10);
+
         for (long number : changed) {
-            open.getOrDefault(number, Map.of())
-                    .forEach((key, state) -> out.text(key).i64(state.digest).sized(state.record));
-            byte[] bytes = Compressed.pack(out.take());
+            byte[] bytes = log.encodeSent(open.getOrDefault(number, Map.of()));
             pages.add(new LinkPage(~number, bytes));
             unconfirmed.put(number, bytes);
             unconfirmedBytes += bytes.length + 64;
@@ -139,15 +131,10 @@ final class SentDocuments {
         unconfirmedBytes = 0;
     }
 
-    private Map<String, State> read(long number) {
+    private Map<String, SentDocument> read(long number) {
         byte[] stored = unconfirmed.get(number);
-        ByteReader in = new ByteReader(
-                "page of sent documents", Compressed.unpack(stored == null ? log.links(set, number) : stored));
-        openBytes += in.remaining();
-        Map<String, State> page = new LinkedHashMap<>();
-        while (in.remaining() > 0) {
-            page.put(in.text(), new State(in.i64(), in.sized()));
-        }
+        Map<String, SentDocument> page = log.decodeSent(stored == null ? log.links(set, number) : stored);
+        page.forEach((key, sent) -> openBytes += key.length() + sent.record().length);
         return page;
     }
 

@@ -5,8 +5,10 @@ import dev.penstock.storage.model.DocumentProgress;
 import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.LinkPage;
+import dev.penstock.storage.model.SentDocument;
 import dev.penstock.storage.model.StreamTables;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -39,6 +41,10 @@ public interface DocumentLog {
 
     /** Returns the rising numbers of the pages of a set. */
     List<Long> pages(long set, long from, int limit);
+
+    byte[] encodeSent(Map<String, SentDocument> page);
+
+    Map<String, SentDocument> decodeSent(byte[] page);
 
     /** Stores documents and the step atomically, in the order of the source's appends. */
     CompletableFuture<ReplicatedLog.AppendOutcome> append(Step step, EventBatch documents);

@@ -6,6 +6,7 @@ import dev.penstock.broker.features.groups.stats.Step;
 import dev.penstock.replicator.log.DocumentLog;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.codec.BatchCodec;
+import dev.penstock.storage.codec.SentPageCodec;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.DocumentCommand;
 import dev.penstock.storage.command.Reply;
@@ -13,8 +14,10 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.EventBatch;
+import dev.penstock.storage.model.SentDocument;
 import dev.penstock.storage.model.StoredBatch;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -81,5 +84,15 @@ record RaftDocumentLog(int streamId, CommandSubmitter submitter, AppliedState st
         try (MachineView view = state.openView()) {
             return reading.apply(view);
         }
+    }
+
+    @Override
+    public byte[] encodeSent(Map<String, SentDocument> page) {
+        return SentPageCodec.encode(page);
+    }
+
+    @Override
+    public Map<String, SentDocument> decodeSent(byte[] page) {
+        return SentPageCodec.decode(page);
     }
 }
