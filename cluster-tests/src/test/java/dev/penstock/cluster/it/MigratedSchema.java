@@ -210,14 +210,15 @@ final class MigratedSchema {
 
     /** A copy keeps the columns and tables that its source has dropped, so only those of the source are compared. */
     private void assertEqual(String name, List<String> secrets) throws SQLException {
-        for (String table : source.query(tableNames())) {
+        for (String table : source.query(copiedNames())) {
             List<String> columns = new ArrayList<>(source.query(
                     "select attname from pg_attribute where attnum > 0 and not attisdropped and attrelid = '" + table
                             + "'::regclass order by attnum"));
             if (!secrets.isEmpty()) {
                 columns.removeIf(column -> column.equals("pw") || secrets.contains(column));
             }
-            String rows = "select (" + String.join(", ", columns) + ")::text from only " + table + " order by id";
+            String rows = "select (" + String.join(", ", columns) + ")::text from "
+                    + (table.contains(".partitioned") ? "" : "only ") + table + " order by id";
             List<String> expected = source.query(rows);
             if (!expected.isEmpty() || queryCopy(name, tableNames()).contains(table)) {
                 assertThat(queryCopy(name, rows))
@@ -235,6 +236,11 @@ final class MigratedSchema {
                 .asString()
                 .startsWith("<")
                 .doesNotContain(MigratedTable.SECRET);
+    }
+
+    /** A partitioned table has one copy. */
+    private String copiedNames() {
+        return tableNames().replace("relkind = 'r'", "relkind in ('r', 'p') and not relispartition");
     }
 
     private String tableNames() {

@@ -35,6 +35,9 @@ record NamedTargets(Session session, PostgresSettings settings, Tables tables) {
 
     /** @param home empty if the target depends on the row */
     void migrate(VersionedEvent event, Optional<TableName> home) throws SQLException, NotWritten {
+        if (home.isPresent() && event.isPart() && settings.has(Option.CREATE_TABLES)) {
+            followName(event, home.get());
+        }
         Optional<TargetTable> table = home.isEmpty() ? Optional.empty() : tables.find(home.get());
         if (table.isPresent() && settings.has(Option.CREATE_TABLES)) {
             if (settings.has(Option.MIRROR)
@@ -58,6 +61,20 @@ record NamedTargets(Session session, PostgresSettings settings, Tables tables) {
                             event.version(),
                             "its copy knows tables and columns only by their names",
                             SourceTables.Surplus.NONE);
+        }
+    }
+
+    /** Renames the copy of a partitioned table when the first of its partitions announces the new name. */
+    private void followName(VersionedEvent event, TableName home) throws SQLException, NotWritten {
+        Optional<TableName> former = event.formerWhole().flatMap(name -> settings.home(name, event.event()));
+        if (former.isPresent()
+                && tables.find(home).isEmpty()
+                && new CopyStates(session, settings, event.batch()).looksMadeBySink(former.get())
+                && settings.table().isEmpty()) {
+            tables.refusePublished(former.get());
+            new TableDefinitions(session).move(former.get(), home);
+            tables.forget(former.get());
+            tables.forget(home);
         }
     }
 

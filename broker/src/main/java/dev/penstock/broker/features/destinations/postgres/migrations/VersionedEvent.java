@@ -5,6 +5,7 @@ import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.TableColumn;
+import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -33,6 +34,15 @@ record VersionedEvent(SinkEvent event, TableVersion version, Optional<Migration>
     /** Returns whether it is of a partition, and has the name of the partitioned table. */
     boolean isPart() {
         return !stored().name().equals(version.name());
+    }
+
+    /** Returns the name that the same partitioned table had before this event. */
+    Optional<TableName> formerWhole() {
+        return stored().ancestors().stream()
+                .filter(now -> now.name().equals(version.name()))
+                .flatMap(now -> before().ancestors().stream().filter(was -> was.oid() == now.oid()))
+                .map(TableVersion.Ancestor::name)
+                .findFirst();
     }
 
     boolean renamesTable() {
