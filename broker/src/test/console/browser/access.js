@@ -59,7 +59,7 @@ export const access = {
         await open(tab, `${base}/console#key=${demo.token}&to=try/proxied`);
         await sees(tab, `url=${base}/v1/groups/proxied`);
         const [manual] = await Promise.all([tab.waitForEvent('popup'), press(tab, 'Java client')]);
-        await sees(manual.locator(':target'), 'Java client');
+        await sees(manual.getByRole('heading'), 'Java client');
         await manual.close();
         await press(tab, 'Sources');
         await sees(tab, 'Streaming');

@@ -46,6 +46,8 @@ export const cluster = {
             await sql(demo.postgres, 'insert into customers default values');
             return /^Captured\s+(?!0\/s|–)/.test(await tab.locator('.legend').first().innerText());
         }, 1000);
+        // The traffic in the chart may be from before the kill.
+        await until('a sample of the next leader', async () => (await api(demo, 'GET', 'stats')).leaders.at(-1).term > term);
         const stats = await api(demo, 'GET', 'stats');
         assert.deepEqual(samples(stats).find(({time}) => time === before.time), before, 'the samples of the killed leader stay');
         assert.ok(stats.leaders[0].term <= term && stats.leaders.at(-1).term > term, 'the history names both leaders');

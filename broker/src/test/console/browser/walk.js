@@ -100,6 +100,7 @@ async function copyTable(tab, copy) {
     await confirm(tab, 'Save');
     await sees(tab, 'penstock sinks update copy --batch-size 10');
     await assertAccessible(tab);
+    await sql(copy.replace(/_copy$/, ''), 'update people set name = name');
     await visit(tab, '#/consumers/copy?tab=attempts');
     await sees(tab, 'Accepted');
 }

@@ -26,8 +26,8 @@ const beforeTables = (report) =>
     ({...report, findings: report.findings.filter(({check}) => !['publication', 'other_slots'].includes(check))});
 
 /** The slots of this database that nobody reads. @param {Api.Report} report */
-const unreadSlots = ({findings, database: own}) => [...findings.find(({check}) => check === 'other_slots')?.found
-    .matchAll(/(\w+) \(database ([^,)]+)/g) ?? []].flatMap(([, slot = '', database]) => (database === own ? [slot] : []));
+const unreadSlots = ({findings, database: address}) => [...findings.find(({check}) => check === 'other_slots')?.found
+    .matchAll(/(\w+) \(database ([^,)]+)/g) ?? []].flatMap(([, slot = '', name]) => (address.includes(`/${name} as `) ? [slot] : []));
 
 /** @param {Named} database @param {(report: Api.Report) => void} onDone @returns {import('../sources/report.js').Fixer} */
 const fixer = (database, onDone) => ({action: (statements, as) => actions.fixDatabase(database, statements, as), onDone});
