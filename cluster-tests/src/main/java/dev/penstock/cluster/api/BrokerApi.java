@@ -31,6 +31,11 @@ public interface BrokerApi {
     /** Events from {@code offset} on. */
     Page events(String stream, long offset, int limit, Duration wait) throws IOException, InterruptedException;
 
+    /** Returns whether the event at this offset is of a derived table, which {@link #events} leaves out. */
+    default boolean isDocument(String stream, long offset) throws IOException, InterruptedException {
+        return false;
+    }
+
     record Health(boolean ok, String text) {}
 
     /** @param logIndex Raft index of the command, 0 if the answer named none */

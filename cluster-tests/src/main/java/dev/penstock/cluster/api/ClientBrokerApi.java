@@ -51,6 +51,11 @@ public final class ClientBrokerApi implements BrokerApi {
     }
 
     @Override
+    public boolean isDocument(String stream, long offset) throws IOException, InterruptedException {
+        return raw.event(stream, offset).schema().equals("documents");
+    }
+
+    @Override
     public Cluster cluster() throws IOException, InterruptedException {
         ClusterInfo info = ask(client::cluster);
         List<Node> nodes = new ArrayList<>();

@@ -57,6 +57,15 @@ final class RawNodeApi {
         return new BrokerApi.Health(response.statusCode() == OK, response.body());
     }
 
+    Event event(String stream, long offset) throws IOException, InterruptedException {
+        byte[] body = get("/v1/streams/" + stream + "/events/" + offset, Duration.ZERO)
+                .body();
+        try (JsonParser parser = JSON.createParser(body)) {
+            parser.nextToken();
+            return event(parser, body);
+        }
+    }
+
     BrokerApi.Page events(String stream, long offset, int limit, Duration wait)
             throws IOException, InterruptedException {
         String query = "offset=" + offset + "&limit=" + limit + "&wait=" + wait.toSeconds();

@@ -54,6 +54,10 @@ public final class LogReader {
             int limit = (int) Math.min(PAGE_EVENTS, end - next);
             BrokerApi.Page page = node.events(stream, next, limit, Duration.ofSeconds(1));
             for (Event event : page.events()) {
+                next = afterDocuments(node, stream, next, event.offset());
+                if (next >= end) {
+                    break;
+                }
                 if (event.offset() != next) {
                     throw new IOException(node.url() + " answered offset " + event.offset() + " where " + next
                             + " was expected: offsets must be dense");
@@ -65,7 +69,8 @@ public final class LogReader {
                         .ifPresent(change -> entries.add(
                                 new LogEntry(event.offset(), event.commitLsn(), event.commitOrdinal(), change)));
             }
-            if (page.next() != next) {
+            next = afterDocuments(node, stream, next, page.next());
+            if (page.next() != next && next < end) {
                 throw new IOException(node.url() + " answered next " + page.next() + " after offset " + (next - 1));
             }
             if (page.events().isEmpty() && System.nanoTime() > deadline) {
@@ -82,5 +87,14 @@ public final class LogReader {
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java has SHA-256", e);
         }
+    }
+
+    private static long afterDocuments(BrokerApi node, String stream, long from, long end)
+            throws IOException, InterruptedException {
+        long next = from;
+        while (next < end && node.isDocument(stream, next)) {
+            next++;
+        }
+        return next;
     }
 }

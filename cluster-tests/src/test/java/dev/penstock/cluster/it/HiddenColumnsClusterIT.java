@@ -137,13 +137,17 @@ class HiddenColumnsClusterIT {
     }
 
     @Test
-    void shouldAlertWhileABodyReadsAColumnThatHasGone() throws SQLException {
+    void shouldFollowARenameInABodyAndAlertWhileItsColumnHasGone() throws SQLException {
         client.createGroup(group().transformedBy(hiding().body("record.name")));
 
         sql("alter table users rename name to login; alter table users rename pw to pw2");
+        sql("insert into users (id, login) values (77, 'Ada')");
+        assertThat(next(schema).toJson()).contains("\"Ada\"");
 
-        assertThat(awaitAlerts("names_unpublished").get(0).summary()).contains(schema + ".users.name");
-        client.updateGroup(schema, GroupUpdate.none().transformedBy(hiding().body("record.login")));
+        sql("alter table users drop login");
+
+        assertThat(awaitAlerts("names_unpublished").get(0).summary()).contains(schema + ".users.");
+        client.updateGroup(schema, GroupUpdate.none().transformedBy(hiding().body("record.id")));
         awaitAlerts();
     }
 

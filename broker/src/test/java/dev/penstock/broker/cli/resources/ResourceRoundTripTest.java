@@ -80,6 +80,7 @@ class ResourceRoundTripTest {
             "sasl",
             "iam",
             "verify_every",
+            "mirror",
             "compact",
             "create_topics");
 
@@ -93,7 +94,7 @@ class ResourceRoundTripTest {
             webhooks | name: '%s', url: 'http://127.0.0.1:1/a' | secret: {env: SECRET} | headers: {X-A: 1, x_a: {env: SECRET}} | proxy: none
             webhooks | name: '%s', url: 'http://127.0.0.1:1/b' | path: "'/' + id" | envelope: data | event_headers: {X-Id: id} | transform: {format: row} | filter: {actions: [read]}
             sinks | name: '%s', type: kafka, brokers: ['127.0.0.1:1'], create_topics: true | sasl: plain, user: me, password: {env: SECRET} | topic: "'t'"
-            sinks | name: '%s', type: postgres, database: 'postgres://me@127.0.0.1/copy' | password: {env: SECRET} | transform: {mask: {audit.log: [line]}}
+            sinks | name: '%s', type: postgres, database: 'postgres://me@127.0.0.1/copy' | password: {env: SECRET} | transform: {mask: {audit.log: [line]}} | mirror: false
             sinks | name: '%s', type: typesense, endpoint: 'http://127.0.0.1:1', api_key: {env: SECRET} | index: items | remove_unmatched: false, verify_every: 1h | filter: {tables: [audit.log]}
             keys | id: app, scopes: [send, 'read:*'], secret: {env: SECRET} | scopes: ['consume:a*', monitor]
             """;

@@ -94,7 +94,7 @@ class DocumentMigrationsIT extends DocumentsTestBase {
         assertThat(after()).containsExactly("SCHEMA", "READ 1", "READ 2", "READ 3");
 
         define(root("customers"), 0);
-        assertThat(after()).containsExactly("SCHEMA", "TRUNCATE", "READ 1", "READ 2");
+        assertThat(after()).containsExactly("SCHEMA", "READ 1", "READ 2", "DELETE 3");
 
         submit(new DocumentCommand.RemoveDocuments(1, NAME));
         await(() -> read(view -> view.tables(1))
@@ -248,7 +248,7 @@ class DocumentMigrationsIT extends DocumentsTestBase {
                 "update items set order_id = 3");
         startLeader();
         acceptGap();
-        assertThat(after()).containsExactly("READ 2", "READ 3");
+        assertThat(after()).containsExactly("UPDATE 2", "UPDATE 3");
         after("delete from items");
         assertEqualTo(ORDERS_IN_SQL);
     }

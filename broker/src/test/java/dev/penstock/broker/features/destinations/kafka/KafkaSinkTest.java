@@ -252,12 +252,12 @@ class KafkaSinkTest {
     }
 
     @Test
-    void shouldStopIfATopicCannotBeCreatedAsTheSettingsSay() throws Exception {
+    void shouldWaitWhileThereAreTooFewBrokersForANewTopic() throws Exception {
         settings.newTopics = new KafkaSettings.NewTopics(0, 3, false);
 
         Outcome outcome = settings.send(order(1)).get(0);
 
-        assertThat(outcome.fault()).isEqualTo(Fault.CONFIGURATION);
+        assertThat(outcome.fault()).isEqualTo(Fault.NEEDS_REPAIR);
         assertThat(outcome.reason()).contains("replication factor");
     }
 

@@ -1,7 +1,7 @@
 package dev.penstock.broker.features.destinations.redis;
 
-import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.penstock.sinks.QueueProcess;
 import dev.penstock.testkit.FreePorts;
@@ -9,11 +9,13 @@ import dev.penstock.testkit.InProcessCluster;
 import dev.penstock.testkit.OnSharedCluster;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
-import redis.clients.jedis.params.ClientKillParams;
+import redis.clients.jedis.params.RestoreParams;
 
 /** A sink of real nodes recovers without an operator. */
 @Tag("slow")
@@ -43,16 +45,28 @@ class RedisRecoveryIT {
 
             redis.aclSetUser("app", "on", ">sesame", "~*", "+@all");
             await().atMost(TIMEOUT).until(() -> redis.xlen("feed") == 2);
-            assertThat(cluster.send(cluster.leader(), "POST", "/v1/groups/feed/wait", "{}")
-                            .statusCode())
-                    .isEqualTo(200);
+            Map<String, byte[]> snapshot = redis.keys("*").stream().collect(Collectors.toMap(key -> key, redis::dump));
+            write(cluster, 3);
 
+            snapshot.forEach((key, value) ->
+                    redis.restore(key, 0, value, RestoreParams.restoreParams().replace()));
+            write(cluster, 4);
+            assertThat(redis.xlen("feed")).isEqualTo(4);
+
+            // Without any position, only an operator knows from where to go on.
             redis.flushAll();
-            redis.clientKill(ClientKillParams.clientKillParams().user("app"));
-            cluster.postgres().execute("insert into feed values (3)");
-
+            cluster.postgres().execute("insert into feed values (5)");
             await().atMost(TIMEOUT)
-                    .untilAsserted(() -> assertThat(redis.xlen("feed")).isEqualTo(3));
+                    .untilAsserted(() -> assertThat(cluster.send(cluster.leader(), "GET", "/v1/sinks/feed", "")
+                                    .body())
+                            .contains("disabled", "has lost writes"));
         }
+    }
+
+    private static void write(InProcessCluster cluster, int id) throws Exception {
+        cluster.postgres().execute("insert into feed values (" + id + ")");
+        assertThat(cluster.send(cluster.leader(), "POST", "/v1/groups/feed/wait", "{}")
+                        .statusCode())
+                .isEqualTo(200);
     }
 }

@@ -58,7 +58,7 @@ record Verdict(World world) {
     }
 
     private void judge(String schema, String table, String rows, JsonNode states, boolean mayBeStale) throws Exception {
-        String shown = world.masks && schema.equals("public") ? " j || '{\"v\":\"***\"}'" : "j";
+        String shown = world.masks ? " j || '{\"v\":\"***\"}'" : "j";
         List<JsonNode> wanted = Place.parsed(
                 query("select " + shown + " from (" + rows + ") t, to_jsonb(t) j where " + world.condition.get(1)));
         List<JsonNode> found = new ArrayList<>(world.place.rows(world.target, schema, table));

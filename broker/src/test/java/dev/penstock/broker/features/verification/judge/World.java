@@ -125,7 +125,7 @@ final class World implements AutoCloseable {
             }
             case "transform" -> {
                 masks = !masks;
-                change("'transform':{" + (masks ? "'mask':{'public.*':['v']},'allow_unknown':true" : "") + "}");
+                change("'transform':{" + (masks ? "'mask':{'*.*':['v']},'allow_unknown':true" : "") + "}");
             }
             case "target" -> {
                 hasForeignRow = false;
