@@ -258,7 +258,7 @@ class KafkaSinkTest {
         Outcome outcome = settings.send(order(1)).get(0);
 
         assertThat(outcome.fault()).isEqualTo(Fault.NEEDS_REPAIR);
-        assertThat(outcome.reason()).contains("replication factor");
+        assertThat(outcome.reason()).contains("too few brokers", "replication_factor");
     }
 
     @ParameterizedTest
