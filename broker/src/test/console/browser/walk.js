@@ -91,7 +91,10 @@ async function copyTable(tab, copy) {
     await assertAccessible(tab);
     await press(tab, 'Add the destination');
     await until('the copied row', async () => (await sql(copy, 'select name from people').catch(() => []))[0]?.name === '***');
+}
 
+/** @param {Tab} tab @param {string} source its URL */
+async function editCopy(tab, source) {
     await sees(tab.getByRole('row', {name: /public\.people/}), 'Current');
     await sees(tab, 'masks name');
     await press(tab, 'Edit the destination');
@@ -100,7 +103,7 @@ async function copyTable(tab, copy) {
     await confirm(tab, 'Save');
     await sees(tab, 'penstock sinks update copy --batch-size 10');
     await assertAccessible(tab);
-    await sql(copy.replace(/_copy$/, ''), 'update people set name = name');
+    await sql(source, 'update people set name = name');
     await visit(tab, '#/consumers/copy?tab=attempts');
     await sees(tab, 'Accepted');
 }
@@ -152,6 +155,7 @@ export const walk = {
     async 'should create a sink that copies a table with a masked column'(tab, node) {
         await sql(node.postgres, 'create database walk_copy owner walker');
         await copyTable(tab, `${urlOf(node)}_copy`);
+        await editCopy(tab, urlOf(node));
     },
 
     async 'should offer the remedy of a held sink in its alert'(tab, node) {

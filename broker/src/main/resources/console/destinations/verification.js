@@ -93,7 +93,7 @@ export const Verification = component(({name}) => {
     }
     const {equal_at: equalAt, running, last} = data;
     return [tablesCard(data), card({title: 'Comparison with the source', actions: buttons(name, data)}, facts([
-        ['Last found equal', equalAt === null ? 'Never' : Time({at: equalAt, ago: true})],
+        ['Last verified as a whole', equalAt === null ? 'Never' : Time({at: equalAt, ago: true})],
         running !== null && ['Running', progress(running, `: ${found(running)}`)],
         last !== null && ['Last result', h('div.actions', badge(STATES[last.state]), Time({at: last.ended_at ?? last.started_at}),
             muted(`${counted(last.rows, 'row')}${last.partial ? ' of some tables' : ''} read`))],

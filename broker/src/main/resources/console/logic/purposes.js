@@ -18,7 +18,7 @@ const COPY = {name: 'copy', title: 'Keep a copy', meaning: 'Tables in another Po
 export const PURPOSES = [
     COPY,
     {name: 'index', title: 'Keep a search index or a cache', meaning: 'Elasticsearch, OpenSearch, Meilisearch, Typesense or Redis.',
-        types: {elasticsearch: {}, meilisearch: {}, typesense: {}, redis: {structure: 'cache'}}, keepsRows: true,
+        types: {elasticsearch: {}, opensearch: {}, meilisearch: {}, typesense: {}, redis: {structure: 'cache'}}, keepsRows: true,
         formats: [['native', 'The row'], ['body', 'Built by an expression']]},
     {name: 'queue', title: 'Send to a queue', meaning: 'Kafka, SQS, SNS, RabbitMQ, NATS or a Redis stream.',
         types: {kafka: {}, sqs: {}, sns: {}, rabbitmq: {}, nats: {}, redis: {}}},

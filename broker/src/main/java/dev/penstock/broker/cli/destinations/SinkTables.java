@@ -11,6 +11,7 @@ import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +33,8 @@ final class SinkTables {
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("MMM dd HH:mm:ss", Locale.ENGLISH).withZone(ZoneOffset.UTC);
+
+    private static final int EXPLAINED_TABLES = 20;
 
     private SinkTables() {}
 
@@ -96,6 +99,8 @@ final class SinkTables {
                 .path("tables")
                 .valueStream()
                 .filter(one -> one.path("state").asText().equals("stale") || one.has("obstacle"))
+                .sorted(Comparator.comparing(one -> !one.has("obstacle")))
+                .limit(EXPLAINED_TABLES)
                 .forEach(one -> say(
                         session,
                         one.path("table").asText() + ": " + one.at("/reasons/0").asText("stale")
@@ -132,7 +137,7 @@ final class SinkTables {
             say(
                     session,
                     name + " is not current in " + Quantities.count(behind, "table")
-                            + "; to wait for it: penstock wait " + name);
+                            + "; to wait for it: penstock wait --group " + name);
         }
         String pausedUntil = sink.json().path("paused_until").asText("");
         if (!pausedUntil.isEmpty()) {
