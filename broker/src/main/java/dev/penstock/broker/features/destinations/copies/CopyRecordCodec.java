@@ -38,6 +38,7 @@ public final class CopyRecordCodec {
         return record;
     }
 
+    @SuppressWarnings("EnumOrdinal") // TransitionsTest holds the stored numbers.
     private void write(ByteWriter out, TableState state) {
         TableState.Fingerprint print = state.fingerprint();
         out.varint(state.phase().ordinal())

@@ -83,6 +83,7 @@ record Transitions(
         return new CopyRecord(marks, tables, record.notes(), record.stamp());
     }
 
+    @SuppressWarnings("EnumOrdinal") // The order of the marks is stored.
     private CopyRecord afterMarks(CopyRecord stored) {
         CopyRecord record = stored;
         for (Mark mark : Mark.values()) {

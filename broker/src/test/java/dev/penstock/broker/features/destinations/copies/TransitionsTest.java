@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.expressions.transforms.Migrations;
 import dev.penstock.broker.features.destinations.copies.TableState.Phase;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,8 +41,8 @@ class TransitionsTest {
     @ParameterizedTest
     @EnumSource
     void shouldMakeAllTablesStaleWhenTheSinkChanges(Mark changed) {
-        List<Long> marks = new ArrayList<>(Copies.MARKS);
-        marks.set(changed.ordinal(), 1L);
+        List<Long> marks =
+                Stream.of(Mark.values()).map(mark -> mark == changed ? 1L : 0L).toList();
 
         assertThat(phases(Copies.transitions(history, true, marks, Map.of())))
                 .containsExactly(Phase.STALE, Phase.STALE);
