@@ -87,7 +87,7 @@ final class Feed implements AutoCloseable {
 
     /** A table that is new or has another name may bring rows into a compared target, where they would look surplus. */
     private boolean concerns(TableVersion table, boolean isSelected) {
-        return isSelected && plan.mayMatch(table.name())
+        return (isSelected && plan.mayMatch(table.name()))
                 ? !plan.nameOf(table).equals(uncovered.get(table.tableId()))
                 : tables.values().stream().anyMatch(read -> read.tableId() == table.tableId());
     }
