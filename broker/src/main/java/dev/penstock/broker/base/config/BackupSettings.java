@@ -37,7 +37,7 @@ public record BackupSettings(
 
         @ConfigKey(
                 key = "no_gap",
-                doc = "Postgres [keeps the changes](../production/backup.md#lose-no-change) that no backup has yet.",
+                doc = "Postgres [keeps the changes](backup.md#lose-no-change) that no backup has yet.",
                 fallback = "false")
         boolean noGap,
 
