@@ -11,6 +11,7 @@ import dev.penstock.broker.engine.settings.SinkFields;
 import dev.penstock.broker.engine.settings.SinkSettings;
 import dev.penstock.broker.expressions.transforms.TransformFailed;
 import dev.penstock.broker.features.destinations.types.SinkPorts;
+import dev.penstock.broker.features.destinations.types.SinkType;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.flow.Replicator;
@@ -68,12 +69,18 @@ final class CompletingSink implements Sink {
     private final Optional<Removals> removals;
     private final SinkPorts ports;
     private final boolean onlyUndecided;
+
+    /** False for a copy that lacks rows only until its backfills have ended. */
+    private final boolean always;
+
     private final long maxNanos;
     private final StoredTransforms transforms = new StoredTransforms();
     private @Nullable LargeValueReader reader;
     private long refusedRun = -1;
 
-    private CompletingSink(Sink sink, GroupState group, Optional<Removals> removals, SinkDestinations destinations) {
+    private CompletingSink(
+            Sink sink, GroupState group, Optional<Removals> removals, SinkDestinations destinations, boolean always) {
+        this.always = always;
         this.sink = sink;
         this.group = group;
         this.removals = removals;
@@ -88,8 +95,12 @@ final class CompletingSink implements Sink {
     static Sink around(Sink sink, GroupState group, SinkDestinations destinations) {
         SinkFields fields = SinkFields.of(group.config());
         Optional<Removals> removals = GroupFilter.ifReadable(group).flatMap(GroupFilter::removals);
-        return removals.isPresent() || destinations.type(fields.type()).needsWholeRows(fields.settings())
-                ? new CompletingSink(sink, group, removals, destinations)
+        SinkType type = destinations.type(fields.type());
+        boolean always = removals.isPresent() || type.needsWholeRows(fields.settings());
+        return always
+                        || (type.readsLargeValues()
+                                && type.copyTraits(fields.settings()).isPresent())
+                ? new CompletingSink(sink, group, removals, destinations, always)
                 : sink;
     }
 
@@ -108,6 +119,13 @@ final class CompletingSink implements Sink {
         Outcome untried = Outcome.deferred("another event waits for its large values");
         if (batch.sequence().run() == refusedRun) {
             return CompletableFuture.completedFuture(List.of(untried));
+        }
+        if (!always
+                && (batch.events().isEmpty()
+                        || batch.tables()
+                                .backfilling(batch.events().get(0).offset())
+                                .isEmpty())) {
+            return sink.send(batch);
         }
         List<SinkEvent> events = new ArrayList<>(batch.events().size());
         try {
@@ -172,7 +190,7 @@ final class CompletingSink implements Sink {
             if (stored == null || (!isUndecided && (!showsLack || (onlyUndecided && !changesKey(event))))) {
                 return event;
             }
-            Optional<Map<String, JsonSlice>> values = read(stored);
+            Optional<Map<String, JsonSlice>> values = always ? read(stored) : readIfPossible(stored);
             if (values.isPresent()) {
                 return rendered(
                         event,
@@ -220,6 +238,18 @@ final class CompletingSink implements Sink {
                 reserve(room);
             }
             return found.map(LargeValueReader.Values::json);
+        }
+
+        /** What cannot be read here was not read by the former key either. */
+        private Optional<Map<String, JsonSlice>> readIfPossible(GroupEvent stored) throws NotCompleted {
+            try {
+                return read(stored);
+            } catch (NotCompleted e) {
+                if (e.outcome.fault() == Outcome.Fault.NEEDS_REPAIR) {
+                    return Optional.empty();
+                }
+                throw e;
+            }
         }
 
         /** Reserves for a whole batch at once, because each refusal repeats the batch. */

@@ -218,6 +218,40 @@ class VerifiedCopiesIT {
     }
 
     @Test
+    void shouldNotGiveAMovedRowTheLargeValueOfItsSuccessorDuringABackfill() throws Exception {
+        schema(
+                "moved",
+                "create table t (id int primary key, n int, large text); alter table t alter large set storage external");
+        sink("moved", "");
+        sql(SOURCE, "insert into t values (1, 0, repeat('a', 9000)), (2, 0, null)");
+        assertThat(cli("wait", "--group", name).exitCode()).isZero();
+        sql(COPY, "delete from t");
+        assertThat(cli("sinks", "pause", name).exitCode()).isZero();
+
+        sql(
+                SOURCE,
+                "update t set n = 1 where id = 1; update t set id = 512 where id = 1; insert into t values (1, 0, repeat('b', 9000))");
+        // A backfill does not read a row that has moved beyond its last key.
+        assertThat(cli(
+                                "backfill",
+                                "start",
+                                "moved.t",
+                                "--source",
+                                "main",
+                                "--group",
+                                name,
+                                "--where",
+                                "id < 3",
+                                "--wait")
+                        .exitCode())
+                .isZero();
+        assertThat(cli("sinks", "resume", name).exitCode()).isZero();
+
+        assertThat(cli("wait", "--group", name).exitCode()).isZero();
+        assertSameRows("t");
+    }
+
+    @Test
     void shouldNeitherCallEqualNorDeleteWhatItCannotCompare() throws Exception {
         schema("closed", "create table t (id int primary key); create table u (id int primary key)");
         sink("closed", "");
