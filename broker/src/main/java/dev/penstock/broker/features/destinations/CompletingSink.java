@@ -10,6 +10,7 @@ import dev.penstock.broker.engine.planning.Removals;
 import dev.penstock.broker.engine.settings.SinkFields;
 import dev.penstock.broker.engine.settings.SinkSettings;
 import dev.penstock.broker.expressions.transforms.TransformFailed;
+import dev.penstock.broker.features.destinations.copies.TableState;
 import dev.penstock.broker.features.destinations.types.SinkPorts;
 import dev.penstock.broker.features.destinations.types.SinkType;
 import dev.penstock.replicator.SourceConfig;
@@ -30,6 +31,7 @@ import dev.penstock.storage.model.GroupState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,9 +70,10 @@ final class CompletingSink implements Sink {
     private final GroupState group;
     private final Optional<Removals> removals;
     private final SinkPorts ports;
+    private final CopyRecords copies;
     private final boolean onlyUndecided;
 
-    /** False for a copy that lacks rows only until its backfills have ended. */
+    /** False for a copy that lacks rows only while a table is not current. */
     private final boolean always;
 
     private final long maxNanos;
@@ -79,7 +82,9 @@ final class CompletingSink implements Sink {
     private long refusedRun = -1;
 
     private CompletingSink(
-            Sink sink, GroupState group, Optional<Removals> removals, SinkDestinations destinations, boolean always) {
+            Sink sink, GroupState group, Optional<Removals> removals, SinkService service, boolean always) {
+        SinkDestinations destinations = service.destinations();
+        this.copies = service.copies();
         this.always = always;
         this.sink = sink;
         this.group = group;
@@ -92,15 +97,15 @@ final class CompletingSink implements Sink {
                 / TIMEOUT_SHARE;
     }
 
-    static Sink around(Sink sink, GroupState group, SinkDestinations destinations) {
+    static Sink around(Sink sink, GroupState group, SinkService service) {
         SinkFields fields = SinkFields.of(group.config());
         Optional<Removals> removals = GroupFilter.ifReadable(group).flatMap(GroupFilter::removals);
-        SinkType type = destinations.type(fields.type());
+        SinkType type = service.destinations().type(fields.type());
         boolean always = removals.isPresent() || type.needsWholeRows(fields.settings());
         return always
                         || (type.readsLargeValues()
                                 && type.copyTraits(fields.settings()).isPresent())
-                ? new CompletingSink(sink, group, removals, destinations, always)
+                ? new CompletingSink(sink, group, removals, service, always)
                 : sink;
     }
 
@@ -120,16 +125,10 @@ final class CompletingSink implements Sink {
         if (batch.sequence().run() == refusedRun) {
             return CompletableFuture.completedFuture(List.of(untried));
         }
-        if (!always
-                && (batch.events().isEmpty()
-                        || batch.tables()
-                                .backfilling(batch.events().get(0).offset())
-                                .isEmpty())) {
-            return sink.send(batch);
-        }
+
         List<SinkEvent> events = new ArrayList<>(batch.events().size());
         try {
-            Completion completion = new Completion(batch.memory());
+            Completion completion = new Completion(batch);
             for (SinkEvent event : batch.events()) {
                 events.add(event.action() == Action.UPDATE ? completion.of(event) : event);
             }
@@ -164,13 +163,29 @@ final class CompletingSink implements Sink {
 
     /** The work for one batch. */
     private final class Completion {
+        private final SinkBatch batch;
         private final BatchMemory memory;
+        private final Map<Integer, Boolean> lacksRows = new HashMap<>();
         private final BatchCache lastBatch = new BatchCache(0);
         private final long beganNanos = System.nanoTime();
         private long bytes;
 
-        Completion(BatchMemory memory) {
-            this.memory = memory;
+        Completion(SinkBatch batch) {
+            this.batch = batch;
+            this.memory = batch.memory();
+        }
+
+        private boolean mayLackRows(SinkEvent event) {
+            return event.version()
+                    .filter(table -> lacksRows.computeIfAbsent(
+                            table.tableId(),
+                            id -> batch.tables().backfilling(event.offset()).contains(table.name())
+                                    || copies.status(group)
+                                            .map(status ->
+                                                    status.record().tables().get(id))
+                                            .filter(state -> state.phase() == TableState.Phase.CURRENT)
+                                            .isEmpty()))
+                    .isPresent();
         }
 
         SinkEvent of(SinkEvent event) throws NotCompleted {
@@ -180,6 +195,9 @@ final class CompletingSink implements Sink {
                     .elements()
                     .findAny()
                     .isPresent();
+            if (!always && !(showsLack && changesKey(event) && mayLackRows(event))) {
+                return event;
+            }
             GroupEvent stored = event.version().isPresent()
                             && (showsLack || transforms.of(group).columns().hides())
                     ? stored(event)

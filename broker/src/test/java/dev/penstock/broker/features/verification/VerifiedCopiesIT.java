@@ -218,7 +218,7 @@ class VerifiedCopiesIT {
     }
 
     @Test
-    void shouldNotGiveAMovedRowTheLargeValueOfItsSuccessorDuringABackfill() throws Exception {
+    void shouldNotGiveAMovedRowTheLargeValueOfItsSuccessor() throws Exception {
         schema(
                 "moved",
                 "create table t (id int primary key, n int, large text); alter table t alter large set storage external");
