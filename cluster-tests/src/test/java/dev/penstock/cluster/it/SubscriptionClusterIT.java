@@ -51,6 +51,8 @@ class SubscriptionClusterIT {
                 return client.sources().backfills(cluster.stream()).stream()
                         .allMatch(one -> one.state().equals("done"));
             });
+            // A table that has become stale during its backfill is reconciled afterwards.
+            SINKS.forEach(sink -> client.waitFor(sink, TIMEOUT));
             awaitCopies();
             isFilled = true;
 

@@ -10,9 +10,7 @@ import dev.penstock.broker.engine.planning.Removals;
 import dev.penstock.broker.engine.settings.SinkFields;
 import dev.penstock.broker.engine.settings.SinkSettings;
 import dev.penstock.broker.expressions.transforms.TransformFailed;
-import dev.penstock.broker.features.destinations.copies.TableState;
 import dev.penstock.broker.features.destinations.types.SinkPorts;
-import dev.penstock.broker.features.destinations.types.SinkType;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.flow.Replicator;
@@ -31,7 +29,6 @@ import dev.penstock.storage.model.GroupState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,22 +67,13 @@ final class CompletingSink implements Sink {
     private final GroupState group;
     private final Optional<Removals> removals;
     private final SinkPorts ports;
-    private final CopyRecords copies;
     private final boolean onlyUndecided;
-
-    /** False for a copy that lacks rows only while a table is not current. */
-    private final boolean always;
-
     private final long maxNanos;
     private final StoredTransforms transforms = new StoredTransforms();
     private @Nullable LargeValueReader reader;
     private long refusedRun = -1;
 
-    private CompletingSink(
-            Sink sink, GroupState group, Optional<Removals> removals, SinkService service, boolean always) {
-        SinkDestinations destinations = service.destinations();
-        this.copies = service.copies();
-        this.always = always;
+    private CompletingSink(Sink sink, GroupState group, Optional<Removals> removals, SinkDestinations destinations) {
         this.sink = sink;
         this.group = group;
         this.removals = removals;
@@ -97,15 +85,11 @@ final class CompletingSink implements Sink {
                 / TIMEOUT_SHARE;
     }
 
-    static Sink around(Sink sink, GroupState group, SinkService service) {
+    static Sink around(Sink sink, GroupState group, SinkDestinations destinations) {
         SinkFields fields = SinkFields.of(group.config());
         Optional<Removals> removals = GroupFilter.ifReadable(group).flatMap(GroupFilter::removals);
-        SinkType type = service.destinations().type(fields.type());
-        boolean always = removals.isPresent() || type.needsWholeRows(fields.settings());
-        return always
-                        || (type.readsLargeValues()
-                                && type.copyTraits(fields.settings()).isPresent())
-                ? new CompletingSink(sink, group, removals, service, always)
+        return removals.isPresent() || destinations.type(fields.type()).needsWholeRows(fields.settings())
+                ? new CompletingSink(sink, group, removals, destinations)
                 : sink;
     }
 
@@ -125,10 +109,9 @@ final class CompletingSink implements Sink {
         if (batch.sequence().run() == refusedRun) {
             return CompletableFuture.completedFuture(List.of(untried));
         }
-
         List<SinkEvent> events = new ArrayList<>(batch.events().size());
         try {
-            Completion completion = new Completion(batch);
+            Completion completion = new Completion(batch.memory());
             for (SinkEvent event : batch.events()) {
                 events.add(event.action() == Action.UPDATE ? completion.of(event) : event);
             }
@@ -163,29 +146,13 @@ final class CompletingSink implements Sink {
 
     /** The work for one batch. */
     private final class Completion {
-        private final SinkBatch batch;
         private final BatchMemory memory;
-        private final Map<Integer, Boolean> lacksRows = new HashMap<>();
         private final BatchCache lastBatch = new BatchCache(0);
         private final long beganNanos = System.nanoTime();
         private long bytes;
 
-        Completion(SinkBatch batch) {
-            this.batch = batch;
-            this.memory = batch.memory();
-        }
-
-        private boolean mayLackRows(SinkEvent event) {
-            return event.version()
-                    .filter(table -> lacksRows.computeIfAbsent(
-                            table.tableId(),
-                            id -> batch.tables().backfilling(event.offset()).contains(table.name())
-                                    || copies.status(group)
-                                            .map(status ->
-                                                    status.record().tables().get(id))
-                                            .filter(state -> state.phase() == TableState.Phase.CURRENT)
-                                            .isEmpty()))
-                    .isPresent();
+        Completion(BatchMemory memory) {
+            this.memory = memory;
         }
 
         SinkEvent of(SinkEvent event) throws NotCompleted {
@@ -195,9 +162,6 @@ final class CompletingSink implements Sink {
                     .elements()
                     .findAny()
                     .isPresent();
-            if (!always && !(showsLack && changesKey(event) && mayLackRows(event))) {
-                return event;
-            }
             GroupEvent stored = event.version().isPresent()
                             && (showsLack || transforms.of(group).columns().hides())
                     ? stored(event)
@@ -208,7 +172,7 @@ final class CompletingSink implements Sink {
             if (stored == null || (!isUndecided && (!showsLack || (onlyUndecided && !changesKey(event))))) {
                 return event;
             }
-            Optional<Map<String, JsonSlice>> values = always ? read(stored) : readIfPossible(stored);
+            Optional<Map<String, JsonSlice>> values = read(stored);
             if (values.isPresent()) {
                 return rendered(
                         event,
@@ -256,18 +220,6 @@ final class CompletingSink implements Sink {
                 reserve(room);
             }
             return found.map(LargeValueReader.Values::json);
-        }
-
-        /** What cannot be read here was not read by the former key either. */
-        private Optional<Map<String, JsonSlice>> readIfPossible(GroupEvent stored) throws NotCompleted {
-            try {
-                return read(stored);
-            } catch (NotCompleted e) {
-                if (e.outcome.fault() == Outcome.Fault.NEEDS_REPAIR) {
-                    return Optional.empty();
-                }
-                throw e;
-            }
         }
 
         /** Reserves for a whole batch at once, because each refusal repeats the batch. */

@@ -45,7 +45,7 @@ public record SinkPositions(SinkService service, AppliedState state) {
                 CompletingSink.around(
                         service.copies().status(group).isPresent() ? new CopyingSink(sink, group, service) : sink,
                         group,
-                        service),
+                        service.destinations()),
                 refusal(group),
                 origins(group),
                 generation -> new ClusterTables(service, group, generation, Set.of()),

@@ -218,7 +218,7 @@ class VerifiedCopiesIT {
     }
 
     @Test
-    void shouldNotGiveAMovedRowTheLargeValueOfItsSuccessor() throws Exception {
+    void shouldEndCurrentWhenLargeValuesMoveDuringABackfill() throws Exception {
         schema(
                 "moved",
                 "create table t (id int primary key, n int, large text); alter table t alter large set storage external");
@@ -231,24 +231,17 @@ class VerifiedCopiesIT {
         sql(
                 SOURCE,
                 "update t set n = 1 where id = 1; update t set id = 512 where id = 1; insert into t values (1, 0, repeat('b', 9000))");
-        // A backfill does not read a row that has moved beyond its last key.
-        assertThat(cli(
-                                "backfill",
-                                "start",
-                                "moved.t",
-                                "--source",
-                                "main",
-                                "--group",
-                                name,
-                                "--where",
-                                "id < 3",
-                                "--wait")
+        assertThat(cli("backfill", "start", "moved.t", "--source", "main", "--group", name, "--wait")
                         .exitCode())
                 .isZero();
+
         assertThat(cli("sinks", "resume", name).exitCode()).isZero();
 
         assertThat(cli("wait", "--group", name).exitCode()).isZero();
         assertSameRows("t");
+        String states = cluster.send(cluster.leader(), "GET", "/v1/sinks/moved/verification", "")
+                .body();
+        assertThat(JSON.readTree(states).at("/tables/0/state").asText()).isEqualTo("current");
     }
 
     @Test
