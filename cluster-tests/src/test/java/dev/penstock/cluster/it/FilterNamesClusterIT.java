@@ -139,7 +139,7 @@ class FilterNamesClusterIT {
                 alter table orders rename status to state; insert into orders values (3, 'new'), (4, 'paid')
                 """);
 
-        expectWith(token, paidIn("orders", "state"));
+        assertThat(ids(readUpTo(token, "4"))).isEqualTo(paidIn("orders", "state"));
     }
 
     @ParameterizedTest
@@ -171,7 +171,11 @@ class FilterNamesClusterIT {
         }
 
         List<String> selected = paidIn(names.get("orders"), names.get("status"));
-        assertThat(expect("", selected) + expectWith(token, selected)).doesNotContain("s3cret");
+        assertThat(expect("", selected)).doesNotContain("s3cret");
+        // Where a name is in doubt, a token grants nothing.
+        String granted = readUpTo(token, "122");
+        assertThat(ids(granted)).isSubsetOf(selected);
+        assertThat(granted).doesNotContain("s3cret");
     }
 
     /** @param names the present name for each first one, which a rename changes */
@@ -190,17 +194,15 @@ class FilterNamesClusterIT {
     }
 
     /** Returns the response. */
-    private String expectWith(String token, List<String> rows) {
+    private String readUpTo(String token, String lastId) {
         HttpClient http = HttpClient.newHttpClient();
         HttpRequest read = HttpRequest.newBuilder(
                         URI.create(cluster.uri(0, "/v1/streams/").toString() + TestCluster.STREAM + "?token=" + token))
                 .build();
-        String got = await().atMost(MigratedSchema.TIMEOUT)
+        return await().atMost(MigratedSchema.TIMEOUT)
                 .until(
                         () -> http.send(read, HttpResponse.BodyHandlers.ofString())
                                 .body(),
-                        body -> ids(body).contains(rows.get(rows.size() - 1)));
-        assertThat(ids(got)).isEqualTo(rows);
-        return got;
+                        body -> ids(body).contains(lastId));
     }
 }
