@@ -177,6 +177,7 @@ final class ChangeAssembler {
                     backfills.truncated(table, xid);
                 }
                 if (advance()) {
+                    versions.truncated(table, xid);
                     versions.before(table, at, commitMicros, xid, nowNanos);
                     batches.add(context.addTo(table.truncate(at, commitMicros, xid)), nowNanos);
                 }

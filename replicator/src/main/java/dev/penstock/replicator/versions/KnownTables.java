@@ -46,6 +46,9 @@ final class KnownTables {
     /** The end of the snapshot in which the catalog was last read for a change of each table, by oid. */
     private final Map<Integer, Long> describedAt = new HashMap<>();
 
+    /** The transaction of the last truncate of each table in the stream, by oid. */
+    private final Map<Integer, Integer> truncatedBy = new HashMap<>();
+
     private final DerivedTables derived = new DerivedTables();
 
     private int lastNumber;
@@ -124,7 +127,13 @@ final class KnownTables {
         namesake.map(TableVersion::tableId).filter(other -> other != tableId).ifPresent(replaces::add);
         return new Migration(
                 last,
-                new NextVersion(seen, last, lastNumber + 1, catalog, storesTerms.getAsBoolean())
+                new NextVersion(
+                                seen,
+                                last,
+                                lastNumber + 1,
+                                catalog,
+                                storesTerms.getAsBoolean(),
+                                truncatedBy.getOrDefault(seen.relation().oid(), 0))
                         .make(tableId, replaces));
     }
 
@@ -152,6 +161,10 @@ final class KnownTables {
     boolean hasLeft(TableShape table, CatalogView view) {
         return storesTerms.getAsBoolean()
                 && at(view, table.oid()).filter(TableVersion::isPublished).isPresent();
+    }
+
+    void truncated(int oid, int xid) {
+        truncatedBy.put(oid, xid);
     }
 
     void described(int oid, CatalogView view) {

@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Makes a table's version of a sighting and of its last version. Pure. */
 final class NextVersion {
@@ -27,6 +28,7 @@ final class NextVersion {
     private final Optional<TableVersion> last;
     private final int number;
     private final long catalog;
+    private final int truncatedBy;
 
     /** The last version, unless the database has been dumped and restored since, which changes oids and attribute numbers. */
     private final Optional<TableVersion> comparable;
@@ -34,7 +36,15 @@ final class NextVersion {
     private final TableOrigin lastOrigin;
     private final TableOrigin.Terms terms;
 
-    NextVersion(Sighting seen, Optional<TableVersion> last, int number, long catalog, boolean storesTerms) {
+    /** @param truncatedBy the transaction of the last truncate that the stream has sent for the table, or 0 */
+    NextVersion(
+            Sighting seen,
+            Optional<TableVersion> last,
+            int number,
+            long catalog,
+            boolean storesTerms,
+            int truncatedBy) {
+        this.truncatedBy = truncatedBy;
         this.seen = seen;
         this.last = last;
         this.number = number;
@@ -277,7 +287,9 @@ final class NextVersion {
                 lastAttribute,
                 mayLackColumns || (settled.isEmpty() && lastOrigin.mayLackColumns()),
                 idBase,
-                settled.map(TableShape::files).orElse(lastOrigin.files()),
+                settled.filter(shape -> !awaitsTruncate(shape))
+                        .map(TableShape::files)
+                        .orElse(lastOrigin.files()),
                 settled.map(shape -> shape.alterations(lastAttribute)).orElse(lastOrigin.alterations()),
                 partitions(settled),
                 terms);
@@ -297,23 +309,35 @@ final class NextVersion {
         boolean attached = comparable.isPresent()
                 && now.stream().anyMatch(one -> one.mayHaveBroughtRows() && !known.contains(one.oid()));
         boolean removed = !Set.copyOf(oids).containsAll(known)
-                || settled.filter(shape -> mayHaveTruncatedPartition(shape, known))
+                || settled.filter(shape -> mayHaveTruncatedPartition(shape) && !awaitsTruncate(shape))
                         .isPresent();
         return new Partitions(oids, was.attachments() + (attached ? 1 : 0), was.removals() + (removed ? 1 : 0));
     }
 
     /**
-     * Postgres sends nothing for the TRUNCATE of a partition, which shows only by its new file. A TRUNCATE or a rewrite of the root gives
-     * all leaves their new files in one transaction. With a single leaf the two truncates look the same.
+     * Postgres sends nothing for the TRUNCATE of a partition, which shows only by its new file. New files are harmless only if one transaction
+     * has made all of them, and has truncated or rewritten the root.
      */
-    private boolean mayHaveTruncatedPartition(TableShape shape, Set<Integer> known) {
+    private boolean mayHaveTruncatedPartition(TableShape shape) {
         if (comparable.isEmpty() || shape.partitions().isEmpty() || shape.files() == lastOrigin.files()) {
             return false;
         }
-        List<Integer> xids = shape.partitions().stream()
+        Set<Integer> xids = makersOfFiles(shape);
+        return xids.size() > 1 || !(isRewritten(shape) || xids.contains(truncatedBy));
+    }
+
+    /** The stream may still bring the truncate of the root, so this is left to a view of the catalog that the stream has passed. */
+    private boolean awaitsTruncate(TableShape shape) {
+        return seen.xid() != 0
+                && mayHaveTruncatedPartition(shape)
+                && makersOfFiles(shape).size() == 1;
+    }
+
+    private Set<Integer> makersOfFiles(TableShape shape) {
+        Set<Integer> known = Set.copyOf(lastOrigin.partitions().oids());
+        return shape.partitions().stream()
                 .filter(one -> one.isLeaf() && (known.contains(one.oid()) || one.newFileBy() != 0))
                 .map(TableShape.Partition::newFileBy)
-                .toList();
-        return xids.size() == 1 ? !isRewritten(shape) : Set.copyOf(xids).size() > 1;
+                .collect(Collectors.toSet());
     }
 }

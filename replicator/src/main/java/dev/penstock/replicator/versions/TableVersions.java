@@ -19,6 +19,7 @@ import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,6 +96,11 @@ public final class TableVersions {
         }
     }
 
+    /** Tells of a truncate in the stream, which explains the new files of the table's partitions. */
+    public void truncated(TableRenderer table, int xid) {
+        known.truncated(table.relation().oid(), xid);
+    }
+
     private CatalogView describe(Relation relation) throws SourceFault {
         return session.describe(Set.of(relation.oid()), relation.columns());
     }
@@ -103,7 +109,11 @@ public final class TableVersions {
     private void previewRelatives(Migration migration) throws SourceFault {
         Set<Integer> relatives = migration.needsVersion() ? known.relativesOf(migration.after()) : Set.of();
         if (!relatives.isEmpty()) {
-            CatalogView view = session.describe(relatives, List.of());
+            // Only names of one moment tell which columns correspond, and another rename may have come since the table
+            // was described.
+            Set<Integer> family = new HashSet<>(relatives);
+            family.add(migration.after().origin().oid());
+            CatalogView view = session.describe(family, List.of());
             view.tables().values().stream()
                     .filter(table -> !known.isAheadOf(view, table.oid()))
                     .forEach(table -> preview(table, view).ifPresent(this::add));

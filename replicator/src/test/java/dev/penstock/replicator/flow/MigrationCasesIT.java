@@ -212,6 +212,10 @@ class MigrationCasesIT extends PostgresTestBase {
         expect(removed, removed, "insert");
         whileAway("truncate others");
         expect(removed, removed, "insert", removed);
+        source.sql("truncate one, others");
+        expect(removed, removed, "insert", removed, removed);
+        whileAway("truncate one, others; insert into r values (1)");
+        expect(removed, removed, "insert", removed, removed, "insert", removed);
     }
 
     @Test
