@@ -101,6 +101,14 @@ public interface SourceTables {
         return Outcome.ACCEPTED;
     }
 
+    /** Records that the sink has asked the source for values that an event of this table lacks. */
+    default void noteReadValues(int tableId) {}
+
+    /** Returns whether the copy of a table may have values that were read from the source later than their events. */
+    default boolean hasReadValues(int tableId) {
+        return false;
+    }
+
     /** Returns false if the sink keeps the rows that the source deletes from this table, as an archive does. */
     default boolean getsDeletes(TableName table) {
         return true;

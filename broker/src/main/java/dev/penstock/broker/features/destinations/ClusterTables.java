@@ -4,6 +4,7 @@ import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.expressions.EventShape;
 import dev.penstock.broker.features.destinations.copies.CopyStatus;
 import dev.penstock.broker.features.destinations.copies.TableState;
+import dev.penstock.broker.features.destinations.types.Copy;
 import dev.penstock.sinks.Migration;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SourceTables;
@@ -130,10 +131,33 @@ record ClusterTables(SinkService service, GroupState sink, long generation, Set<
                         status -> status.record().map((id, was) -> {
                             TableState state = was;
                             for (Stale one : byTable.getOrDefault(id, List.of())) {
-                                state = state.stale(one.reason(), one.surplus(), status.now());
+                                boolean isKnown = one.reason().equals(Copy.MISSED_DELETE)
+                                        && state.doubt()
+                                                .filter(doubt -> doubt.reasons().contains(one.reason()))
+                                                .isPresent();
+                                state = isKnown ? state : state.stale(one.reason(), one.surplus(), status.now());
                             }
                             return state;
                         })));
+    }
+
+    @Override
+    public void noteReadValues(int tableId) {
+        await(service.copies()
+                .change(
+                        sink,
+                        status -> status.record().map((id, state) -> id == tableId ? state.withReadValues() : state)));
+    }
+
+    /** {@link CompletingSink} reads values for the filter of a copy. */
+    @Override
+    public boolean hasReadValues(int tableId) {
+        return GroupFilter.of(sink).removals().isPresent()
+                || service.copies()
+                        .status(sink)
+                        .map(status -> status.record().tables().get(tableId))
+                        .filter(state -> state.proof().hasReadValues())
+                        .isPresent();
     }
 
     @Override

@@ -17,7 +17,6 @@ import dev.penstock.replicator.flow.Replicator;
 import dev.penstock.replicator.postgres.rows.LargeValueReader;
 import dev.penstock.replicator.postgres.rows.SourceTableReader;
 import dev.penstock.sinks.BatchMemory;
-import dev.penstock.sinks.EventParts;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkBatch;
@@ -27,7 +26,6 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.GroupState;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -169,7 +167,7 @@ final class CompletingSink implements Sink {
             boolean isUndecided = stored != null
                     && removals.isPresent()
                     && removals.get().isUndecided(stored.batch(), stored.index());
-            if (stored == null || (!isUndecided && (!showsLack || (onlyUndecided && !changesKey(event))))) {
+            if (stored == null || (!isUndecided && (!showsLack || onlyUndecided))) {
                 return event;
             }
             Optional<Map<String, JsonSlice>> values = read(stored);
@@ -185,11 +183,6 @@ final class CompletingSink implements Sink {
             return isUndecided && !onlyUndecided
                     ? rendered(event, removals.orElseThrow().removal(stored))
                     : event;
-        }
-
-        /** A value that was read by the former key can be that of another row, which has taken that key since. */
-        private static boolean changesKey(SinkEvent update) {
-            return !Arrays.equals(new EventParts(update).oldKey(), update.key());
         }
 
         /** Returns null for a redriven dead letter that the log does not have any more. */

@@ -3,13 +3,11 @@ package dev.penstock.broker.features.destinations;
 import dev.penstock.broker.features.destinations.copies.CopyPlan;
 import dev.penstock.broker.features.destinations.copies.CopyStatus;
 import dev.penstock.broker.features.destinations.copies.TableState;
-import dev.penstock.sinks.EventParts;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.SourceTables;
-import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.GroupState;
@@ -17,7 +15,6 @@ import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -61,7 +58,7 @@ final class CopyingSink implements Sink {
         for (SinkEvent event : batch.events()) {
             events.add(written(event, batch, now.status, stale));
         }
-        doubtMovedValues(batch, stale);
+
         batch.tables().invalidate(stale);
         Set<TableName> due = stale.isEmpty() ? now.due : known(batch.generation()).due;
         return sink.send(new SinkBatch(
@@ -142,36 +139,6 @@ final class CopyingSink implements Sink {
             return passedOver(event);
         }
         return plan.named(event);
-    }
-
-    /**
-     * A row that the copy lacks gets its large values by its key, which another row may have taken since. If the row moves on, a backfill
-     * may never read it.
-     */
-    private static void doubtMovedValues(SinkBatch batch, Set<SourceTables.Stale> stale) {
-        if (batch.events().isEmpty()) {
-            return;
-        }
-        Set<TableName> filling =
-                batch.tables().backfilling(batch.events().get(0).offset());
-        for (SinkEvent event : batch.events()) {
-            event.version()
-                    .filter(table -> filling.contains(table.name()) && movesLargeValues(event))
-                    .ifPresent(table -> stale.add(new SourceTables.Stale(
-                            table.tableId(),
-                            "a row with large values got another key during its backfill",
-                            SourceTables.Surplus.NONE)));
-        }
-    }
-
-    private static boolean movesLargeValues(SinkEvent event) {
-        return event.action() == Action.UPDATE
-                && JsonSlice.of(event.json())
-                        .member("unchanged")
-                        .elements()
-                        .findAny()
-                        .isPresent()
-                && !Arrays.equals(new EventParts(event).oldKey(), event.key());
     }
 
     private boolean mayShareTarget(CopyPlan plan, TableVersion table) {

@@ -218,30 +218,46 @@ class VerifiedCopiesIT {
     }
 
     @Test
-    void shouldEndCurrentWhenLargeValuesMoveDuringABackfill() throws Exception {
+    void shouldGiveAMovedRowItsOwnLargeValueThoughTheCopyLackedIt() throws Exception {
         schema(
                 "moved",
                 "create table t (id int primary key, n int, large text); alter table t alter large set storage external");
         sink("moved", "");
         sql(SOURCE, "insert into t values (1, 0, repeat('a', 9000)), (2, 0, null)");
         assertThat(cli("wait", "--group", name).exitCode()).isZero();
-        sql(COPY, "delete from t");
-        assertThat(cli("sinks", "pause", name).exitCode()).isZero();
+        sql(COPY, "delete from t where id = 1");
 
-        sql(
-                SOURCE,
-                "update t set n = 1 where id = 1; update t set id = 512 where id = 1; insert into t values (1, 0, repeat('b', 9000))");
-        assertThat(cli("backfill", "start", "moved.t", "--source", "main", "--group", name, "--wait")
-                        .exitCode())
-                .isZero();
+        // The second round finds in the stored state that values were read.
+        for (int id : List.of(1, 201)) {
+            assertThat(cli("sinks", "pause", name).exitCode()).isZero();
+            sql(SOURCE, """
+        update t set n = 1 where id = %1$d; update t set id = id + 100 where id = %1$d; update t set id = id + 100 where id = %1$d + 100;
+        insert into t values (%1$d, 0, repeat('b', 9000)), (%1$d + 100, 0, repeat('c', 9000))""".formatted(id));
+            assertThat(cli("sinks", "resume", name).exitCode()).isZero();
+            assertThat(cli("wait", "--group", name).exitCode()).isZero();
+            assertSameRows("t");
+            sql(COPY, "update t set large = 'of another row' where id = 201");
+        }
+    }
 
-        assertThat(cli("sinks", "resume", name).exitCode()).isZero();
+    @Test
+    void shouldWarnOfPartitionsThatAloneHaveKeys() throws Exception {
+        String viaRoot = "alter publication penstock set (publish_via_partition_root = %b)";
+        cluster.postgres().execute(viaRoot.formatted(false));
+        try {
+            schema(
+                    "loose",
+                    "create table t (id int, day int) partition by list (day); create table t1 partition of t (primary key (id)) default");
+            sink("loose", "");
+            sql(SOURCE, "insert into t values (1, 1)");
+            assertThat(cli("wait", "--group", name).exitCode()).isZero();
 
-        assertThat(cli("wait", "--group", name).exitCode()).isZero();
-        assertSameRows("t");
-        String states = cluster.send(cluster.leader(), "GET", "/v1/sinks/moved/verification", "")
-                .body();
-        assertThat(JSON.readTree(states).at("/tables/0/state").asText()).isEqualTo("current");
+            assertSameRows("t1");
+            assertThat(cluster.get(cluster.leader(), "/v1/sinks/loose"))
+                    .contains("each partition of loose.t has a copy of its own");
+        } finally {
+            cluster.postgres().execute(viaRoot.formatted(true));
+        }
     }
 
     @Test

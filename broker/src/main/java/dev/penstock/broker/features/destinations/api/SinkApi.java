@@ -21,6 +21,7 @@ import dev.penstock.broker.features.destinations.SinkService;
 import dev.penstock.broker.features.destinations.SinkTypes;
 import dev.penstock.broker.features.destinations.StoredSinks;
 import dev.penstock.broker.features.destinations.api.Described.Made;
+import dev.penstock.broker.features.destinations.copies.CopyStatus;
 import dev.penstock.broker.features.destinations.copies.TableState;
 import dev.penstock.broker.features.destinations.types.CopySettings;
 import dev.penstock.broker.features.destinations.types.StoredSink;
@@ -347,6 +348,14 @@ public record SinkApi(
                     .map(Warning::new)
                     .ifPresent(warnings::add);
         }
+        Optional<CopyStatus> copy = service.copies().status(sink.group());
+        copy.stream()
+                .flatMap(status -> status.plan().divided().stream())
+                .forEach(
+                        table -> warnings.add(
+                                new Warning(
+                                        "each partition of " + table.text()
+                                                + " has a copy of its own, because the table has no primary key, and two partitions can have the same key")));
         service.warningsOf(sink.group()).forEach(text -> warnings.add(new Warning(text)));
         warnings.addAll(ofRequest);
         return new Described(
@@ -356,7 +365,7 @@ public record SinkApi(
                 service.destinations().open(sink, SettingValues.NONE),
                 warnings,
                 made,
-                service.copies().status(sink.group()));
+                copy);
     }
 
     private List<Warning> unknownColumns(StoredSink sink) {

@@ -21,6 +21,7 @@ import dev.penstock.storage.model.TableVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -112,6 +113,22 @@ public final class CopyPlan {
 
     public boolean isPart(TableVersion table) {
         return !nameOf(table).equals(table.name());
+    }
+
+    /** Returns the selected partitioned tables whose partitions cannot share a copy, because only these have keys. */
+    public List<TableName> divided() {
+        Set<Integer> withOwnRows = versions.latest().stream()
+                .filter(TableVersion::isPublished)
+                .map(table -> table.origin().oid())
+                .collect(Collectors.toSet());
+        return tables().stream()
+                .filter(table -> sink.followsTables() && table.wholes().isEmpty())
+                .flatMap(table -> table.ancestors().stream())
+                .filter(above ->
+                        !withOwnRows.contains(above.oid()) && filter.tables().wants(above.name()))
+                .map(TableVersion.Ancestor::name)
+                .distinct()
+                .toList();
     }
 
     /** Returns an event as the sink writes it. Only expressions read the name from its JSON. */

@@ -13,6 +13,9 @@ import java.util.TreeMap;
 
 /** The bytes of a {@link CopyRecord}. Thousands of tables can share a reason, so a text is written once, and then named by its number. One use. */
 public final class CopyRecordCodec {
+    private static final int KEEPS_ROWS = 1;
+    private static final int HAS_READ_VALUES = 2;
+
     private final Map<String, Integer> written = new HashMap<>();
     private final List<String> read = new ArrayList<>();
 
@@ -61,7 +64,7 @@ public final class CopyRecordCodec {
         });
         out.varint(state.proof().validFrom())
                 .zigzag(state.proof().equalMillis())
-                .flag(state.keepsRows());
+                .varint((state.keepsRows() ? KEEPS_ROWS : 0) | (state.proof().hasReadValues() ? HAS_READ_VALUES : 0));
     }
 
     private ByteWriter write(ByteWriter out, String text) {
@@ -70,12 +73,18 @@ public final class CopyRecordCodec {
     }
 
     private TableState state(ByteReader in) {
+        TableState.Phase phase = constant(in, TableState.Phase.values());
+        TableState.Fingerprint print = new TableState.Fingerprint(in.integer(), in.varint(), in.varint());
+        Optional<TableState.Doubt> doubt = in.flag("doubt") ? Optional.of(doubt(in)) : Optional.empty();
+        long validFrom = in.varint();
+        long equalMillis = in.zigzag();
+        int flags = in.bounded("flags", KEEPS_ROWS | HAS_READ_VALUES);
         return new TableState(
-                constant(in, TableState.Phase.values()),
-                new TableState.Fingerprint(in.integer(), in.varint(), in.varint()),
-                in.flag("doubt") ? Optional.of(doubt(in)) : Optional.empty(),
-                new TableState.Proof(in.varint(), in.zigzag()),
-                in.flag("kept rows"));
+                phase,
+                print,
+                doubt,
+                new TableState.Proof(validFrom, equalMillis, (flags & HAS_READ_VALUES) != 0),
+                (flags & KEEPS_ROWS) != 0);
     }
 
     private TableState.Doubt doubt(ByteReader in) {

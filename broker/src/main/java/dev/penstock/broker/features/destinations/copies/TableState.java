@@ -61,9 +61,10 @@ public record TableState(Phase phase, Fingerprint fingerprint, Optional<Doubt> d
     /**
      * @param validFrom the copy has a newer state than the events below this offset, so they are not written
      * @param equalMillis when it was last found equal, or 0
+     * @param hasReadValues whether the sink has ever asked the source for the large values of a row
      */
-    public record Proof(long validFrom, long equalMillis) {
-        public static final Proof NONE = new Proof(0, 0);
+    public record Proof(long validFrom, long equalMillis, boolean hasReadValues) {
+        public static final Proof NONE = new Proof(0, 0, false);
     }
 
     public Optional<Setback> setback() {
@@ -138,12 +139,18 @@ public record TableState(Phase phase, Fingerprint fingerprint, Optional<Doubt> d
                 Phase.CURRENT,
                 fingerprint,
                 Optional.empty(),
-                new Proof(Math.max(validFrom, proof.validFrom), wallMillis),
+                new Proof(Math.max(validFrom, proof.validFrom), wallMillis, proof.hasReadValues),
                 false);
     }
 
     public TableState validFrom(long offset) {
-        return new TableState(phase, fingerprint, doubt, new Proof(offset, proof.equalMillis), keepsRows);
+        return new TableState(
+                phase, fingerprint, doubt, new Proof(offset, proof.equalMillis, proof.hasReadValues), keepsRows);
+    }
+
+    public TableState withReadValues() {
+        return new TableState(
+                phase, fingerprint, doubt, new Proof(proof.validFrom, proof.equalMillis, true), keepsRows);
     }
 
     TableState at(Fingerprint other) {

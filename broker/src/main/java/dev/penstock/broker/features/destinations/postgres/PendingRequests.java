@@ -62,6 +62,16 @@ final class PendingRequests implements SourceTables {
     }
 
     @Override
+    public void noteReadValues(int tableId) {
+        cluster.noteReadValues(tableId);
+    }
+
+    @Override
+    public boolean hasReadValues(int tableId) {
+        return cluster.hasReadValues(tableId);
+    }
+
+    @Override
     public boolean getsDeletes(TableName table) {
         return cluster.getsDeletes(table);
     }

@@ -153,6 +153,11 @@ final class PostgresCopy implements Copy {
     }
 
     @Override
+    public boolean hidesRows(String target) {
+        return reading.transaction(session -> session.hasRowSecurity(TableName.parse(target)));
+    }
+
+    @Override
     public Set<String> overlapping(String target) {
         Set<String> all = new HashSet<>(Set.of(target));
         all.addAll(reading.transaction(session -> session.query(

@@ -173,7 +173,7 @@ final class TableTrial {
         TargetTable table = new Tables(session, settings, feedback).with(name, names(model), () -> model);
         session.begin();
         found.add(table);
-        if (session.hasRows("select where pg_catalog.row_security_active(pg_catalog.to_regclass(?))", name.sql())) {
+        if (session.hasRowSecurity(name)) {
             withPolicies.add(name.text());
         }
         feedback.refusePublished(List.of(name));

@@ -16,6 +16,9 @@ import java.util.function.Supplier;
  */
 public interface Copy extends AutoCloseable {
 
+    /** Its repetition is no news, because no comparison ends this doubt while the destination {@link #hidesRows}. */
+    String MISSED_DELETE = "a delete has not found its row under row-level security";
+
     /** @param id is shown to users as the name of a surplus row */
     record Place(String target, String id) {}
 
@@ -99,6 +102,11 @@ public interface Copy extends AutoCloseable {
     /** Returns false if {@link #list} cannot find the rows. */
     default boolean lists() {
         return true;
+    }
+
+    /** Returns whether a target may have rows that the sink cannot see. */
+    default boolean hidesRows(String target) {
+        return false;
     }
 
     /** Returns the quick way into the target of a sample, if that takes the values of the source as they are. */

@@ -111,7 +111,7 @@ record TableDescription(
             case TABLE_REPLACED -> "The table has taken the place of another one with the name " + change.to() + ".";
             case TABLE_DROPPED ->
                 hasSuccessor ? "An earlier table with this name was dropped." : "The table was dropped.";
-            case TABLE_PUBLISHED -> "The table was published anew, so rows may have come or gone without events.";
+            case TABLE_PUBLISHED -> "The table was published again, so rows may have come or gone without events.";
             case TABLE_UNPUBLISHED -> "The publication has stopped sending changes under this table's name.";
             case PARTITION_ATTACHED -> "A partition was attached, so rows may have come without events.";
             case PARTITION_REMOVED ->

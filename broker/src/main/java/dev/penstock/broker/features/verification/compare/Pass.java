@@ -4,6 +4,7 @@ import dev.penstock.broker.features.destinations.SinkPositions;
 import dev.penstock.broker.features.destinations.copies.CopyPlan;
 import dev.penstock.broker.features.destinations.types.Copy;
 import dev.penstock.broker.features.destinations.types.StoredSink;
+import dev.penstock.sinks.SourceTables;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
@@ -201,6 +202,7 @@ final class Pass implements AutoCloseable {
         for (String target : childrenFirst) {
             Scope.Unit unit = byTarget.getOrDefault(Optional.of(target), byTarget.get(Optional.<String>empty()));
             if (unit != null) {
+                nameHiddenRows(target, unit);
                 findSurplus(target, unit.deletes() && (scope.request().isWhole() || !targets.isShared(target)));
             }
         }
@@ -216,6 +218,21 @@ final class Pass implements AutoCloseable {
             } else {
                 unit.tables().forEach(this::findMissingWithoutKey);
             }
+        }
+    }
+
+    private void nameHiddenRows(String target, Scope.Unit unit) {
+        if (!own.copy.hidesRows(target)) {
+            return;
+        }
+        if (unit.answers().stream().allMatch(id -> scope.state(id).surplus() == SourceTables.Surplus.NONE)) {
+            findings.leaveOut("the rows of " + target + " that the destination's row-level security hides");
+        } else {
+            findings.problem(
+                    Optional.of(target),
+                    "the destination's row-level security may hide surplus rows of " + target
+                            + "; give the sink's role BYPASSRLS",
+                    "");
         }
     }
 

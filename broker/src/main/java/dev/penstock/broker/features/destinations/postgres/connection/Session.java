@@ -2,6 +2,7 @@ package dev.penstock.broker.features.destinations.postgres.connection;
 
 import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings.Option;
 import dev.penstock.storage.model.ForeignText;
+import dev.penstock.storage.model.TableName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -155,5 +156,10 @@ public final class Session {
         } catch (SQLException e) {
             LOG.debug("Cannot close a connection to a destination", ForeignText.forLog(e));
         }
+    }
+
+    /** Returns whether policies decide which rows of a table the role sees. */
+    public boolean hasRowSecurity(TableName table) throws SQLException {
+        return hasRows("select where pg_catalog.row_security_active(pg_catalog.to_regclass(?))", table.sql());
     }
 }

@@ -79,7 +79,7 @@ final class CopyMigration {
             tables.forget(state.target());
         }
         if (isStale) {
-            cluster.invalidate(version, "its copy was altered or made anew", SourceTables.Surplus.NONE);
+            cluster.invalidate(version, "its copy was altered or created again", SourceTables.Surplus.NONE);
         }
         return Optional.of(state);
     }

@@ -10,6 +10,7 @@ import dev.penstock.broker.features.destinations.postgres.tables.Constraints;
 import dev.penstock.broker.features.destinations.postgres.tables.Ddl;
 import dev.penstock.broker.features.destinations.postgres.tables.TargetTable;
 import dev.penstock.broker.features.destinations.postgres.values.Value;
+import dev.penstock.broker.features.destinations.types.Copy;
 import dev.penstock.sinks.BatchMemory;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SinkBatch;
@@ -18,7 +19,6 @@ import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.TableName;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,15 +34,13 @@ public final class ChangeWriter {
     /** A query has at most 1,664 columns, and an update by values needs two for each of the table's. */
     private static final int MAX_VALUES = 1_650;
 
-    private static final String HIDES_ROWS = "select where pg_catalog.row_security_active(pg_catalog.to_regclass(?))";
-
     /** What outlasts a batch. */
     public record Parts(
             Session session, Source source, BulkInserts bulk, ForeignKeys foreignKeys, EarlyDeletes earlyDeletes) {}
 
     private final Parts parts;
     private final Session session;
-    private final PresentRows source;
+    private final LackingValues lacking;
     private final UniqueConflicts conflicts;
     private final SinkBatch batch;
     private final CopyPhase phase;
@@ -53,8 +51,8 @@ public final class ChangeWriter {
     public ChangeWriter(Parts parts, SinkBatch batch, CopyPhase phase, Deadline deadline) {
         this.parts = parts;
         this.session = parts.session;
-        this.source = new PresentRows(parts.source, batch.tables());
-        this.conflicts = new UniqueConflicts(session, source, phase);
+        this.lacking = new LackingValues(parts.source, batch);
+        this.conflicts = new UniqueConflicts(session, new PresentRows(parts.source, batch.tables()), phase);
         this.batch = batch;
         this.phase = phase;
         this.deadline = deadline;
@@ -76,7 +74,7 @@ public final class ChangeWriter {
     /** If the values are newer than the event, or the row is gone, later events of the row follow. */
     private Change withOmitted(Change change) throws NotWritten {
         deadline.check();
-        Optional<Map<String, @Nullable Value>> values = read(change, change.omitted());
+        Optional<Map<String, @Nullable Value>> values = lacking.read(change, change.omitted());
         TableName table = change.route().source();
         if (values.isEmpty() && !batch.tables().getsDeletes(table)) {
             batch.tables()
@@ -84,14 +82,6 @@ public final class ChangeWriter {
                             + " too large for an event, so the copy lacks that value or the row");
         }
         return values.map(change::with).orElseGet(change::withoutOmitted);
-    }
-
-    private Optional<Map<String, @Nullable Value>> read(Change change, List<String> columns) throws NotWritten {
-        return source.values(change, columns, batch.memory()).map(found -> {
-            Map<String, @Nullable Value> values = new LinkedHashMap<>();
-            found.forEach((column, value) -> values.put(column, value == null ? null : Value.of(value)));
-            return values;
-        });
     }
 
     private void writePlanned(List<Change> changes, boolean suspendsForeignKeys) throws SQLException, NotWritten {
@@ -144,7 +134,7 @@ public final class ChangeWriter {
             case DELETE -> delete(set);
             case TRUNCATE -> truncate(set);
             case PATCH -> complete(notFound(set, Statements::patch));
-            case MOVE -> move(set);
+            case MOVE -> moveWithValues(set);
             case UPDATE_ONE -> updateByValues(set);
             case DELETE_ONE -> withoutOldRows(notFound(set, Statements::deleteOne));
         }
@@ -171,11 +161,14 @@ public final class ChangeWriter {
     /** A policy hides rows from a delete without an error, and from a comparison too. */
     private void delete(List<Change> set) throws SQLException {
         Statements sql = new Statements(set);
-        TableName table = set.get(0).table().name();
-        if (session.update(sql.delete(), sql.parameters()) < set.size() && session.hasRows(HIDES_ROWS, table.sql())) {
-            batch.tables()
-                    .reportStale("a delete has not found its row in " + table.text()
-                            + ", which the destination's row-level security may hide; give the sink's role BYPASSRLS");
+        Route route = set.get(0).route();
+        if (session.update(sql.delete(), sql.parameters()) < set.size()
+                && session.hasRowSecurity(route.table().name())) {
+            route.version()
+                    .ifPresentOrElse(
+                            table ->
+                                    batch.tables().invalidate(table, Copy.MISSED_DELETE, SourceTables.Surplus.POSSIBLE),
+                            () -> batch.tables().reportStale(Copy.MISSED_DELETE));
         }
     }
 
@@ -248,6 +241,17 @@ public final class ChangeWriter {
         }
     }
 
+    private void moveWithValues(List<Change> set) throws SQLException, NotWritten {
+        if (set.stream().noneMatch(lacking::areInDoubt)) {
+            move(set);
+            return;
+        }
+        for (Change one : set) {
+            deadline.check();
+            move(List.of(lacking.readAgain(one)));
+        }
+    }
+
     private void move(List<Change> set) throws SQLException, NotWritten {
         if (new Statements(set).canMove()) {
             replace(notFound(set, Statements::move));
@@ -310,7 +314,7 @@ public final class ChangeWriter {
         for (Change patch : patches) {
             deadline.check();
 
-            Optional<Map<String, @Nullable Value>> found = read(patch, patch.unchanged());
+            Optional<Map<String, @Nullable Value>> found = lacking.read(patch, patch.unchanged());
             if (found.isPresent()) {
                 completed.add(patch.completedBy(found.get()).as(Kind.UPSERT));
                 bytes += Change.bytesOf(found.get());

@@ -18,7 +18,6 @@ import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkColumn;
 import dev.penstock.sinks.SinkEvent;
-import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
@@ -32,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Says what an event does to the copy of its table. */
@@ -174,27 +172,12 @@ public final class CopyChanges {
                         : readingOmitted(withKey(event.action(), row, route, key), row, event));
     }
 
-    /**
-     * An omitted value is read by the row's key, so a row that has changed its key since may have got none, or that of another row. Its
-     * change of the key therefore reads the large values again.
-     */
     private Change readingOmitted(Change change, Row row, SinkEvent event) throws NotWritten {
-        boolean readsAll = change.kind() == Kind.MOVE
-                && !row.unchanged.isEmpty()
-                && source.untransformed().hasOmittedValues();
-        if (change.kind() == Kind.DELETE || (row.omitted.isEmpty() && !readsAll)) {
+        if (change.kind() == Kind.DELETE || row.omitted.isEmpty()) {
             return change;
         }
-        JsonSlice xid = new EventParts(event).get("metadata").member("xid");
-        if (!xid.isNull()) {
-            source.untransformed().awaitVisible(Integer.parseUnsignedInt(xid.text()));
-        }
-        return readsAll
-                ? change.reading(
-                        List.of(),
-                        Stream.concat(row.unchanged.stream(), row.omitted.stream())
-                                .toList())
-                : change.reading(row.unchanged, row.omitted);
+        PresentRows.awaitVisible(source, event);
+        return change.reading(row.unchanged, row.omitted);
     }
 
     /** Two rows can have the same deferrable key for a moment, and only their other values tell them apart. */

@@ -7,9 +7,12 @@ import dev.penstock.broker.features.destinations.postgres.source.Source;
 import dev.penstock.broker.features.destinations.postgres.values.SqlType;
 import dev.penstock.replicator.postgres.rows.SourceTableReader;
 import dev.penstock.sinks.BatchMemory;
+import dev.penstock.sinks.EventParts;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.SourceTables;
+import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
@@ -55,6 +58,13 @@ record PresentRows(Source source, SourceTables cluster) {
                             new InvalidEventException("the event lacks large values that the destination needs, and "
                                     + names.table().text() + " does not have the column "
                                     + TableName.quoted(column.name()) + " any more"));
+        }
+    }
+
+    static void awaitVisible(Source source, SinkEvent event) throws NotWritten {
+        JsonSlice xid = new EventParts(event).get("metadata").member("xid");
+        if (!xid.isNull()) {
+            source.untransformed().awaitVisible(Integer.parseUnsignedInt(xid.text()));
         }
     }
 

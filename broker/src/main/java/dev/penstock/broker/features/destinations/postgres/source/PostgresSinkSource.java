@@ -111,16 +111,6 @@ public final class PostgresSinkSource implements Source {
     }
 
     @Override
-    public boolean hasOmittedValues() {
-        try (MachineView view = state.openView()) {
-            return view.source(name)
-                    .filter(source ->
-                            !view.largeValues(source.streamId()).recent().isEmpty())
-                    .isPresent();
-        }
-    }
-
-    @Override
     public Optional<SourceTableReader.Names> names(int oid) throws NotWritten {
         try {
             return connect()

@@ -71,11 +71,6 @@ public interface Source {
     /** Waits until an untransformed source shows what a transaction has committed. */
     default void awaitVisible(int xid) throws NotWritten {}
 
-    /** Returns whether an event of an untransformed source has ever lacked a value that was too large. It does not connect. */
-    default boolean hasOmittedValues() {
-        return false;
-    }
-
     /** Returns the source with its own names and all its columns. */
     default Source untransformed() {
         return this;
