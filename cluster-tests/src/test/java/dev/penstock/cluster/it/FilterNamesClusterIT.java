@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.penstock.client.GroupSpec;
+import dev.penstock.client.Message;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.ReceiveOptions;
 import dev.penstock.client.StartAt;
@@ -17,17 +18,19 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Filters through renames and over partitions. Postgres says which rows the same condition selects. */
 @Tag("slow")
@@ -139,11 +142,15 @@ class FilterNamesClusterIT {
                 alter table orders rename status to state; insert into orders values (3, 'new'), (4, 'paid')
                 """);
 
-        assertThat(ids(readUpTo(token, "4"))).isEqualTo(paidIn("orders", "state"));
+        expectWith(token, paidIn("orders", "state"));
+    }
+
+    static IntStream rounds() {
+        return IntStream.range(0, Integer.getInteger("names.rounds", 3));
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2})
+    @MethodSource("rounds")
     void shouldSelectWhatPostgresSelectsAndHideTheSecretThroughRandomMigrations(int round) throws Exception {
         Random random = new Random(Seed.VALUE + round);
         sql(PARTITIONED.replace("status text", "status text, pw text")
@@ -159,6 +166,16 @@ class FilterNamesClusterIT {
         String token = client.streamTokens()
                 .create(TestCluster.STREAM, paid("", "orders", "status"), hiding, Duration.ofHours(1))
                 .token();
+        sql(
+                "create table shops (id int primary key); insert into shops values (1); alter table orders add shop int default 1");
+        sql("grant usage on schema %1$s to %2$s; grant select on shops, orders to %2$s"
+                .formatted(schema, TestCluster.ROLE));
+        HttpResponse<String> defined = cluster.send(cluster.leader(), "POST", "/v1/documents", """
+        {"name":"%1$s","stream":"main","root":"%1$s.shops","with":["%1$s.orders on id = shop (id, status) where status == 'paid'"]}""".formatted(schema));
+        assertThat(defined.statusCode()).as(defined.body()).isEqualTo(201);
+        client.createGroup(GroupSpec.named(schema + "-shops")
+                .ofTables(List.of("documents." + schema))
+                .from(StartAt.earliest()));
         Map<String, String> names = new HashMap<>(Map.of("orders", "orders", "status", "status", "pw", "pw"));
 
         for (int step = 1; step <= 12; step++) {
@@ -171,11 +188,25 @@ class FilterNamesClusterIT {
         }
 
         List<String> selected = paidIn(names.get("orders"), names.get("status"));
-        assertThat(expect("", selected)).doesNotContain("s3cret");
-        // Where a name is in doubt, a token grants nothing.
-        String granted = readUpTo(token, "122");
-        assertThat(ids(granted)).isSubsetOf(selected);
-        assertThat(granted).doesNotContain("s3cret");
+        assertThat(expect("", selected) + expectWith(token, selected)).doesNotContain("s3cret");
+        expectDocument(selected, names.get("status"));
+        client.documents().delete(schema);
+    }
+
+    private void expectDocument(List<String> rows, String column) {
+        List<Message> got = new ArrayList<>();
+        await().atMost(MigratedSchema.TIMEOUT).untilAsserted(() -> {
+            got.addAll(
+                    client.receive(schema + "-shops", ReceiveOptions.upTo(100).visibleAfter(Duration.ofHours(1)))
+                            .messages());
+            assertThat(got).isNotEmpty();
+            assertThat(got.get(got.size() - 1).event().row().path("orders"))
+                    .map(Object::toString)
+                    .isEqualTo(rows.stream()
+                            .map(id -> "{\"id\":%s,\"%s\":\"paid\"}".formatted(id, column))
+                            .toList());
+        });
+        assertThat(got).map(Message::toJson).noneMatch(json -> json.contains("s3cret"));
     }
 
     /** @param names the present name for each first one, which a rename changes */
@@ -194,15 +225,17 @@ class FilterNamesClusterIT {
     }
 
     /** Returns the response. */
-    private String readUpTo(String token, String lastId) {
+    private String expectWith(String token, List<String> rows) {
         HttpClient http = HttpClient.newHttpClient();
         HttpRequest read = HttpRequest.newBuilder(
                         URI.create(cluster.uri(0, "/v1/streams/").toString() + TestCluster.STREAM + "?token=" + token))
                 .build();
-        return await().atMost(MigratedSchema.TIMEOUT)
+        String got = await().atMost(MigratedSchema.TIMEOUT)
                 .until(
                         () -> http.send(read, HttpResponse.BodyHandlers.ofString())
                                 .body(),
-                        body -> ids(body).contains(lastId));
+                        body -> ids(body).contains(rows.get(rows.size() - 1)));
+        assertThat(ids(got)).isEqualTo(rows);
+        return got;
     }
 }

@@ -54,7 +54,7 @@ final class Builder {
 
     /** Does one piece of work, and returns how long the thread may rest unless the log grows. */
     @SuppressWarnings("ReferenceEquality") // the source makes a new plan only when something has changed
-    long turn(DocumentState state, long nowNanos) throws SourceFault, BackfillRefused {
+    long turn(DocumentState state, DocumentDefinition today, long nowNanos) throws SourceFault, BackfillRefused {
         int rate = state.definition().rate();
         ofBuilds.limitTo(rate);
         ofChanges.limitTo(rate == 0 ? DocumentDefinition.DEFAULT_RATE : rate);
@@ -68,7 +68,8 @@ final class Builder {
             saveNowAndThen(nowNanos);
             return Math.min(next.restNanos, REST_NANOS);
         }
-        DocumentSource.Look look = ports.source().begin(state.definition());
+        DocumentSource.Look look = ports.source().begin(today);
+        ports.source().requireFreeNames(state.definition().root());
         lookedNanos = nowNanos;
         if (look.plan() != plan || !isCurrent) {
             adopt(look.plan(), state.revision(), nowNanos);

@@ -2,11 +2,14 @@ package dev.penstock.replicator.documents;
 
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.ForeignText;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,6 +18,7 @@ final class BuilderThread {
 
     private static final Logger LOG = LoggerFactory.getLogger(BuilderThread.class);
     private static final long RETRY_MILLIS = 1_000;
+    private static final long LOOK_MILLIS = 10_000;
 
     private final String name;
     private final long id;
@@ -81,19 +85,38 @@ final class BuilderThread {
         Builder builder = null;
         for (Optional<DocumentState> state = stored(); state.isPresent(); state = stored()) {
             triedRevision = state.get().revision();
+            DocumentDefinition today = ports.documents().today(state.get().definition());
             long restNanos;
             try {
                 if (builder == null) {
                     builder = new Builder(state.get(), ports, chunkSize);
                 }
-                restNanos = builder.turn(state.get(), System.nanoTime());
+                restNanos = builder.turn(state.get(), today, System.nanoTime());
                 ports.source().end();
                 outbox().await(ports.largeTurn().isMine() || builder.holdsManyLinks());
+            } catch (BackfillRefused refused) {
+                if (hasOtherNames(state.get().definition(), today)) {
+                    return;
+                }
+                throw refused;
             } finally {
                 ports.largeTurn().leave();
             }
             news.tryAcquire(restNanos, TimeUnit.NANOSECONDS);
         }
+    }
+
+    /** The catalog has a rename before the versions do. */
+    private boolean hasOtherNames(DocumentDefinition written, DocumentDefinition tried)
+            throws SourceFault, BackfillRefused, InterruptedException {
+        ports.source().end();
+        ports.largeTurn().leave();
+        try {
+            ports.catalogLook().get().get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.debug("The documents {} are judged by the stored versions", name);
+        }
+        return !ports.documents().today(written).equals(tried);
     }
 
     private Optional<DocumentState> stored() {

@@ -28,6 +28,7 @@ public final class DocumentBuilders implements AutoCloseable {
     private final BatchAssembler batches;
     private final PendingAppends pendingAppends;
     private final TableVersions versions;
+    private final Supplier<CompletableFuture<Void>> catalogLook;
     private final Runnable wake;
     private final LargeTurn largeTurn = new LargeTurn();
     private final List<BuilderThread> builders = new ArrayList<>();
@@ -39,6 +40,7 @@ public final class DocumentBuilders implements AutoCloseable {
             BatchAssembler batches,
             PendingAppends pendingAppends,
             TableVersions versions,
+            Supplier<CompletableFuture<Void>> catalogLook,
             Runnable wake,
             long nowNanos) {
         this.log = log;
@@ -46,6 +48,7 @@ public final class DocumentBuilders implements AutoCloseable {
         this.batches = batches;
         this.pendingAppends = pendingAppends;
         this.versions = versions;
+        this.catalogLook = catalogLook;
         this.wake = wake;
         this.nextCheckNanos = nowNanos;
     }
@@ -72,8 +75,8 @@ public final class DocumentBuilders implements AutoCloseable {
                 defined.stream().map(state -> state.definition().table()).collect(Collectors.toSet()), nowNanos);
         for (DocumentState state : defined) {
             if (builders.stream().noneMatch(builder -> builder.builds(state))) {
-                BuilderThread builder =
-                        new BuilderThread(state, new Ports(log, documents, sources.get(), new Outbox(wake), largeTurn));
+                BuilderThread builder = new BuilderThread(
+                        state, new Ports(log, documents, sources.get(), new Outbox(wake), largeTurn, catalogLook));
                 builders.add(builder);
                 builder.start();
             }

@@ -2,6 +2,7 @@ package dev.penstock.replicator.feed;
 
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.DocumentDefinition;
+import dev.penstock.storage.model.DocumentTree;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntConsumer;
@@ -42,6 +43,9 @@ public interface DocumentSource extends AutoCloseable {
 
     /** Begins a read-only transaction, during which the tables cannot be altered. */
     Look begin(DocumentDefinition definition) throws SourceFault, BackfillRefused;
+
+    /** Refuses the plan if it has followed a rename although another table or column has the written name by now. */
+    void requireFreeNames(DocumentTree written) throws SourceFault, BackfillRefused;
 
     void end() throws SourceFault, BackfillRefused;
 

@@ -113,6 +113,7 @@ final class StreamingRun {
                 batches,
                 pendingAppends,
                 versions,
+                watches.migrations().requests()::add,
                 wake,
                 nowNanos);
         this.changes = new ChangeAssembler(

@@ -1,6 +1,7 @@
 package dev.penstock.replicator.log;
 
 import dev.penstock.storage.model.BatchHeader;
+import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentProgress;
 import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.EventBatch;
@@ -30,6 +31,9 @@ public interface DocumentLog {
     List<DocumentState> definitions();
 
     Optional<DocumentState> definition(String name);
+
+    /** Returns a definition with the names that its tables and columns have in the newest versions. */
+    DocumentDefinition today(DocumentDefinition written);
 
     long endOffset();
 

@@ -181,6 +181,7 @@ class MutatedStreamTest {
                                 batches,
                                 pending,
                                 versions,
+                                new CoverageRequests()::add,
                                 () -> {},
                                 0),
                         versions,

@@ -1,7 +1,13 @@
 package dev.penstock.storage.model;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +29,20 @@ public record DocumentTree(
     /** Selects the rows of a joined table. */
     public record Condition(String sql, List<String> columns) {
         public static final int FEATURE_LEVEL = 7;
+
+        /** The SQL has each column in quotes, and doubles the quotes within names and texts. */
+        private static final Pattern TEXT_OR_COLUMN = Pattern.compile("'[^']*+'|(?:\"[^\"]*+\")++");
+
+        public Condition renamed(UnaryOperator<String> name) {
+            Map<String, String> quoted = new HashMap<>();
+            columns.forEach(column -> quoted.put(TableName.quoted(column), TableName.quoted(name.apply(column))));
+            return new Condition(
+                    TEXT_OR_COLUMN
+                            .matcher(sql)
+                            .replaceAll(found ->
+                                    Matcher.quoteReplacement(quoted.getOrDefault(found.group(), found.group()))),
+                    columns.stream().map(name).toList());
+        }
     }
 
     /** The stored form has at most this many levels below the root. */
@@ -49,6 +69,15 @@ public record DocumentTree(
     /** Returns this table and all below it, each before those that are joined to it. */
     public Stream<DocumentTree> all() {
         return Stream.concat(Stream.of(this), with.stream().flatMap(DocumentTree::all));
+    }
+
+    /** Returns the columns of this table that its list, its condition and the joins name. */
+    public List<String> namedColumns() {
+        List<String> named = new ArrayList<>(columns);
+        where.ifPresent(condition -> named.addAll(condition.columns));
+        on.forEach(join -> named.add(join.column));
+        with.forEach(joined -> joined.on.forEach(join -> named.add(join.parentColumn)));
+        return named;
     }
 
     /** Returns the number of levels below this table. */

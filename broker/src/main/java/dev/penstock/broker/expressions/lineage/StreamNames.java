@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 public final class StreamNames {
     public static final StreamNames NONE = of(StreamTables.EMPTY);
 
+    record Meant(TableName name, ColumnNames columns) {}
+
     private final StreamTables stored;
+    private final Map<TableName, Meant> meant = new ConcurrentHashMap<>();
     private final Map<Integer, ColumnNames> columns = new ConcurrentHashMap<>();
     private volatile @Nullable TableNames tables;
     private @Nullable Lineage lineage;
@@ -87,6 +90,21 @@ public final class StreamNames {
      */
     public boolean selects(TableFilter filter, int version, long from, long to) {
         return tables().selects(filter, version, from, to);
+    }
+
+    /** Returns the table that has this name today, or else the one that last had it. Its partitions can stand for it. */
+    Meant meant(TableName written) {
+        return meant.computeIfAbsent(
+                written,
+                name -> live().filter(table -> table.isPublished() && !table.isDerived())
+                        .sorted(Comparator.comparingInt(lineage()::momentOf).reversed())
+                        .flatMap(table ->
+                                tables()
+                                        .nameIn(table, name)
+                                        .map(present -> new Meant(present, columns(table.number())))
+                                        .stream())
+                        .min(Comparator.comparing(found -> !found.name.equals(name)))
+                        .orElse(new Meant(name, ColumnNames.AS_WRITTEN)));
     }
 
     /** Returns the filter with the names that the events of its tables have today. An entry that means no table stays as it is. */

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -49,17 +50,20 @@ final class TableNames {
     /** Only of the versions that have other names. */
     private final Map<Integer, Others> byVersion = new HashMap<>();
 
+    private final Map<TableName, Span> newest = new HashMap<>();
+    private final Set<Owner> withOwnRows;
+
     TableNames(StreamTables tables) {
         List<StreamTables.Stored> all =
                 tables.all().stream().filter(one -> !one.version().isDerived()).toList();
         // A parent by inheritance has rows of its own, and its name means only these.
-        Set<Owner> withOwnRows = tables.latest().stream()
+        withOwnRows = tables.latest().stream()
                 .filter(table -> table.origin().partitions().oids().isEmpty())
                 .map(table -> Owner.of(table, table.origin().oid()))
                 .collect(Collectors.toSet());
-        Map<Owner, List<Span>> spans = spans(all, withOwnRows);
+        Map<Owner, List<Span>> spans = spans(all);
         for (StreamTables.Stored stored : all) {
-            Map<Owner, TableName> owners = owners(stored.version(), withOwnRows);
+            Map<Owner, TableName> owners = owners(stored.version());
             List<Span> others = owners.keySet().stream()
                     .flatMap(owner -> spans.getOrDefault(owner, List.of()).stream())
                     .filter(span -> !owners.containsValue(span.name))
@@ -72,11 +76,10 @@ final class TableNames {
         }
     }
 
-    private static Map<Owner, List<Span>> spans(List<StreamTables.Stored> all, Set<Owner> withOwnRows) {
+    private Map<Owner, List<Span>> spans(List<StreamTables.Stored> all) {
         Map<Owner, List<Span>> spans = new HashMap<>();
-        Map<TableName, Span> newest = new HashMap<>();
         for (StreamTables.Stored stored : all) {
-            owners(stored.version(), withOwnRows).forEach((owner, name) -> {
+            owners(stored.version()).forEach((owner, name) -> {
                 Span before = newest.get(name);
                 // The offset of a preview or of a drop does not tell since when the table has its name.
                 boolean takesOver = stored.version().state() == TableVersion.State.LIVE;
@@ -94,13 +97,21 @@ final class TableNames {
     }
 
     /** Returns the table itself first. */
-    private static Map<Owner, TableName> owners(TableVersion table, Set<Owner> withOwnRows) {
+    private Map<Owner, TableName> owners(TableVersion table) {
         Map<Owner, TableName> owners = new LinkedHashMap<>();
         owners.put(Owner.of(table), table.name());
         if (table.ancestors().stream().noneMatch(one -> withOwnRows.contains(Owner.of(table, one.oid())))) {
             table.ancestors().forEach(one -> owners.put(Owner.of(table, one.oid()), one.name()));
         }
         return owners;
+    }
+
+    /** Returns what a version calls the table that a name means today, if that is its own table or one above it. */
+    Optional<TableName> nameIn(TableVersion version, TableName name) {
+        Map<Owner, TableName> owners = owners(version);
+        return owners.containsValue(name)
+                ? Optional.of(name)
+                : Optional.ofNullable(newest.get(name)).map(span -> owners.get(span.owner));
     }
 
     boolean hasOtherNames(TableVersion version) {

@@ -7,6 +7,7 @@ import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.base.ports.Streams;
 import dev.penstock.broker.base.status.DocumentStatus;
 import dev.penstock.broker.base.text.DidYouMean;
+import dev.penstock.broker.expressions.lineage.DocumentNames;
 import dev.penstock.broker.features.sources.DatabaseThreads;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.storage.command.DocumentCommand;
@@ -86,7 +87,7 @@ public final class DocumentService implements AutoCloseable {
     public CompletableFuture<Trial> preview(String name, List<String> key) {
         return threads.run(() -> {
             DocumentStatus status = named(name);
-            return Trial.of(source(status.stream()), status.stored().definition(), key);
+            return Trial.of(source(status.stream()), today(status), key);
         });
     }
 
@@ -130,7 +131,12 @@ public final class DocumentService implements AutoCloseable {
 
     private Stored put(Wanted wanted, Optional<DocumentStatus> before, boolean rebuild) {
         Optional<Wanted> present = before.map(Wanted::of);
-        boolean keepsTree = !rebuild && present.map(Wanted::request).equals(Optional.of(wanted.request()));
+        // The catalog cannot resolve a request with former names.
+        boolean hasFormerNames = before.filter(
+                        one -> !today(one).equals(one.stored().definition()))
+                .isPresent();
+        boolean keepsTree =
+                (!rebuild || hasFormerNames) && present.map(Wanted::request).equals(Optional.of(wanted.request()));
         Optional<Trial> trial = keepsTree ? Optional.empty() : Optional.of(passed(wanted));
         DocumentTree tree = trial.map(Trial::tree)
                 .orElseGet(() -> before.orElseThrow().stored().definition().root());
@@ -178,6 +184,13 @@ public final class DocumentService implements AutoCloseable {
                             .collect(Collectors.joining("\n")));
         }
         return trial;
+    }
+
+    private DocumentDefinition today(DocumentStatus status) {
+        try (MachineView view = state.openView()) {
+            return DocumentNames.today(
+                    status.stored().definition(), view.tables(status.stored().streamId()));
+        }
     }
 
     private int streamId(String stream) {

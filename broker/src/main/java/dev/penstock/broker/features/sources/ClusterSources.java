@@ -3,13 +3,13 @@ package dev.penstock.broker.features.sources;
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.expressions.lineage.DocumentNames;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.postgres.connection.ClusterPaused;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.DocumentDefinition;
-import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.Takeover;
@@ -157,7 +157,7 @@ public final class ClusterSources {
         try (MachineView view = state.openView()) {
             return view.source(source).stream()
                     .flatMap(known -> view.documents(known.streamId()).stream())
-                    .map(DocumentState::definition)
+                    .map(one -> DocumentNames.today(one.definition(), view.tables(one.streamId())))
                     .toList();
         }
     }

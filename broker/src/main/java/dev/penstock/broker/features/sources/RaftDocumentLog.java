@@ -2,6 +2,7 @@ package dev.penstock.broker.features.sources;
 
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.CommandSubmitter;
+import dev.penstock.broker.expressions.lineage.DocumentNames;
 import dev.penstock.broker.features.groups.stats.Step;
 import dev.penstock.replicator.log.DocumentLog;
 import dev.penstock.replicator.log.ReplicatedLog;
@@ -12,6 +13,7 @@ import dev.penstock.storage.command.DocumentCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BatchHeader;
+import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.SentDocument;
@@ -33,6 +35,11 @@ record RaftDocumentLog(int streamId, CommandSubmitter submitter, AppliedState st
     @Override
     public Optional<DocumentState> definition(String name) {
         return read(view -> view.documents(streamId, name));
+    }
+
+    @Override
+    public DocumentDefinition today(DocumentDefinition written) {
+        return DocumentNames.today(written, read(view -> view.tables(streamId)));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.tables;
 
+import dev.penstock.broker.expressions.lineage.DocumentNames;
 import dev.penstock.replicator.postgres.inspection.ColumnFinder.Column;
 import dev.penstock.replicator.render.JsonForm;
 import dev.penstock.storage.model.DocumentState;
@@ -23,7 +24,8 @@ public record DocumentColumns(Map<String, List<Column>> published, StreamTables 
     public Map<String, List<Column>> with(List<DocumentState> documents) {
         Map<String, List<Column>> all = new LinkedHashMap<>(published);
         documents.forEach(one -> all.putIfAbsent(
-                one.definition().table().text(), of(one.definition().root())));
+                one.definition().table().text(),
+                of(DocumentNames.today(one.definition(), versions).root())));
         return all;
     }
 

@@ -304,7 +304,13 @@ class DocumentsIT {
         output("plan -f " + file);
         assertThat(output("export")).contains("pages (body)");
 
-        cluster.postgres().execute("alter table pages drop column body");
+        cluster.postgres().execute("alter table pages rename body to words");
+        await().atMost(TIMEOUT).untilAsserted(() -> output("documents preview books"));
+        output("plan -f " + file);
+        output("documents rebuild books");
+        awaitLive("books");
+
+        cluster.postgres().execute("alter table pages drop column words");
         await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(cluster.get(follower, "/v1/alerts")).contains("documents_broken"));

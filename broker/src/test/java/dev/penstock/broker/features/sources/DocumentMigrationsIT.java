@@ -51,7 +51,10 @@ class DocumentMigrationsIT extends DocumentsTestBase {
     void shouldReportABreakingMigrationAndCatchUpAfterItsRepair() throws Exception {
         build(ORDERS);
 
-        sql("alter table items rename order_id to purchase_id");
+        sql(
+                "alter table items add purchase_id int",
+                "update items set purchase_id = order_id",
+                "alter table items drop order_id");
         await(() -> state().progress().isBroken());
         assertThat(state().progress().problem().orElseThrow().text())
                 .contains("public.items has no published column order_id");
@@ -65,9 +68,28 @@ class DocumentMigrationsIT extends DocumentsTestBase {
     }
 
     @Test
+    void shouldFollowRenamesUntilAnotherTableTakesTheName() throws Exception {
+        build(ORDERS);
+
+        after(
+                "alter table items rename order_id to purchase_id",
+                "alter table products rename to goods",
+                "create view products as table goods",
+                "alter table orders rename customer_id to buyer_id",
+                "update items set purchase_id = 3 where id = 9");
+        after("update goods set title = 'quill' where id = 1", "delete from items where id = 200");
+        assertEqualTo(ORDERS_IN_SQL.replace("order_id", "purchase_id").replace("customer_id", "buyer_id"));
+
+        sql("drop view products; create unlogged table products (like goods including all)");
+        await(() -> state().progress().isBroken());
+        assertThat(state().progress().problem().orElseThrow().text())
+                .contains("a table that is not published has its name");
+    }
+
+    @Test
     void shouldNotBlameADefinitionForTheFailureOfTheOneThatItReplaces() throws Exception {
         build(ORDERS);
-        sql("begin", "alter table items rename order_id to purchase_id");
+        sql("begin", "alter table items drop order_id");
         try (Connection observer = connect();
                 Statement statement = observer.createStatement()) {
             await(() -> {
@@ -232,7 +254,8 @@ class DocumentMigrationsIT extends DocumentsTestBase {
     @Test
     void shouldBuildAgainAfterRetentionHasDeletedUnreadEventsAndAfterAGap() throws Exception {
         build(ORDERS);
-        sql("alter table products rename to goods");
+        sql(
+                "create table goods (like products including all); insert into goods table products; drop table products cascade");
         await(() -> state().progress().isBroken());
         sql("delete from orders where id = 1");
         awaitSource();

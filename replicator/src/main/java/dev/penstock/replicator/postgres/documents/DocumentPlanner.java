@@ -109,9 +109,7 @@ final class DocumentPlanner {
         shown.addAll(parent < 0 ? key : List.of());
         Set<String> read = new TreeSet<>(shown);
         read.addAll(key);
-        read.addAll(own);
-        tree.where().ifPresent(where -> read.addAll(where.columns()));
-        tree.with().forEach(joined -> joined.on().forEach(on -> read.add(on.parentColumn())));
+        read.addAll(tree.namedColumns());
         for (String name : read) {
             if (!published.columns.contains(name)) {
                 throw refused(

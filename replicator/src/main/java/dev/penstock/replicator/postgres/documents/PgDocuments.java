@@ -16,6 +16,7 @@ import dev.penstock.replicator.postgres.rows.PgRowReader;
 import dev.penstock.replicator.render.NumberForms;
 import dev.penstock.storage.json.EventTooLargeException;
 import dev.penstock.storage.model.DocumentDefinition;
+import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
 import java.io.IOException;
@@ -71,6 +72,12 @@ public final class PgDocuments implements DocumentSource {
     private static final int PUBLISHES_SCHEMAS = 15;
     private static final String NEXT_XID =
             "select case when current_setting('synchronous_standby_names') = '' then '0' else cast(pg_current_xact_id() as text) end";
+    private static final String HAS_COLUMN =
+            "select from pg_attribute where attrelid = to_regclass(?) and attname = any (?)";
+
+    /** A view lacks this column, so one that stands in for a renamed table does not take its name. */
+    private static final String OF_EACH_TABLE = "tableoid";
+
     private static final Pattern ESTIMATE = Pattern.compile(" rows=(\\d{1,18}) width=");
 
     /** Classes of SQLSTATE that a retry does not cure: unsupported features, values, names, privileges, limits and functions. */
@@ -152,6 +159,33 @@ public final class PgDocuments implements DocumentSource {
             execute(connection, sql.documents(List.of(), 0));
             prepared = new Prepared(digest, sql, new DocumentRenderer(sql.plan(), forms, maxEventBytes));
         }
+    }
+
+    @Override
+    public void requireFreeNames(DocumentTree written) throws SourceFault, BackfillRefused {
+        List<DocumentTree> trees = written.all().toList();
+        for (JoinedTable table : plan().tables()) {
+            DocumentTree was = trees.get(table.index());
+            DocumentTree now = table.tree();
+            if (!was.table().equals(now.table()) && has(was.table(), List.of(OF_EACH_TABLE))) {
+                throw new BackfillRefused(
+                        was.table().text()
+                                + " was renamed, and a table that is not published has its name: publish that table, or change the definition");
+            }
+            List<String> former = new ArrayList<>(was.namedColumns());
+            former.removeAll(now.namedColumns());
+            if (!former.isEmpty() && has(now.table(), former)) {
+                throw new BackfillRefused(
+                        now.table().text()
+                                + " has given the name of a renamed column to one that is not published: publish it, or change the definition");
+            }
+        }
+    }
+
+    private boolean has(TableName table, List<String> anyColumn) throws SourceFault, BackfillRefused {
+        return !ask(connection -> Queries.list(
+                        connection, HAS_COLUMN, row -> true, table.sql(), anyColumn.toArray(String[]::new)))
+                .isEmpty();
     }
 
     @Override

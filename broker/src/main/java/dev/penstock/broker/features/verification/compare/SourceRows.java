@@ -2,6 +2,7 @@ package dev.penstock.broker.features.verification.compare;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.penstock.broker.expressions.lineage.DocumentNames;
 import dev.penstock.broker.features.destinations.types.StoredSink;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.feed.BackfillRefused;
@@ -109,6 +110,8 @@ final class SourceRows implements AutoCloseable {
             definition = view.documents(sink.group().streamId()).stream()
                     .map(DocumentState::definition)
                     .filter(one -> one.name().equals(name.table()))
+                    .map(one ->
+                            DocumentNames.today(one, view.tables(sink.group().streamId())))
                     .findFirst()
                     .orElseThrow(() -> new BackfillRefused("its definition was removed"));
         }
