@@ -3,8 +3,10 @@ package dev.penstock.testkit;
 import dev.penstock.client.PenstockClient;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Three nodes in the test's JVM, and a new Postgres as their source. Most classes get theirs from {@link OnSharedCluster}. One that changes
@@ -64,6 +66,12 @@ public final class InProcessCluster extends TestCluster implements AutoCloseable
     /** Stops a node in order. A leader hands its leadership over first. */
     public void stop(int node) throws Exception {
         nodes.stop(node);
+    }
+
+    /** Loses all data, and starts a new cluster at the same addresses. The callback gets each configuration file before that. */
+    public void replaceNodes(Consumer<Path> restore) throws IOException {
+        nodes.replace(restore);
+        leader();
     }
 
     public void startStopped() {

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -26,6 +27,8 @@ final class InProcessNodes implements AutoCloseable {
     private final List<Integer> ports = new CopyOnWriteArrayList<>(FreePorts.several(FOUNDERS));
     private final Map<Integer, AutoCloseable> running = new ConcurrentHashMap<>();
     private final String source;
+
+    private int restores;
 
     /** @param source the section {@code source} of the configuration, or nothing */
     InProcessNodes(String source) throws IOException {
@@ -50,13 +53,14 @@ final class InProcessNodes implements AutoCloseable {
                 .mapToObj(peer -> "{ id: n%d, http: '%s', raft: '%s' }".formatted(peer + 1, http(peer), raft(peer)))
                 .collect(Collectors.joining(", "));
         String secret = InProcessCluster.SECRET;
+        String suffix = restores == 0 ? "" : "-" + restores;
         writeSecret(
                 node + ".yaml",
                 String.join(
                         "\n",
                         "cluster:",
-                        "  id: c-queues",
-                        "  secret: { value: a-secret-of-the-cluster-of-this-test-alone }",
+                        "  id: c-queues" + suffix,
+                        "  secret: { value: a-secret-of-the-cluster-of-this-test-alone" + suffix + " }",
                         "  master_key: { value: a-master-key-of-the-cluster-of-this-test-alone }",
                         "node: { id: n%1$d, data_dir: n%1$d, join: %2$b }".formatted(node + 1, node >= FOUNDERS),
                         "http: { bind: '" + http(node) + "' }",
@@ -100,6 +104,17 @@ final class InProcessNodes implements AutoCloseable {
         return http(node);
     }
 
+    void replace(Consumer<Path> restore) throws IOException {
+        stopAll();
+        restores++;
+        for (int node = 0; node < FOUNDERS; node++) {
+            Directories.delete(directory.resolve("n" + (node + 1)));
+            configure(node);
+            restore.accept(directory.resolve(node + ".yaml"));
+        }
+        startStopped();
+    }
+
     void stop(int node) throws Exception {
         Objects.requireNonNull(running.remove(node), "the node does not run").close();
     }
@@ -133,12 +148,16 @@ final class InProcessNodes implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        stopAll();
+        Directories.delete(directory);
+    }
+
+    private void stopAll() {
         together(running.keySet().stream()
                 .<Callable<?>>map(node -> () -> {
                     stop(node);
                     return node;
                 })
                 .toList());
-        Directories.delete(directory);
     }
 }

@@ -69,6 +69,21 @@ class ConvergenceIT {
         }
     }
 
+    /** A restore would take other worlds back too, so these have their own cluster, one after another. */
+    @Test
+    void shouldKeepACopyEqualThroughARestoreOfTheCluster() throws Exception {
+        try (InProcessCluster own = InProcessCluster.own()) {
+            for (long seed = Seed.VALUE; seed < Seed.VALUE + Math.max(1, SEEDS / 16); seed++) {
+                List<Step> steps = new ArrayList<>(Step.draw(seed, 10));
+                steps.add(
+                        5,
+                        new Step("restore", steps.get(5).table(), steps.get(5).number()));
+                assertThat(failure(own, seed, steps, name -> new Place.Postgres(own.postgres(), name + "_copy")))
+                        .isEmpty();
+            }
+        }
+    }
+
     @Test
     void shouldDrawEachActionThatARouteOffers() throws IOException {
         List<String> ofConsumers = List.of("receive", "ack", "nack", "release", "extend", "discard");
@@ -93,7 +108,8 @@ class ConvergenceIT {
         ExecutorService threads = Executors.newFixedThreadPool(4);
         List<CompletableFuture<Optional<String>>> runs = LongStream.range(Seed.VALUE, Seed.VALUE + seeds)
                 .mapToObj(seed -> CompletableFuture.supplyAsync(
-                        () -> shortened(Step.draw(seed, length), steps -> failure(seed, steps, places)), threads))
+                        () -> shortened(Step.draw(seed, length), steps -> failure(cluster, seed, steps, places)),
+                        threads))
                 .toList();
         threads.shutdown();
 
@@ -119,7 +135,8 @@ class ConvergenceIT {
         return failure;
     }
 
-    private Optional<String> failure(long seed, List<Step> steps, Function<String, Place> places) {
+    private static Optional<String> failure(
+            InProcessCluster cluster, long seed, List<Step> steps, Function<String, Place> places) {
         String name = "w" + WORLDS.incrementAndGet() + "x";
         Place place = places.apply(name);
         List<Step> taken = new ArrayList<>();

@@ -45,7 +45,7 @@ interface Place {
         @Override
         public String sink(int target) {
             return "'database':'%s','create_tables':true,'target_schema':'t%d'"
-                    .formatted(server.url("postgres", database), target);
+                    .formatted(server.url(database, database), target);
         }
 
         @Override
@@ -61,7 +61,7 @@ interface Place {
         @Override
         public void snapshot() throws SQLException {
             server.execute("drop database if exists " + database + "_old");
-            alone("create database " + database + "_old template " + database);
+            alone("create database " + database + "_old owner " + database + " template " + database);
         }
 
         @Override

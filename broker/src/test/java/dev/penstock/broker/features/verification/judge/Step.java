@@ -39,6 +39,7 @@ record Step(String what, String table, int number) {
             alter table parts detach partition parts_2
             drop table parts_1
             truncate parts_2
+            truncate parts_1, parts_2
             alter publication pub add table extra
             alter publication pub drop table @; delete from @ where id % 3 = 0; alter publication pub add table @
             alter publication pub drop table extra; alter publication pub add table extra where (id > # / 2)
@@ -60,6 +61,7 @@ record Step(String what, String table, int number) {
             "snapshot",
             "go-back",
             "transfer-leader",
+            "row-security",
             "second-writer");
 
     static List<Step> draw(long seed, int count) {

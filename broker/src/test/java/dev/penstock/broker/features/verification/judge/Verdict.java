@@ -53,7 +53,8 @@ record Verdict(World world) {
         }
         judge("documents", world.name, """
                 select id, v, coalesce(j ->> 'shown', j ->> 'visible')::boolean as shown,
-                    array(select jsonb_build_object('id', id, 'v', v) from comments where post = p.id and id <> 5 order by id) as comments
+                    array(select jsonb_build_object('id', id, 'v', v) from comments c, to_jsonb(c) k
+                             where post = p.id and id <> 5 and coalesce(k ->> 'shown', k ->> 'visible')::boolean order by id) as comments
                 from posts p, to_jsonb(p) j""", states, mayBeStale);
     }
 

@@ -4,11 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.penstock.testkit.TestCluster;
+import dev.penstock.broker.cli.CliRun;
+import dev.penstock.broker.cli.common.CliEnvironment;
+import dev.penstock.testkit.Directories;
+import dev.penstock.testkit.InProcessCluster;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** A source with a database of its own, a sink with the same name, and the steps that happen to them. */
 final class World implements AutoCloseable {
@@ -34,7 +40,7 @@ final class World implements AutoCloseable {
             insert into extra select * from posts;
             create publication pub for table posts, comments, parts, other.comments""";
 
-    final TestCluster cluster;
+    final InProcessCluster cluster;
     final String name;
     final Place place;
     final boolean isMirror;
@@ -53,7 +59,7 @@ final class World implements AutoCloseable {
 
     private boolean hasSnapshot;
 
-    World(TestCluster cluster, String name, Place place, boolean isMirror) {
+    World(InProcessCluster cluster, String name, Place place, boolean isMirror) {
         this.cluster = cluster;
         this.name = name;
         this.place = place;
@@ -61,7 +67,11 @@ final class World implements AutoCloseable {
     }
 
     void start(boolean viaRoot) throws Exception {
-        cluster.postgres().execute("create database " + name, "create database " + name + "_copy");
+        cluster.postgres()
+                .execute(
+                        "create database " + name,
+                        "create role " + name + "_copy login superuser",
+                        "create database %1$s_copy owner %1$s_copy".formatted(name));
         source(SCHEMA + (place instanceof Place.Postgres ? ", visits" : "") + " with (publish_via_partition_root = "
                 + viaRoot + ")");
         call(
@@ -73,7 +83,7 @@ final class World implements AutoCloseable {
         call(
                 "POST",
                 "/v1/documents",
-                "{'name':'%1$s','stream':'%1$s','root':'public.posts','with':['comments (id, v) where id <> 5']}"
+                "{'name':'%1$s','stream':'%1$s','root':'public.posts','with':['comments (id, v) where id <> 5 and shown = true']}"
                         .formatted(name));
         call(
                 "POST",
@@ -142,6 +152,8 @@ final class World implements AutoCloseable {
             case "transfer-leader" ->
                 cluster.send(
                         cluster.leader(), "POST", "/v1/cluster/transfer-leader", "{\"to\":\"n" + (1 + n % 3) + "\"}");
+            case "row-security" -> hideRow();
+            case "restore" -> restore(step);
             case "second-writer" -> secondWriter();
             default -> attempt(step.sql());
         }
@@ -201,6 +213,51 @@ final class World implements AutoCloseable {
         cluster.postgres().executeIn(copy.database(), table + "drop constraint closed");
         change("'max_deliveries':0");
         call("POST", "/v1/groups/" + name + "/redrive", "{}");
+    }
+
+    /** A policy of the destination hides a row while the source deletes it. */
+    private void hideRow() throws Exception {
+        if (!(place instanceof Place.Postgres copy)) {
+            return;
+        }
+        source("insert into posts values (77777, true)");
+        new Verdict(this).require();
+        String table = "t" + target + ".posts";
+        cluster.postgres().executeIn(copy.database(), """
+        alter role %2$s nosuperuser;
+        create policy hiding on %1$s using (id <> 77777); alter table %1$s enable row level security, force row level security""".formatted(table, copy.database()));
+        source("delete from posts where id = 77777");
+        hasExcuse = true;
+        new Verdict(this).require();
+        cluster.postgres()
+                .executeIn(
+                        copy.database(),
+                        "alter role %2$s superuser; drop policy hiding on %1$s".formatted(table, copy.database()));
+    }
+
+    /** The copy is ahead of the backup, and the slot has passed changes that the backup lacks. */
+    private void restore(Step step) throws Exception {
+        Path home = Files.createTempDirectory("penstock-judge-");
+        String backups = home.resolve("backups").toString();
+        cli(home, "backup", "create", backups);
+        for (Step later : Step.draw(step.number(), 8)) {
+            if (!Step.ACTIONS.contains(later.what())) {
+                take(later);
+            }
+        }
+        source("update posts set v = 'lost'");
+        new Verdict(this).require();
+        cluster.replaceNodes(config -> cli(home, "backup", "restore", backups, "--config", config.toString()));
+        Directories.delete(home);
+        gap(step);
+    }
+
+    private void cli(Path home, String... arguments) {
+        CliRun run = CliRun.of(
+                new CliEnvironment(
+                        Map.of("PENSTOCK_URL", cluster.uri(0, "").toString(), "PENSTOCK_TOKEN", cluster.token()), home),
+                arguments);
+        assertThat(run.exitCode()).as(run.err()).isZero();
     }
 
     private void gap(Step step) throws Exception {
