@@ -109,8 +109,7 @@ public final class TableVersions {
     private void previewRelatives(Migration migration) throws SourceFault {
         Set<Integer> relatives = migration.needsVersion() ? known.relativesOf(migration.after()) : Set.of();
         if (!relatives.isEmpty()) {
-            // Only names of one moment tell which columns correspond, and another rename may have come since the table
-            // was described.
+            // Only names of one moment tell which columns correspond.
             Set<Integer> family = new HashSet<>(relatives);
             family.add(migration.after().origin().oid());
             CatalogView view = session.describe(family, List.of());

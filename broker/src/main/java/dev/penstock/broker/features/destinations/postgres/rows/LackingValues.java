@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -61,8 +62,14 @@ final class LackingValues {
             }
         }
         seesBatch = true;
-        return read(move, move.unchanged())
-                .map(move.reading(List.of(), List.of())::with)
-                .orElse(move);
+        Map<String, @Nullable Value> values = read(move, move.unchanged()).orElseGet(HashMap::new);
+        // A later event or migration brings such a null, which the column may not take yet.
+        values.values().removeIf(Objects::isNull);
+        return move.reading(
+                        move.unchanged().stream()
+                                .filter(column -> !values.containsKey(column))
+                                .toList(),
+                        List.of())
+                .with(values);
     }
 }
