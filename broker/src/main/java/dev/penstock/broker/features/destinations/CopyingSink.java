@@ -87,7 +87,7 @@ final class CopyingSink implements Sink {
             known = new Known(
                     revisions,
                     status,
-                    status.due().stream()
+                    status.unsettled().stream()
                             .flatMap(table ->
                                     status
                                             .plan()

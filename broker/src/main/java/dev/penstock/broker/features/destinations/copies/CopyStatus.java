@@ -158,6 +158,14 @@ public record CopyStatus(
         return parts().filter(table -> table.state.isDue()).toList();
     }
 
+    /** Returns the tables in which a change may miss its row. One without a key lacks rows for as long as its surplus rows stay. */
+    public List<Table> unsettled() {
+        return parts().filter(table -> table.state.isDue()
+                        || (table.state.doubt().isPresent()
+                                && versionOf(table.state).key().isEmpty()))
+                .toList();
+    }
+
     /** Returns a table that was to be equal, and that needs an operator for that. */
     public Optional<Table> failed() {
         return parts().filter(table -> table.state.doubt().isPresent()

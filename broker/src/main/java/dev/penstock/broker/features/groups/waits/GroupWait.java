@@ -165,9 +165,9 @@ final class GroupWait {
             return Optional.empty();
         }
         confirmation = confirmation == null ? confirm.apply(name) : confirmation;
-        return copies.awaited(view, group)
-                .or(() -> Optional.of("the destination has not confirmed its position yet")
-                        .filter(reason -> !isConfirmed));
+        return isConfirmed
+                ? copies.awaited(view, group)
+                : Optional.of("the destination has not confirmed its position yet");
     }
 
     private Optional<String> askDatabase(StreamState stream) {

@@ -69,6 +69,17 @@ class ConvergenceIT {
         }
     }
 
+    @Test
+    void shouldGoOnWritingWhileATableWithoutAKeyKeepsSurplusRows() {
+        List<Step> steps = Stream.of(
+                        "wait", "alter table @ alter v type text using upper(v)", "wait", "update @ set note = 'later'")
+                .map(what -> new Step(what, "visits", 1))
+                .toList();
+
+        assertThat(failure(cluster, 1, steps, name -> new Place.Postgres(cluster.postgres(), name + "_copy")))
+                .isEmpty();
+    }
+
     /** A restore would take other worlds back too, so these have their own cluster, one after another. */
     @Test
     void shouldKeepACopyEqualThroughARestoreOfTheCluster() throws Exception {

@@ -37,7 +37,8 @@ record Verdict(World world) {
         try {
             world.cluster.client().waitFor(world.name, TIMEOUT);
         } catch (PenstockException e) {
-            assertThat(e.code().equals("WAIT_FAILED") && world.hasExcuse)
+            // The wait for any copy fails if its backfill has failed, and the table needs an operator.
+            assertThat(e.code().equals("WAIT_FAILED") && (world.hasExcuse || mayBeStale))
                     .as(
                             "%s %s %s",
                             e.getMessage(),
