@@ -1,10 +1,10 @@
 package dev.penstock.storage.model;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,7 +34,7 @@ public record DocumentTree(
         private static final Pattern TEXT_OR_COLUMN = Pattern.compile("'[^']*+'|(?:\"[^\"]*+\")++");
 
         public Condition renamed(UnaryOperator<String> name) {
-            Map<String, String> quoted = new HashMap<>();
+            Map<String, String> quoted = new TreeMap<>();
             columns.forEach(column -> quoted.put(TableName.quoted(column), TableName.quoted(name.apply(column))));
             return new Condition(
                     TEXT_OR_COLUMN
