@@ -152,6 +152,23 @@ class DocumentsIT {
     }
 
     @Test
+    void shouldNotEndAWaitBeforeTheDocumentsOfARewrite() throws Exception {
+        cluster.postgres().execute("""
+            create table labels (id int primary key, name text); insert into labels values (1, 'a');
+            grant select on labels to public; alter publication penstock add table labels""");
+        output("documents add labels --root public.labels");
+        awaitLive("labels");
+        output("groups create printer --table documents.labels --start latest");
+
+        cluster.postgres().execute("alter table labels alter name type text using upper(name)");
+
+        assertThat(post("/v1/groups/printer/wait", "{'timeout':'1s'}").toString())
+                .contains("WAIT_TIMEOUT");
+        output("groups delete printer --yes");
+        output("documents rm labels --yes");
+    }
+
+    @Test
     void shouldKeepDocumentsFromReadsThatDoNotNameThem() throws Exception {
         String events = "/v1/streams/main/events";
         String offset = JSON.readTree(cluster.get(follower, events + "?tables=documents.order_docs"))

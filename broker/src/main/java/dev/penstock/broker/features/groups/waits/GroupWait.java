@@ -131,7 +131,8 @@ final class GroupWait {
         GroupFilter filter = filters.of(group)
                 .orElseThrow(() -> new Refused(
                         ErrorCode.UPGRADE_UNFINISHED, "the leader is too old for the filter of group '" + name + "'"));
-        wantsMigrations = filter.wants(Action.SCHEMA);
+        wantsMigrations =
+                filter.wants(Action.SCHEMA) || !AwaitedDocuments.of(view, group).isEmpty();
         WaitCursor at = cursor();
         return switch (at.stage()) {
             case BACKFILLS ->
