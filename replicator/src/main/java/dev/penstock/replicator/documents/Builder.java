@@ -9,6 +9,7 @@ import dev.penstock.storage.model.DocumentState;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,7 @@ final class Builder {
     private final Lane linking;
     private final Queue<Lane> lanes;
     private @Nullable DocumentPlan plan;
+    private boolean hasVersions;
     private long lookedNanos;
     private long savedNanos;
 
@@ -89,6 +91,11 @@ final class Builder {
         if (visibility.restNanos(nowNanos) > 0) {
             return new Next(linking, visibility.restNanos(nowNanos));
         }
+        // Only a schema event tells of a rewrite, and a table's first version has none.
+        hasVersions = hasVersions || known.hasVersionsIn(ports.log().tables());
+        if (!hasVersions) {
+            return new Next(linking, REST_NANOS);
+        }
         if (progress.mustTruncate() || linking.restNanos(known, nowNanos) <= 0) {
             return new Next(linking, 0);
         }
@@ -109,6 +116,10 @@ final class Builder {
         ports.outbox().send(new Write.Version(next), ports.source());
         writer.use(next);
         plan = next;
+        hasVersions = next.hasVersionsIn(ports.log().tables());
+        if (!hasVersions) {
+            Future<?> unused = ports.catalogLook().get();
+        }
     }
 
     private void saveNowAndThen(long nowNanos) throws SourceFault, BackfillRefused {

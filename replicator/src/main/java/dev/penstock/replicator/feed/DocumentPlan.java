@@ -3,10 +3,14 @@ package dev.penstock.replicator.feed;
 import dev.penstock.replicator.pgoutput.TypeDefinition;
 import dev.penstock.storage.model.ColumnType;
 import dev.penstock.storage.model.KeyHash;
+import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -45,6 +49,18 @@ public record DocumentPlan(
         return tables.stream()
                 .filter(table -> table.oldRows() == JoinedTable.OldRows.LINKS)
                 .toList();
+    }
+
+    /** Returns whether each table has a version, or else each of its partitions. */
+    public boolean hasVersionsIn(StreamTables stored) {
+        Set<Integer> oids = stored.latest().stream()
+                .filter(TableVersion::isPublished)
+                .map(version -> version.origin().oid())
+                .collect(Collectors.toSet());
+        return tables.stream()
+                .allMatch(table -> oids.contains(table.oid())
+                        || (table.partitioned()
+                                && table.partitions().stream().allMatch(one -> oids.contains((int) one.oid()))));
     }
 
     /** Returns the columns of the derived table. */
