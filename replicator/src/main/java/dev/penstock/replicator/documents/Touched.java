@@ -7,6 +7,7 @@ import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.StreamTables;
+import dev.penstock.storage.model.TableChange;
 import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -28,6 +29,10 @@ final class Touched {
 
     /** A row of a large change gets a scan if it is part of more documents than this. The keys of the others fit into memory. */
     private static final int FREQUENT = 50;
+
+    /** These can change rows and leave the plan as it was, as when a partition is detached and attached again. */
+    private static final Set<TableChange.Kind> UNSEEN = Set.of(
+            TableChange.Kind.TABLE_REWRITTEN, TableChange.Kind.TABLE_PUBLISHED, TableChange.Kind.PARTITION_ATTACHED);
 
     /** What events call for that name no documents. Each includes those before it. */
     enum Reach {
@@ -84,7 +89,7 @@ final class Touched {
             case TRUNCATE -> truncated(table);
             case SCHEMA -> {
                 if (versions.previous(version)
-                        .map(was -> rewritesValues(was, version))
+                        .map(was -> changesRows(was, version))
                         .orElse(true)) {
                     widen(Reach.REBUILD);
                 }
@@ -105,8 +110,8 @@ final class Touched {
     }
 
     /** The builder sees all other migrations in the catalog. A label of an enum can go or move only by being renamed. */
-    private static boolean rewritesValues(TableVersion was, TableVersion now) {
-        return was.rewrites() != now.rewrites()
+    private static boolean changesRows(TableVersion was, TableVersion now) {
+        return TableChange.between(was, now).stream().map(TableChange::kind).anyMatch(UNSEEN::contains)
                 || now.columns().stream()
                         .anyMatch(column -> was.column(column.id())
                                 .map(earlier -> earlier.type().labels())

@@ -41,11 +41,12 @@ public record TableShape(
             Comparator.comparing((TableShape table) -> table.name.schema()).thenComparing(table -> table.name.table());
 
     /**
-     * @param mayHaveBroughtRows true if a later transaction than its first has attached it, or if its statistics count rows
+     * @param attachedBy the transaction that has attached it; 0 if that has also created it
+     * @param mayHaveBroughtRows false if it was created as a partition, or if its first transaction has attached it and it was found empty
      * @param isLeaf false if it has partitions instead of a file
      * @param newFileBy 0 while it has its first file; then the transaction that gave it the present one, or that altered it later
      */
-    public record Partition(int oid, boolean mayHaveBroughtRows, boolean isLeaf, int newFileBy) {}
+    public record Partition(int oid, int attachedBy, boolean mayHaveBroughtRows, boolean isLeaf, int newFileBy) {}
 
     /**
      * How the publication has a table.

@@ -54,7 +54,7 @@ final class PgSession implements SourceSession {
         this.replication = replication;
         this.forget = forget;
         this.catalog = new PgCatalog(settings, admin);
-        this.shapes = new PgTableShapes(admin, settings.publication());
+        this.shapes = new PgTableShapes(admin, settings.publication(), PgTableShapes.Sizes.OF_PUBLISHED);
         this.publication = new PgPublication(settings, admin);
         this.slots = new SlotAdmin(settings, admin, replication, creationLimit);
     }

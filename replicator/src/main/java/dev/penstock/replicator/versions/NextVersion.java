@@ -109,7 +109,8 @@ final class NextVersion {
                             new TableOrigin.Terms(
                                     terms.membership(),
                                     lastOrigin.terms().composites(),
-                                    lastOrigin.terms().wholes())));
+                                    lastOrigin.terms().wholes(),
+                                    lastOrigin.terms().attachedBy())));
         }
         Relation relation = seen.relation();
         List<TableColumn> before = last.map(TableVersion::columns).orElse(List.of());
@@ -306,9 +307,20 @@ final class NextVersion {
         }
         Set<Integer> known = Set.copyOf(lastOrigin.partitions().oids());
         List<Integer> oids = now.stream().map(TableShape.Partition::oid).toList();
-        boolean attached = comparable.isPresent()
-                && now.stream().anyMatch(one -> one.mayHaveBroughtRows() && !known.contains(one.oid()));
-        boolean removed = !Set.copyOf(oids).containsAll(known)
+        boolean hasAll = Set.copyOf(oids).containsAll(known);
+        // Postgres sends no changes of a partition while it is detached.
+        boolean wasAway = hasAll
+                && !lastOrigin.terms().equals(TableOrigin.Terms.UNKNOWN)
+                && lastOrigin.terms().attachedBy()
+                        != now.stream()
+                                .filter(one -> known.contains(one.oid()))
+                                .mapToInt(TableShape.Partition::attachedBy)
+                                .sum();
+        boolean attached = wasAway
+                || (comparable.isPresent()
+                        && now.stream().anyMatch(one -> one.mayHaveBroughtRows() && !known.contains(one.oid())));
+        boolean removed = wasAway
+                || !hasAll
                 || settled.filter(shape -> mayHaveTruncatedPartition(shape) && !awaitsTruncate(shape))
                         .isPresent();
         return new Partitions(oids, was.attachments() + (attached ? 1 : 0), was.removals() + (removed ? 1 : 0));

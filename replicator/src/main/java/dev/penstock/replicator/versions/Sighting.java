@@ -59,7 +59,10 @@ record Sighting(Relation relation, List<String> key, CatalogView catalog, Lsn ls
         return new TableOrigin.Terms(
                 membership,
                 composites,
-                table.isPartition() && key.isEmpty() ? table.ancestors().size() : table.keyedAncestors());
+                table.isPartition() && key.isEmpty() ? table.ancestors().size() : table.keyedAncestors(),
+                table.partitions().stream()
+                        .mapToInt(TableShape.Partition::attachedBy)
+                        .sum());
     }
 
     boolean isAlteredLater(TableShape.Attribute attribute) {

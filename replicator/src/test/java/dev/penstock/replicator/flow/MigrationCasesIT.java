@@ -10,6 +10,7 @@ import dev.penstock.storage.model.TableChange;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableColumn.OldRows;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableOrigin;
 import dev.penstock.storage.model.TableVersion;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -168,6 +169,7 @@ class MigrationCasesIT extends PostgresTestBase {
 
     @Test
     void shouldTellOfPartitionsThatBringOrTakeRowsButNotOfNewOnes() throws SQLException {
+        source.log.featureLevel = TableOrigin.Terms.FEATURE_LEVEL;
         source.sql(
                 "create table r (id int primary key) partition by list (id)",
                 "create table one partition of r for values in (1)",
@@ -194,11 +196,40 @@ class MigrationCasesIT extends PostgresTestBase {
         expect(attached, removed, removed);
         source.sql(
                 "begin",
-                "create table five (like r)",
+                "create table five (like r including all)",
                 "insert into five values (5)",
                 "alter table r attach partition five for values in (5)",
                 "commit");
         expect(attached, removed, removed, attached);
+    }
+
+    @Test
+    void shouldTellOfFilledPartitionsBelowAnAttachedOneAndNotWaitForTheirLocks() throws SQLException {
+        publishPartitions();
+        String attach = """
+            create table p# (like r including all) partition by list (id); create table leaf# partition of p# default;
+            insert into p# select # where # > 4; alter table r attach partition p# for values in (#)""";
+
+        whileAway(
+                attach.replace("#", "4"),
+                "create table nine partition of r for values in (9); insert into r values (9); analyze nine");
+        expect("insert");
+        source.sql(attach.replace("#", "5"));
+        expect("insert", "r: partition_attached");
+        whileAway(attach.replace("#", "6"), "begin", "lock table leaf6");
+        expect("insert", "r: partition_attached", "r: partition_attached");
+        source.sql("commit");
+    }
+
+    @Test
+    void shouldTellOfAPartitionThatWasAwayForAMoment() throws SQLException {
+        source.log.featureLevel = TableOrigin.Terms.FEATURE_LEVEL;
+        publishPartitions();
+
+        whileAway(
+                "alter table r detach partition one; delete from one; alter table r attach partition one for values in (1)");
+
+        expect("r: partition_attached, partition_removed");
     }
 
     @Test

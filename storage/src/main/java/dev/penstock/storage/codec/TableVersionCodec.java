@@ -124,7 +124,7 @@ public final class TableVersionCodec {
         if (hasTerms) {
             out.zigzag(terms.membership()).varint(terms.composites().size());
             terms.composites().forEach((type, digest) -> out.i32(type).i64(digest));
-            out.varint(terms.wholes());
+            out.varint(terms.wholes()).i32(terms.attachedBy());
         }
     }
 
@@ -160,7 +160,7 @@ public final class TableVersionCodec {
         for (int left = in.count("composite types", 12); left > 0; left--) {
             composites.put(in.i32(), in.i64());
         }
-        return new TableOrigin.Terms(membership, composites, readNumber(in));
+        return new TableOrigin.Terms(membership, composites, readNumber(in), in.i32());
     }
 
     private static void writeName(ByteWriter out, TableName name) {

@@ -60,10 +60,11 @@ public record TableOrigin(
      * @param membership a positive digest of its entries in the publication, or one of the constants
      * @param composites for the oid of each type that contains a composite type, a digest of the attributes
      * @param wholes how many of its ancestors are partitioned tables in which its rows keep their identity
+     * @param attachedBy the sum of the transactions that have attached older tables as its partitions
      */
-    public record Terms(long membership, Map<Integer, Long> composites, int wholes) {
+    public record Terms(long membership, Map<Integer, Long> composites, int wholes, int attachedBy) {
         public static final int FEATURE_LEVEL = 7;
-        public static final Terms UNKNOWN = new Terms(0, Map.of(), 0);
+        public static final Terms UNKNOWN = new Terms(0, Map.of(), 0, 0);
         public static final long UNPUBLISHED = -1;
 
         /** Its changes are sent under the name of its root, or under those of its partitions. */

@@ -164,6 +164,23 @@ class DocumentMigrationsIT extends DocumentsTestBase {
     }
 
     @Test
+    void shouldNoticeARewriteRightAfterTheFirstBuildOfANewTable() throws Exception {
+        build(root("orders"));
+        for (String table : List.of("first", "second", "third")) {
+            sql("create unlogged table @ (id int primary key); insert into @ values (1); alter table @ set logged"
+                    .replace("@", table));
+            define(root(table), 0);
+            await(() -> !state().isBuilding());
+
+            after(
+                    "alter table @ alter id type int using id + 1".replace("@", table),
+                    "insert into " + table + " values (3)");
+
+            assertEqualTo("select to_jsonb(t) from " + table + " t");
+        }
+    }
+
+    @Test
     void shouldJoinOnlyTheRowsOfACondition() throws Exception {
         DocumentTree all = many("items", "order_id", "id");
         build(root(
@@ -248,6 +265,19 @@ class DocumentMigrationsIT extends DocumentsTestBase {
         assertEqualTo(ORDERS_IN_SQL);
         assertThat(after("truncate old_orders", "update customers set name = 'Di' where id = 2"))
                 .containsExactlyInAnyOrder("DELETE 1", "DELETE 2");
+        assertEqualTo(ORDERS_IN_SQL);
+
+        after("""
+            create table filled (like items including all); insert into filled values (7, 3, 1);
+            alter table items attach partition filled for values from (0) to (100)
+            """, "update customers set name = 'Ed' where id = 2");
+        assertEqualTo(ORDERS_IN_SQL);
+        after("insert into items values (8, 3, 1)");
+        sql("""
+            alter table items detach partition filled; update filled set product_id = 2;
+            alter table items attach partition filled for values from (0) to (100)
+            """);
+        await(() -> documents().stream().anyMatch(document -> document.contains("ink")));
         assertEqualTo(ORDERS_IN_SQL);
     }
 

@@ -45,17 +45,32 @@ public final class PgTableShapes {
 
     private static final Pattern FILTERED_ATTRIBUTE = Pattern.compile(":varattno (\\d+)");
 
+    /** The tables for which a description looks for {@link EmptyPartitions}. */
+    public enum Sizes {
+        NONE,
+        OF_PUBLISHED,
+        OF_ALL
+    }
+
     private final Connection connection;
     private final String publication;
     private final PgColumnTypes types;
+    private final EmptyPartitions empty;
+    private final Sizes sizes;
     private @Nullable TableShapeSql sql;
     private String lastSnapshot = "";
     private String lastDigest = "";
 
     public PgTableShapes(Connection connection, String publication) {
+        this(connection, publication, Sizes.NONE);
+    }
+
+    public PgTableShapes(Connection connection, String publication, Sizes sizes) {
         this.connection = connection;
         this.publication = publication;
         this.types = new PgColumnTypes(connection);
+        this.empty = new EmptyPartitions(connection);
+        this.sizes = sizes;
     }
 
     public CatalogView describe(Set<Integer> oids, List<Relation.Column> announced) throws SQLException {
@@ -152,7 +167,7 @@ public final class PgTableShapes {
         }
     }
 
-    private static TableShape table(ResultSet row) throws SQLException {
+    private TableShape table(ResultSet row) throws SQLException {
         Relation.Identity identity = switch (row.getString("relreplident")) {
             case "f" -> Relation.Identity.FULL;
             case "i" -> Relation.Identity.INDEX;
@@ -203,15 +218,19 @@ public final class PgTableShapes {
         return numbers.stream().map(number -> attributes.get(number - 1).name()).toList();
     }
 
-    private static List<TableShape.Partition> partitions(ResultSet row) throws SQLException {
-        Set<Integer> attached = Set.copyOf(numbers(row, "attached"));
+    private List<TableShape.Partition> partitions(ResultSet row) throws SQLException {
+        boolean asksSizes = sizes == Sizes.OF_ALL || (sizes == Sizes.OF_PUBLISHED && row.getBoolean("published"));
+        Set<Integer> created = Set.copyOf(numbers(row, "created"));
+        List<Integer> attachedBy = numbers(row, "attach_xids");
         List<Integer> oids = numbers(row, "partitions");
         Long[] xids = (Long[]) row.getArray("new_file_xids").getArray();
         List<TableShape.Partition> partitions = new ArrayList<>();
         for (int i = 0; i < oids.size(); i++) {
+            int oid = oids.get(i);
+            boolean cameEmpty = attachedBy.get(i) == 0 && (created.contains(oid) || (asksSizes && empty.includes(oid)));
             boolean isLeaf = xids[i] != null;
             partitions.add(new TableShape.Partition(
-                    oids.get(i), attached.contains(oids.get(i)), isLeaf, isLeaf ? xids[i].intValue() : 0));
+                    oid, attachedBy.get(i), !cameEmpty, isLeaf, isLeaf ? xids[i].intValue() : 0));
         }
         return partitions;
     }

@@ -63,7 +63,8 @@ public final class TableShapeSql {
 
     /**
      * One row for each table, or one without a table. Partitions have the missing values of their root, which count only if they agree.
-     * The text of money depends on the session. A system column keeps the {@code xmin} of the transaction that created its table.
+     * The text of money depends on the session. A system column keeps the transaction and the command that created its table, and
+     * {@code ATTACH PARTITION} alters all other columns.
      */
     private static final String SHAPES = """
             select (select cast(pg_current_snapshot() as text)) as snapshot,
@@ -76,7 +77,7 @@ public final class TableShapeSql {
                     c.relkind = 'r' and exists (select from pg_inherits where inhparent = c.oid) as has_children,
                     (select count(*) from pg_index where c.relispartition and indisprimary
                         and indrelid = any (cast(ancestors.ancestor_oids as oid[]))) as keyed_ancestors,
-                       leaves.files, leaves.partitions, leaves.attached, leaves.new_file_xids,
+                       leaves.files, leaves.partitions, leaves.attach_xids, leaves.created, leaves.new_file_xids,
                        (select bytes{nspname} from pg_namespace where oid = c.relnamespace) as schema, bytes{c.relname} as name,
                        array(select cast(unnest((cast(indkey as int2[]))[0 : indnkeyatts - 1]) as bigint)
                              from pg_index where indrelid = c.oid and indisprimary) as primary_key,
@@ -90,11 +91,13 @@ public final class TableShapeSql {
                         and c.relnamespace not in (select oid from schemas) offset 0) list on true
                 left join lateral (
                     select 1 + abs(cast(hashtext(concat(p.actions, coalesce(entries.oldest, p.oid), ':',
-                            case when list.qual is not null then list.oid end)) as bigint)) as terms,
+                            case when list.qual is not null then list.oid end, entries.attachments)) as bigint)) as terms,
                         case when not p.pubviaroot then c.relkind = 'r'
                             when p.puballtables then not c.relispartition else not entries.of_ancestor end as published
                     from publication p, lateral (
-                        select min(entry) as oldest, bool_or(line.oid <> c.oid) as of_ancestor
+                        select min(entry) as oldest, bool_or(line.oid <> c.oid) as of_ancestor,
+                            case when bool_and(line.oid <> c.oid) then array(select xmin from pg_inherits
+                                where inhrelid = any (array(select relid from pg_partition_ancestors(c.oid))) order by inhrelid) end as attachments
                         from (select c.oid union select relid from pg_partition_ancestors(c.oid) where c.relispartition) line(oid),
                             lateral (select oid from pg_publication_rel where prrelid = line.oid and prpubid = p.oid
                                 union all
@@ -106,7 +109,8 @@ public final class TableShapeSql {
                     with recursive down(oid) as (
                         select c.oid
                         union all
-                        select unnest(array(select inhrelid from pg_inherits where inhparent = down.oid)) from down where c.relkind = 'p')
+                        select unnest(array(select inhrelid from pg_inherits where inhparent = down.oid and not inhdetachpending))
+                        from down where c.relkind = 'p')
                     select array_agg(oid) as oids, cast(sum(cast(file as bigint) - cast(oid as bigint)) as bigint) as files,
                         cast(sum((select reltuples from pg_class where oid = leaf.oid and reltuples >= 0)) as bigint) as tuples,
                            array(select cast(oid as bigint) from down where oid <> c.oid order by 1) as partitions,
@@ -114,10 +118,13 @@ public final class TableShapeSql {
                                                      when relfilenode <> 0 then cast(cast(xmin as text) as bigint) end
                                          from pg_class where oid = down.oid)
                                  from down where oid <> c.oid order by down.oid) as new_file_xids,
-                           array(select cast(oid as bigint) from down where oid <> c.oid and (
-                               (select xmin from pg_inherits where inhrelid = down.oid)
-                                   <> (select xmin from pg_attribute where attrelid = down.oid and attname = 'tableoid')
-                               or (select reltuples > 0 from pg_class where oid = down.oid))) as attached
+                           array(select coalesce((select cast(cast(xmin as text) as bigint) from pg_inherits where inhrelid = down.oid
+                                     and xmin <> (select xmin from pg_attribute where attrelid = down.oid and attname = 'tableoid')), 0)
+                                 from down where oid <> c.oid order by down.oid) as attach_xids,
+                           array(select cast(oid as bigint) from down where oid <> c.oid and exists (
+                               select from pg_attribute s, pg_attribute a where s.attrelid = down.oid and s.attname = 'tableoid'
+                                   and a.attrelid = down.oid and a.attnum > 0 and a.xmin = s.xmin and a.cmin = s.cmin
+                                   and a.xmax = 0 and s.xmax = 0 offset 0)) as created
                     from (select oid, (select relfilenode from pg_class where oid = down.oid) as file from down) leaf
                     where file <> 0) leaves
                 cross join lateral (

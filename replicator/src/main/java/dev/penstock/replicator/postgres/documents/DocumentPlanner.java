@@ -77,7 +77,7 @@ final class DocumentPlanner {
         this.settings = settings;
         this.connection = connection;
         this.lookup = new TableLookup(settings, connection);
-        this.shapes = new PgTableShapes(connection, settings.publication());
+        this.shapes = new PgTableShapes(connection, settings.publication(), PgTableShapes.Sizes.OF_ALL);
     }
 
     DocumentSql plan(DocumentDefinition definition) throws SQLException, SourceFault, BackfillRefused {

@@ -35,8 +35,9 @@ record Step(String what, String table, int number) {
             drop table extra
             create table fresh (like extra including all); insert into fresh select * from extra where id % 2 = 0; alter publication pub add table fresh; drop table extra; alter table fresh rename to extra
             create table parts_3 partition of parts for values from (200) to (300); insert into parts (id, shown) values (200 + #, true)
-            create table parts_4 (like parts); insert into parts_4 (id, shown) values (300 + #, true); alter table parts attach partition parts_4 for values from (300) to (400)
+            create table parts_4 (like parts including all); insert into parts_4 (id, shown) values (300 + #, true); alter table parts attach partition parts_4 for values from (300) to (400)
             alter table parts detach partition parts_2
+            alter table parts detach partition parts_2; delete from parts_2 where id % 2 = 0; insert into parts_2 (id, shown) values (150 + 2 * #, true); alter table parts attach partition parts_2 for values from (6) to (200)
             drop table parts_1
             truncate parts_2
             truncate parts_1, parts_2
