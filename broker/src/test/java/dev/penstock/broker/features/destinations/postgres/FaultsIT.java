@@ -71,7 +71,11 @@ class FaultsIT {
 
         assertOutcome(insert("t", "{'id':2,'short':'private'}", sink), Fault.INVALID_EVENT, "too long", "\"short\"");
         assertOutcome(insert("t", "{'id':2,'coded':'private'}", sink), Fault.INVALID_EVENT, "too long");
-        assertOutcome(insert("t", "{'id':2,'checked':'private'}", sink), Fault.INVALID_EVENT, "t_checked_check");
+        assertOutcome(
+                insert("t", "{'id':2,'checked':'private'}", sink),
+                Fault.INVALID_EVENT,
+                "t_checked_check",
+                "in the destination's database");
         assertOutcome(insert("t", "{'id':2,'needed':null}", sink), Fault.INVALID_EVENT, "NOT NULL", "needed");
         assertOutcome(insert("t", "{'id':2,'one':'\\u0000'}", sink), Fault.INVALID_EVENT, "public.t");
         assertOutcome(insert("t", "{'id':2,'one':'private'}", sink), Fault.EVENT, "unique", "t_one_key");

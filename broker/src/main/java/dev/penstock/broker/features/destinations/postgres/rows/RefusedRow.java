@@ -94,17 +94,13 @@ public record RefusedRow(Session session, PostgresSettings settings) {
                         + " that has these values, or drop the constraint";
             case SqlFailures.NOT_NULL ->
                 error.map(ServerErrorMessage::getColumn)
-                        .map(column -> "; run "
-                                + Ddl.alterColumn(table, column, "DROP NOT NULL")
-                                        .shown())
+                        .map(column -> run(Ddl.alterColumn(table, column, "DROP NOT NULL")))
                         .orElse("; let the domain allow null");
             case "23514" ->
                 error.map(ServerErrorMessage::getConstraint)
                         .map(name -> error.map(ServerErrorMessage::getTable).isEmpty()
                                 ? "; drop the constraint of the domain"
-                                : "; run "
-                                        + Ddl.alter(table, "DROP CONSTRAINT " + TableName.quoted(name))
-                                                .shown())
+                                : run(Ddl.alter(table, "DROP CONSTRAINT " + TableName.quoted(name))))
                         .orElse("; create the missing partition of " + table.text());
             case SqlFailures.NO_PRIVILEGE ->
                 ", as with GRANT SELECT, INSERT, UPDATE, DELETE ON " + table.sql() + " TO "
@@ -114,6 +110,12 @@ public record RefusedRow(Session session, PostgresSettings settings) {
                         ? "; correct the triggers of " + table.text() + ", or set skip_triggers"
                         : "";
         };
+    }
+
+    /** The source usually has a table of the same name, where the statement would succeed too. */
+    private String run(Ddl statement) {
+        return "; in the destination's database "
+                + TableName.quoted(settings.server().database()) + ", run " + statement.shown();
     }
 
     /** Says how to alter a column that is narrower than its source. A value that another kind of type cannot read is the event's fault. */
