@@ -40,6 +40,9 @@ final class World implements AutoCloseable {
             insert into extra select * from posts;
             create publication pub for table posts, comments, parts, other.comments""";
 
+    /** No world moves the leader during another one's request that cannot be repeated. */
+    private static final Object LEADER = new Object();
+
     final InProcessCluster cluster;
     final String name;
     final Place place;
@@ -149,9 +152,15 @@ final class World implements AutoCloseable {
                 sink("resume", "{}");
             }
             case "go-back" -> goBack(step);
-            case "transfer-leader" ->
-                cluster.send(
-                        cluster.leader(), "POST", "/v1/cluster/transfer-leader", "{\"to\":\"n" + (1 + n % 3) + "\"}");
+            case "transfer-leader" -> {
+                synchronized (LEADER) {
+                    cluster.send(
+                            cluster.leader(),
+                            "POST",
+                            "/v1/cluster/transfer-leader",
+                            "{\"to\":\"n" + (1 + n % 3) + "\"}");
+                }
+            }
             case "row-security" -> hideRow();
             case "restore" -> restore(step);
             case "second-writer" -> secondWriter();
@@ -265,8 +274,10 @@ final class World implements AutoCloseable {
         dropSlot();
         attempt("delete from %1$s where id %% 4 = 0; update %1$s set v = 'unseen'".formatted(step.table()));
         call("POST", "/v1/sources/" + name + "/resume", "{}");
-        awaitSource("stopped");
-        call("POST", "/v1/sources/" + name + "/accept-gap", "{}");
+        synchronized (LEADER) {
+            awaitSource("stopped");
+            call("POST", "/v1/sources/" + name + "/accept-gap", "{}");
+        }
         awaitSource("streaming");
     }
 
@@ -331,7 +342,9 @@ final class World implements AutoCloseable {
 
     @Override
     public void close() throws SQLException {
-        cluster.deleteSource(name);
+        synchronized (LEADER) {
+            cluster.deleteSource(name);
+        }
         dropSlot();
         for (String suffix : List.of("", "_copy", "_copy_old")) {
             cluster.postgres().execute("drop database if exists " + name + suffix + " with (force)");
