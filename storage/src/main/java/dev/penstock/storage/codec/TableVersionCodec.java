@@ -24,6 +24,7 @@ public final class TableVersionCodec {
     private static final int LACKS_COLUMNS = 1;
 
     private static final int HAS_TERMS = 2;
+    private static final int HAS_ATTACHMENTS = 4;
 
     private TableVersionCodec() {}
 
@@ -116,7 +117,9 @@ public final class TableVersionCodec {
                 .i32(origin.oid());
         writeList(out, origin.attributes(), numbers -> writeList(out, numbers, number -> out.varint(number)));
         out.varint(origin.lastAttribute())
-                .u8((origin.mayLackColumns() ? LACKS_COLUMNS : 0) | (hasTerms ? HAS_TERMS : 0))
+                .u8((origin.mayLackColumns() ? LACKS_COLUMNS : 0)
+                        | (hasTerms ? HAS_TERMS : 0)
+                        | (terms.attachedBy() == 0 ? 0 : HAS_ATTACHMENTS))
                 .varint(origin.idBase());
         out.i64(origin.files()).i64(origin.alterations());
         writeList(out, origin.partitions().oids(), out::i32);
@@ -124,7 +127,10 @@ public final class TableVersionCodec {
         if (hasTerms) {
             out.zigzag(terms.membership()).varint(terms.composites().size());
             terms.composites().forEach((type, digest) -> out.i32(type).i64(digest));
-            out.varint(terms.wholes()).i32(terms.attachedBy());
+            out.varint(terms.wholes());
+        }
+        if (terms.attachedBy() != 0) {
+            out.i32(terms.attachedBy());
         }
     }
 
@@ -137,7 +143,7 @@ public final class TableVersionCodec {
         List<List<Integer>> attributes =
                 in.list("attributes", 1, () -> in.list("attribute numbers", 1, () -> readNumber(in)));
         int lastAttribute = readNumber(in);
-        int flags = in.bounded("the flags of an origin", LACKS_COLUMNS | HAS_TERMS);
+        int flags = in.bounded("the flags of an origin", LACKS_COLUMNS | HAS_TERMS | HAS_ATTACHMENTS);
         return new TableOrigin(
                 lsn,
                 micros,
@@ -151,16 +157,17 @@ public final class TableVersionCodec {
                 in.i64(),
                 in.i64(),
                 new TableOrigin.Partitions(in.list("partitions", 4, in::i32), readNumber(in), readNumber(in)),
-                (flags & HAS_TERMS) == 0 ? TableOrigin.Terms.UNKNOWN : readTerms(in));
+                (flags & HAS_TERMS) == 0 ? TableOrigin.Terms.UNKNOWN : readTerms(in, flags));
     }
 
-    private static TableOrigin.Terms readTerms(ByteReader in) {
+    private static TableOrigin.Terms readTerms(ByteReader in, int flags) {
         long membership = in.zigzag();
         Map<Integer, Long> composites = new TreeMap<>();
         for (int left = in.count("composite types", 12); left > 0; left--) {
             composites.put(in.i32(), in.i64());
         }
-        return new TableOrigin.Terms(membership, composites, readNumber(in), in.i32());
+        return new TableOrigin.Terms(
+                membership, composites, readNumber(in), (flags & HAS_ATTACHMENTS) == 0 ? 0 : in.i32());
     }
 
     private static void writeName(ByteWriter out, TableName name) {
