@@ -1,5 +1,5 @@
 // Requests as the state of a view.
-import {useEffect, useLayoutEffect, useRef, useState} from 'preact/hooks';
+import {useEffect, useLayoutEffect, useState} from 'preact/hooks';
 import {store} from '../logic/store.js';
 import {asApiError, send} from './http.js';
 
@@ -65,23 +65,6 @@ export function useQuery(request, {everyMillis, timeoutMillis, keep = false} = {
         }
     }, [id, request && 'method' in request && everyMillis === undefined ? 0 : changed]);
     return state.id === id ? {data: state.data, error: state.error} : {data: keep && request ? state.data : undefined, error: undefined};
-}
-
-/** The state of something that a person starts. `run` does nothing while the previous task is under way. */
-export function useRunner() {
-    const [state, setState] = useState(/** @type {{busy: boolean, error?: import('./http.js').ApiError}} */ ({busy: false}));
-    const running = useRef(false);
-    /** @param {() => Promise<unknown>} task */
-    async function run(task) {
-        if (!running.current) {
-            running.current = true;
-            setState({busy: true});
-            const error = await task().then(() => undefined, asApiError);
-            running.current = false;
-            setState({busy: false, error});
-        }
-    }
-    return {...state, run};
 }
 
 /** The value once it has stayed the same for a moment, as when somebody stops typing. @template T @param {T} value */

@@ -1,6 +1,6 @@
 // The messages that failed too often, with their payload and last error.
 import {useLayoutEffect, useState} from 'preact/hooks';
-import {useQuery, useRunner, useSettled} from '../api/hooks.js';
+import {useQuery, useSettled} from '../api/hooks.js';
 import {send} from '../api/http.js';
 import * as queries from '../api/queries.js';
 import {me} from '../api/session.js';
@@ -17,6 +17,7 @@ import {Code} from '../ui/code.js';
 import {checkbox, Field, toggled} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
 import {card, empty, facts, loaded, problem, working} from '../ui/layout.js';
+import {useRunner} from '../ui/runner.js';
 import {pager, table} from '../ui/table.js';
 import {helpLink, isolated, muted, Time, unseen} from '../ui/text.js';
 import {lastError, subject} from './messages.js';

@@ -1,6 +1,6 @@
 // A queue for the messages of an application.
 import * as actions from '../api/actions.js';
-import {useForm, useRunner} from '../api/hooks.js';
+import {useForm} from '../api/hooks.js';
 import {ApiError, send} from '../api/http.js';
 import * as queries from '../api/queries.js';
 import {base} from '../api/session.js';
@@ -12,6 +12,7 @@ import {equivalent} from '../ui/code.js';
 import {checkbox, Choice, Field, fieldRow, form, NAME_PATTERN} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
 import {card, PageHead, problem} from '../ui/layout.js';
+import {useRunner} from '../ui/runner.js';
 
 const DEFAULTS = {name: '', type: 'standard', deduplicates: false, visibility: '', delay: '', days: ''};
 const SECONDS_IN_A_DAY = 86_400;

@@ -1,11 +1,11 @@
 // A button that tries the destination of a webhook or a sink, and the outcome for as long as the settings stay the same.
 import {useState} from 'preact/hooks';
-import {useRunner} from '../api/hooks.js';
 import {send} from '../api/http.js';
 import {adminButton} from '../ui/action.js';
 import {equivalent} from '../ui/code.js';
 import {component, h} from '../ui/h.js';
 import {disclosure, notice, problem} from '../ui/layout.js';
+import {useRunner} from '../ui/runner.js';
 
 /** @type {Component<{action: Api.Action<Api.TestResult>, label: string, describe: (result: Api.TestResult) => Child}>} */
 export const ConnectionTest = component(({action, label, describe}) => {

@@ -1,7 +1,7 @@
 // The tables of a document, which is read from Postgres after each tick.
 import {useRef} from 'preact/hooks';
 import * as actions from '../api/actions.js';
-import {useForm, useQuery, useRunner, useSettled} from '../api/hooks.js';
+import {useForm, useQuery, useSettled} from '../api/hooks.js';
 import {send} from '../api/http.js';
 import * as queries from '../api/queries.js';
 import {WithStream} from '../events/parts.js';
@@ -13,6 +13,7 @@ import {equivalent} from '../ui/code.js';
 import {checkbox, Field, fieldRow, fieldset, form, NAME_PATTERN, Select, toggled} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
 import {card, disclosure, loaded, PageHead, problem} from '../ui/layout.js';
+import {useRunner} from '../ui/runner.js';
 import {isolated} from '../ui/text.js';
 import {checks, realDocument} from './preview.js';
 

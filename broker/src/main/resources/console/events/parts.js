@@ -1,5 +1,5 @@
 // How an event looks, in a list and on its own.
-import {useQuery, useRunner} from '../api/hooks.js';
+import {useQuery} from '../api/hooks.js';
 import {download} from '../api/http.js';
 import * as queries from '../api/queries.js';
 import {me} from '../api/session.js';
@@ -13,6 +13,7 @@ import {button} from '../ui/button.js';
 import {Select} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
 import {card, empty, loaded, notice, problem} from '../ui/layout.js';
+import {useRunner} from '../ui/runner.js';
 import {table} from '../ui/table.js';
 import {isolated, muted, Time, unseen} from '../ui/text.js';
 

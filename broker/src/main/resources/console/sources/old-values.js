@@ -1,7 +1,7 @@
 // The offer to let Postgres send the old values of rows. It is no dialog, because it also stands within forms and dialogs.
 import {useState} from 'preact/hooks';
 import * as actions from '../api/actions.js';
-import {useQuery, useRunner} from '../api/hooks.js';
+import {useQuery} from '../api/hooks.js';
 import {send} from '../api/http.js';
 import {listed, sentence} from '../logic/format.js';
 import {adminButton, announce} from '../ui/action.js';
@@ -9,6 +9,7 @@ import {button} from '../ui/button.js';
 import {Code} from '../ui/code.js';
 import {component, h} from '../ui/h.js';
 import {loaded, notice, problem} from '../ui/layout.js';
+import {useRunner} from '../ui/runner.js';
 import {isolated, prose} from '../ui/text.js';
 import {script, useOtherRole} from './report.js';
 

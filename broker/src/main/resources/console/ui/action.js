@@ -1,5 +1,5 @@
 // Buttons and forms that change something. Each shows its equivalent command, and says why a key may not use it.
-import {refresh, useRunner} from '../api/hooks.js';
+import {refresh} from '../api/hooks.js';
 import {asApiError, send} from '../api/http.js';
 import {me} from '../api/session.js';
 import {sentence} from '../logic/format.js';
@@ -11,6 +11,7 @@ import {closeDialog, openDialog} from './dialog.js';
 import {form} from './form.js';
 import {component, h} from './h.js';
 import {problem} from './layout.js';
+import {useRunner} from './runner.js';
 import {toast} from './toasts.js';
 
 /** @typedef {import('./button.js').Button} Button */

@@ -1,7 +1,7 @@
 // Steps 1 and 2: a database and its tables. The connection string has a password, so it is never in the address.
 import {useState} from 'preact/hooks';
 import * as actions from '../api/actions.js';
-import {useForm, useQuery, useRunner, useSettled, useStore} from '../api/hooks.js';
+import {useForm, useQuery, useSettled, useStore} from '../api/hooks.js';
 import {send} from '../api/http.js';
 import {href} from '../logic/address.js';
 import {count, counted} from '../logic/format.js';
@@ -15,6 +15,7 @@ import {equivalent} from '../ui/code.js';
 import {checkbox, Field, fieldRow, form, NAME_PATTERN, toggled} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
 import {card, disclosure, empty, loaded, PageHead, problem, working} from '../ui/layout.js';
+import {useRunner} from '../ui/runner.js';
 import {helpLink, isolated} from '../ui/text.js';
 import {toast} from '../ui/toasts.js';
 import {stepper} from './steps.js';

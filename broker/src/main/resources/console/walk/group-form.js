@@ -1,5 +1,4 @@
 // What the forms for a consumer group and for a destination have in common.
-import {useRunner} from '../api/hooks.js';
 import {send} from '../api/http.js';
 import {filterFields, FilterTrial, tidy} from '../consumers/filter.js';
 import {TransformFields, TransformTrial} from '../consumers/transform.js';
@@ -13,6 +12,7 @@ import {equivalent} from '../ui/code.js';
 import {checkbox, Choice, Field, fieldRow, form, NAME_PATTERN} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
 import {card, problem} from '../ui/layout.js';
+import {useRunner} from '../ui/runner.js';
 import {issued} from './steps.js';
 
 export const DEFAULTS = {

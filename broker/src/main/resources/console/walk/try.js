@@ -1,7 +1,7 @@
 // Steps 4 and 5: a key with code that uses it, and the first events.
 import {useLayoutEffect, useState} from 'preact/hooks';
 import * as actions from '../api/actions.js';
-import {useForm, useQuery, useRunner, useStore} from '../api/hooks.js';
+import {useForm, useQuery, useStore} from '../api/hooks.js';
 import {send} from '../api/http.js';
 import * as queries from '../api/queries.js';
 import {clientUrl, me} from '../api/session.js';
@@ -21,6 +21,7 @@ import {Code, CodeChoice} from '../ui/code.js';
 import {Field, fieldRow, form} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
 import {card, empty, loaded, notice, PageHead, problem, working} from '../ui/layout.js';
+import {useRunner} from '../ui/runner.js';
 import {badge, helpLink, isolated, mono} from '../ui/text.js';
 import {issued, stepper} from './steps.js';
 
