@@ -4,7 +4,7 @@ import {existsSync} from 'node:fs';
 import {delimiter, join} from 'node:path';
 import axe from 'axe-core';
 import {chromium} from 'playwright-core';
-import {PATIENCE_MILLIS} from './programs.js';
+import {PATIENCE_MILLIS, until} from './programs.js';
 
 /** The headless shell is preferred, because it does not spend processor time on a window that nobody sees. */
 export function launch() {
@@ -80,9 +80,21 @@ export function stage(browser) {
 /** Waits for a text. @param {Tab | import('playwright-core').Locator} place @param {string | RegExp} text */
 export const sees = (place, text) => place.getByText(text).filter({visible: true}).first().waitFor();
 
+/**
+ * Waits until a control takes the focus and is ready. Playwright sends keys also if it is behind a dialog, and they are lost then.
+ * @param {import('playwright-core').Locator} control
+ */
+async function reach(control) {
+    await until(`the focus on ${control}`, () => control.evaluate((element) => {
+        element.focus();
+        return element === document.activeElement && !element.matches('[aria-busy=true], [aria-disabled=true]');
+    }));
+    return control;
+}
+
 /** Uses a button or a link by keyboard. @param {Tab | import('playwright-core').Locator} place @param {string | RegExp} name */
-export const press = (place, name) =>
-    place.getByRole('button', {name, exact: true}).or(place.getByRole('link', {name, exact: true})).first().press('Enter');
+export const press = async (place, name) =>
+    (await reach(place.getByRole('button', {name, exact: true}).or(place.getByRole('link', {name, exact: true})).first())).press('Enter');
 
 /** Presses a button of the dialog. @param {Tab} tab @param {string} name */
 export const confirm = (tab, name) => press(tab.getByRole('dialog'), name);
@@ -91,13 +103,14 @@ export const confirm = (tab, name) => press(tab.getByRole('dialog'), name);
 export const pressAndConfirm = (tab, name) => press(tab, name).then(() => confirm(tab, name));
 
 /** @param {Tab} tab @param {string} summary */
-export const unfold = (tab, summary) => tab.getByText(summary).press('Enter');
+export const unfold = async (tab, summary) => (await reach(tab.getByText(summary))).press('Enter');
 
 /** @param {Tab} tab @param {string} label @param {string} text */
-export const type = (tab, label, text) => tab.getByLabel(label, {exact: true}).fill(text);
+export const type = async (tab, label, text) => (await reach(tab.getByLabel(label, {exact: true}))).fill(text);
 
 /** Ticks a checkbox or chooses an alternative by keyboard. @param {Tab} tab @param {RegExp} label */
-export const tick = (tab, label) => tab.getByRole('checkbox', {name: label}).or(tab.getByRole('radio', {name: label})).press('Space');
+export const tick = async (tab, label) =>
+    (await reach(tab.getByRole('checkbox', {name: label}).or(tab.getByRole('radio', {name: label})))).press('Space');
 
 /** @param {Tab} tab @param {string} view */
 export const visit = (tab, view) => tab.evaluate((fragment) => (location.hash = fragment), view);
