@@ -1,6 +1,6 @@
 // What an operator does to a group.
 import assert from 'node:assert/strict';
-import {api, sql} from './programs.js';
+import {api, sql, until} from './programs.js';
 import {assertAccessible, confirm, press, pressAndConfirm, sees, tick, type, visit} from './tab.js';
 
 /** A group that has three rows of its own. @param {Target} demo @param {string} name @param {object} [settings] */
@@ -19,6 +19,21 @@ async function receive(demo, name, count) {
         messages.push(...more);
     }
     return {receipts: messages.map(({receipt}) => receipt), notes: messages.map(({event}) => (event.record ?? event).note).sort()};
+}
+
+/**
+ * Saves the settings of a group over a slow network, and leaves the dialog. Returns the request, which has not reached the node yet.
+ * @param {Tab} tab @param {string} timeout
+ */
+async function saveAndLeave(tab, timeout) {
+    /** @type {import('playwright-core').Route | undefined} */
+    let held;
+    await tab.route('**/v1/groups/*', (route) => (route.request().method() === 'PATCH' ? (held = route) : route.continue()));
+    await press(tab, 'Edit the settings');
+    await type(tab, 'Visibility timeout', timeout);
+    await confirm(tab, 'Save');
+    await confirm(tab, 'Close');
+    return until('the request', () => held);
 }
 
 /** @type {Suite} */
@@ -86,6 +101,23 @@ export const consumers = {
         await press(tab, 'Select the matches');
         await pressAndConfirm(tab, 'Delete selected');
         await sees(tab, '2 dead letters of sorted are deleted.');
+    },
+
+    async 'should report the late answer to a closed dialog, and leave the next dialog open'(tab, demo) {
+        await api(demo, 'POST', 'groups', {name: 'slow'});
+        await visit(tab, '#/consumers/slow');
+        const accepted = await saveAndLeave(tab, '2m');
+        await press(tab, 'Seek');
+        await accepted.continue();
+        await sees(tab, 'The settings of slow are saved.');
+        assert.ok(await tab.getByRole('dialog', {name: 'Seek slow'}).isVisible(), 'the next dialog stays');
+        await confirm(tab, 'Close');
+
+        const refused = await saveAndLeave(tab, '3m');
+        await api(demo, 'DELETE', 'groups/slow');
+        await refused.continue();
+        await sees(tab.locator('.toast.bad'), 'slow');
+        await tab.unrouteAll({behavior: 'ignoreErrors'});
     },
 
     async 'should discard, retry and pause, and ask before it deletes'(tab, demo) {

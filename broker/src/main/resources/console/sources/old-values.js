@@ -21,10 +21,13 @@ export const FullIdentity = component(({source, tables, onClose}) => {
     const [roleFields, role] = useOtherRole();
     const preview = useQuery(actions.setFullIdentity(source, tables, undefined, true));
     const {busy, error, run} = useRunner();
-    async function apply() {
+    /** @param {() => boolean} isShown */
+    async function apply(isShown) {
         const action = actions.setFullIdentity(source, tables, role);
         await send(action);
-        onClose();
+        if (isShown()) {
+            onClose();
+        }
         announce(action, `New changes of ${listed(tables)} have their old values.`);
     }
     return h('div.stack', {onKeyDown: keepForm},

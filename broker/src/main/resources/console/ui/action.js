@@ -1,8 +1,7 @@
 // Buttons and forms that change something. Each shows its equivalent command, and says why a key may not use it.
 import {refresh} from '../api/hooks.js';
-import {asApiError, send} from '../api/http.js';
+import {send} from '../api/http.js';
 import {me} from '../api/session.js';
-import {sentence} from '../logic/format.js';
 import {refusal} from '../logic/scopes.js';
 import {commandLine} from '../logic/shell.js';
 import {button} from './button.js';
@@ -11,7 +10,7 @@ import {closeDialog, openDialog} from './dialog.js';
 import {form} from './form.js';
 import {component, h} from './h.js';
 import {problem} from './layout.js';
-import {useRunner} from './runner.js';
+import {announceFailure, useRunner} from './runner.js';
 import {toast} from './toasts.js';
 
 /** @typedef {import('./button.js').Button} Button */
@@ -28,7 +27,7 @@ export function announce(action, text) {
 /** @type {Component<Button & {task: () => Promise<unknown>}>} */
 const TaskButton = component(({task, ...props}) => {
     const {busy, run} = useRunner();
-    const onClick = () => run(() => task().catch((thrown) => toast('bad', sentence(asApiError(thrown).message))));
+    const onClick = () => run(() => task().catch(announceFailure));
     return adminButton({...props, busy, onClick});
 });
 
@@ -41,7 +40,7 @@ const TaskButton = component(({task, ...props}) => {
  */
 export const actionButton = (props, action, done) => TaskButton({...props, task: async () => announce(action, done(await send(action)))});
 
-/** @type {Component<{action: Api.Action<unknown> | undefined, label: string, look?: Button['look'], task: () => Promise<unknown>}>} */
+/** @type {Component<{action: Api.Action<unknown> | undefined, label: string, look?: Button['look'], task: import('./runner.js').Task}>} */
 const TaskForm = component(({action, label, look = 'primary', task, children}) => {
     const {busy, error, run} = useRunner();
     return form(() => run(task), children, action && equivalent(action), problem(error),
@@ -62,11 +61,13 @@ const TaskForm = component(({action, label, look = 'primary', task, children}) =
  */
 export const actionForm = ({action, label, look, done, next}, ...fields) => TaskForm({
     action, label, look,
-    async task() {
+    async task(isShown) {
         if (action) {
             const result = await send(action);
             const text = await done(result);
-            closeDialog();
+            if (isShown()) {
+                closeDialog();
+            }
             next?.(result);
             announce(action, text);
         }
