@@ -114,7 +114,7 @@ public final class Replicator implements AutoCloseable {
 
     /**
      * Accepts the gap that stopped the source, for an operator. Completes exceptionally with {@link NotAccepted} if
-     * that is impossible; nothing has changed then. From any thread.
+     * that is impossible; nothing has changed then. Any other failure leaves the outcome unknown. From any thread.
      */
     public CompletableFuture<AcceptedGap> acceptGap() {
         return loop.acceptGap();

@@ -155,10 +155,7 @@ final class SourceLoop {
         return board.backfillWaits();
     }
 
-    /**
-     * Accepts the gap that stopped the source, for an operator. Completes exceptionally, with the reason for people, if
-     * that is impossible now; nothing has changed then, and the caller may retry. From any thread.
-     */
+    /** See {@link Replicator#acceptGap}. From any thread. */
     CompletableFuture<AcceptedGap> acceptGap() {
         CompletableFuture<AcceptedGap> response = new CompletableFuture<>();
         CompletableFuture<AcceptedGap> earlier = gapRequest.getAndSet(response);
@@ -343,7 +340,8 @@ final class SourceLoop {
             gapRequest.compareAndSet(asked, null);
             disconnect();
             phase = Phase.STOPPED;
-            asked.completeExceptionally(new NotAccepted(String.valueOf(fault.getMessage())));
+            asked.completeExceptionally(
+                    Outcomes.isUnknown(fault) ? fault : new NotAccepted(String.valueOf(fault.getMessage())));
             return CHECK_NANOS;
         }
         if (done == null) {

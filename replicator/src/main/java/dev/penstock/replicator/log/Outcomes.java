@@ -8,7 +8,14 @@ import java.util.concurrent.CompletionException;
 /** Unwraps finished futures; an exception means that the outcome is unknown, and is retried. */
 public final class Outcomes {
 
+    private static final String UNKNOWN = "log_unavailable";
+
     private Outcomes() {}
+
+    /** Whether the command whose outcome threw this may have been applied. */
+    public static boolean isUnknown(Throwable failure) {
+        return failure instanceof SourceFault fault && fault.code().equals(UNKNOWN);
+    }
 
     /** Wakes the loop when the future completes. */
     @SuppressWarnings("FutureReturnValueIgnored") // the caller checks the future itself
@@ -30,11 +37,11 @@ public final class Outcomes {
                         retryLater);
             }
             throw new SourceFault.Retry(
-                    "log_unavailable",
+                    UNKNOWN,
                     "the log gave no answer while " + doing + " (" + cause.getMessage() + "); it may have been applied",
                     cause);
         } catch (CancellationException e) {
-            throw new SourceFault.Retry("log_unavailable", "the log gave up while " + doing, e);
+            throw new SourceFault.Retry(UNKNOWN, "the log gave up while " + doing, e);
         }
     }
 

@@ -68,6 +68,32 @@ class SourceLoopGapsTest extends SourceLoopFixture {
         assertThat(log.state().orElseThrow().phase()).isEqualTo(SourceState.Phase.STOPPED);
     }
 
+    @Test
+    void shouldNotCallAGapUnacceptedIfTheLogGaveNoAnswer() {
+        // given
+        stream();
+        walsender.advanceSlot();
+        pass(5);
+        gate.failing = true;
+
+        // when
+        CompletableFuture<AcceptedGap> unanswered = loop.acceptGap();
+        pass(5);
+
+        // then
+        assertThat(unanswered)
+                .failsWithin(Duration.ZERO)
+                .withThrowableThat()
+                .withCauseInstanceOf(SourceFault.class)
+                .withMessageContaining("it may have been applied");
+
+        // and: it can be repeated
+        gate.failing = false;
+        CompletableFuture<AcceptedGap> repeated = loop.acceptGap();
+        pass(5);
+        assertThat(repeated).isCompletedWithValueMatching(gap -> gap.epoch() == 2);
+    }
+
     /** After a fail-over a cached address may lead to a standby for some time. */
     @Test
     void shouldNotTakeAStandbysStateForAGap() {

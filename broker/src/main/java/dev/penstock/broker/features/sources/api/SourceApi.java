@@ -20,6 +20,7 @@ import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
 import dev.penstock.replicator.flow.AcceptedGap;
 import dev.penstock.replicator.flow.NotAccepted;
+import dev.penstock.replicator.log.Outcomes;
 import dev.penstock.replicator.postgres.connection.ClusterPaused;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.AddedSource;
@@ -196,6 +197,9 @@ final class SourceApi {
     private static Throwable refusal(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        if (Outcomes.isUnknown(cause)) {
+            return new HttpFailure(ErrorCode.OUTCOME_UNKNOWN, String.valueOf(cause.getMessage()));
+        }
         return cause instanceof NotAccepted refused
                 ? new HttpFailure(ErrorCode.SOURCE_CONFLICT, String.valueOf(refused.getMessage()))
                 : cause;
