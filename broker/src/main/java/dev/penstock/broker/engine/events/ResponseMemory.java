@@ -96,13 +96,19 @@ public final class ResponseMemory {
         bytes.addAndGet(more);
     }
 
-    /** Hands a response over to another thread. It is counted here until that thread runs. */
+    /**
+     * Hands a response over to another thread. It is counted here until the task has ended, so that no reader finds
+     * room before the task has counted it.
+     */
     public void handOver(long responseBytes, Executor to, Runnable task) {
         add(responseBytes);
         try {
             to.execute(() -> {
-                add(-responseBytes);
-                task.run();
+                try {
+                    task.run();
+                } finally {
+                    add(-responseBytes);
+                }
             });
         } catch (RejectedExecutionException e) {
             add(-responseBytes);

@@ -307,10 +307,16 @@ final class ForwardAttempts {
         onLoop(0, task);
     }
 
+    /** A response is not counted while the task decides on it, or it would take its own room. */
     private void onLoop(long responseBytes, Runnable task) {
+        forward.responseMemory().add(responseBytes);
         try {
-            forward.responseMemory().handOver(responseBytes, exchange.executor(), task);
+            exchange.executor().execute(() -> {
+                forward.responseMemory().add(-responseBytes);
+                task.run();
+            });
         } catch (RejectedExecutionException shutDown) {
+            forward.responseMemory().add(-responseBytes);
             result.completeExceptionally(new HttpFailure(ErrorCode.NO_LEADER, "this node is shutting down"));
         }
     }
