@@ -71,7 +71,8 @@ public final class InProcessCluster extends TestCluster implements AutoCloseable
     /** Loses all data, and starts a new cluster at the same addresses. The callback gets each configuration file before that. */
     public void replaceNodes(Consumer<Path> restore) throws IOException {
         nodes.replace(restore);
-        leader();
+        // A source whose slot has moved since the backup stops at a gap, so perhaps none is read.
+        awaitElection();
     }
 
     public void startStopped() {

@@ -115,6 +115,16 @@ public abstract class TestCluster {
                 .orElseThrow();
     }
 
+    /** Waits until each node knows a leader. */
+    final void awaitElection() {
+        for (int node = 0; node < urls().size(); node++) {
+            int asked = node;
+            await("a leader")
+                    .atMost(TIMEOUT)
+                    .until(() -> LEADER.matcher(getIfUp(asked, "/v1/cluster")).find());
+        }
+    }
+
     public final int follower() {
         return (leader() + 1) % urls().size();
     }

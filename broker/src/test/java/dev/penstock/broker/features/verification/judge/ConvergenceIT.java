@@ -84,6 +84,8 @@ class ConvergenceIT {
     @Test
     void shouldKeepACopyEqualThroughARestoreOfTheCluster() throws Exception {
         try (InProcessCluster own = InProcessCluster.own()) {
+            // Whether a restore stops this idle source would depend on the time.
+            own.client().sources().pause("main");
             for (long seed = Seed.VALUE; seed < Seed.VALUE + Math.max(1, SEEDS / 16); seed++) {
                 List<Step> steps = new ArrayList<>(Step.draw(seed, 10));
                 steps.add(
