@@ -256,8 +256,7 @@ class LeaderForwardIT {
 
             // then: one for each of the two event loops, at most
             await().until(() -> unused.get() >= burst - 2);
-            await().untilAsserted(() ->
-                    assertThat(follower.counters.unsentResponseBytes()).isBetween(1L << 20, 2L * responseBytes + 100));
+            assertThat(follower.counters.unsentResponseBytes()).isBetween(1L << 20, 2L * responseBytes + 100);
 
             // and further receives are not even forwarded
             try (RawClient client = follower.connect()) {
