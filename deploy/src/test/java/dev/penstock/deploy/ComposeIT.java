@@ -61,7 +61,7 @@ class ComposeIT {
                 command("postgres").stream().filter(word -> word.contains("=")).toList();
         String password =
                 services.at("/postgres/environment/PENSTOCK_DB_PASSWORD").asText();
-        try (ShopDatabase database = new ShopDatabase(directory, settings, password);
+        try (ShopDatabase database = new ShopDatabase(settings, password);
                 Containers containers = new Containers(directory, NODES)) {
             // given
             List<String> init = command("init").stream()

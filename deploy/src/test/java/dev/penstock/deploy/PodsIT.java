@@ -76,7 +76,7 @@ class PodsIT {
 
     @Test
     void shouldRunAClusterFromItsInstallationToItsRestore() throws Exception {
-        try (ShopDatabase database = new ShopDatabase(directory, List.of("wal_level=logical"), "first")) {
+        try (ShopDatabase database = new ShopDatabase(List.of("wal_level=logical"), "first")) {
             install(database);
             restoreAfterTheLossOfAllVolumes();
             replaceALostVolumeDuringARollout();

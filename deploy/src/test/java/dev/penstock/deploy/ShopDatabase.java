@@ -8,18 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** A Postgres with what {@code postgres/init.sh} creates. It asks the role {@code penstock} for its password. */
 final class ShopDatabase implements AutoCloseable {
     private final TestPostgres server;
 
     /** @param settings such as {@code wal_level=logical} */
-    ShopDatabase(Path directory, List<String> settings, String password) throws IOException, SQLException {
-        Path rules = Files.writeString(
-                directory.resolve("pg_hba.conf"), "host all penstock all scram-sha-256\nhost all postgres all trust\n");
-        server = TestPostgres.started(
-                Stream.concat(Stream.of("hba_file=" + rules), settings.stream()).toArray(String[]::new));
+    ShopDatabase(List<String> settings, String password) throws IOException, SQLException {
+        server = TestPostgres.started(settings.toArray(String[]::new));
         server.executeIn("postgres", "create database shop");
         String script = Files.readString(Path.of("postgres/init.sh"));
         server.executeIn(

@@ -5,6 +5,8 @@ import io.zonky.test.db.postgres.embedded.PgBinaryResolver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -18,17 +20,31 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A real Postgres on loopback that allows logical replication. Its superuser is {@code postgres} and needs no password. It keeps its port
+ * A real Postgres on loopback that allows logical replication. Like a hosted server it has TLS, unless it is started with {@code ssl=off},
+ * and asks for passwords with SCRAM. Only the superuser {@code postgres}, with which tests prepare it, needs none. It keeps its port
  * and its data when it is stopped or killed, and closing it deletes the data. Any thread may run SQL, and one starts and stops it.
  */
 public final class TestPostgres implements AutoCloseable {
     /** The database of the methods that name none. */
     public static final String DATABASE = "postgres";
 
+    /** The role of {@link #createReader}. */
+    public static final String READER = "reader";
+
+    public static final String PASSWORD = "secret-of-reader";
+
+    private static final TestCertificate CERTIFICATE = makeCertificate();
+    private static final String RULES = """
+            host all,replication postgres 127.0.0.1/32 trust
+            host all all all scram-sha-256
+            """;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static final List<String> DEFAULTS = List.of(
             "wal_level=logical",
+            "ssl=on",
+            "ssl_cert_file=../server.crt",
+            "ssl_key_file=../server.key",
             // The library turns it off, and decoding would then miss the latest commits.
             "synchronous_commit=on",
             "max_replication_slots=30",
@@ -62,10 +78,15 @@ public final class TestPostgres implements AutoCloseable {
     /** Starts the server on the data that it has. The settings also hold for later starts. */
     public TestPostgres start(String... changes) throws IOException {
         settings.addAll(List.of(changes));
+        Path key = directory.resolve("server.key");
+        CERTIFICATE.write(certificate(), key);
+        Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
+        Path rules = Files.writeString(directory.resolve("pg_hba.conf"), RULES);
         EmbeddedPostgres.Builder builder = EmbeddedPostgres.builder()
                 .setDataDirectory(dataDirectory())
                 .setCleanDataDirectory(false)
                 .setPort(port)
+                .setServerConfig("hba_file", rules.toString())
                 .setPGStartupWait(TIMEOUT)
                 .setOutputRedirector(ProcessBuilder.Redirect.appendTo(log().toFile()))
                 .setErrorRedirector(ProcessBuilder.Redirect.appendTo(log().toFile()));
@@ -79,6 +100,33 @@ public final class TestPostgres implements AutoCloseable {
             throw new IOException("Postgres did not start: " + (Files.exists(log()) ? Files.readString(log()) : e), e);
         }
         return this;
+    }
+
+    private static TestCertificate makeCertificate() {
+        try {
+            Path scratch = Files.createTempDirectory("penstock-certificate-");
+            TestCertificate made = TestCertificate.make(scratch, "EC", "dns:localhost");
+            Directories.delete(scratch);
+            return made;
+        } catch (IOException | GeneralSecurityException e) {
+            throw new IllegalStateException("cannot make a certificate for Postgres", e);
+        }
+    }
+
+    /** Returns the file of the self-signed certificate, which is only for the name {@code localhost}. */
+    public Path certificate() {
+        return directory.resolve("server.crt");
+    }
+
+    /** Creates a role for sources, which may replicate and read all tables, and is no superuser. */
+    public TestPostgres createReader() throws SQLException {
+        execute("create role " + READER + " login replication password '" + PASSWORD + "' in role pg_read_all_data");
+        return this;
+    }
+
+    /** Returns the URL of that role, with its password. */
+    public String readerUrl(String database) {
+        return url(READER + ":" + PASSWORD, database);
     }
 
     /** Makes a fast shutdown, if the server runs. */

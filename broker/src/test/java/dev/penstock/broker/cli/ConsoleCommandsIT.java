@@ -57,6 +57,8 @@ class ConsoleCommandsIT {
                             "PENSTOCK_TOKEN",
                             cluster.token(),
                             "PASSWORD",
+                            "secret",
+                            "PGPASSWORD",
                             "secret"),
                     home,
                     () -> Optional.of(question -> "y"),
@@ -98,8 +100,8 @@ class ConsoleCommandsIT {
     /** The slot is older than its publication, so the source can be added only if the first command moves the slot. */
     private static void prepare(TestPostgres postgres) throws SQLException {
         postgres.execute(
-                "create role me login replication ",
-                "create role owner login superuser",
+                "create role me login replication password 'secret'",
+                "create role owner login superuser password 'secret'",
                 "create database shop",
                 "create database copy owner me");
         postgres.executeIn("copy", "set role me", TABLES);

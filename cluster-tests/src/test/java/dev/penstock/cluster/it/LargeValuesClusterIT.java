@@ -67,14 +67,16 @@ class LargeValuesClusterIT {
     void start() throws Exception {
         cluster = ProcessCluster.start(TestCluster.LOCAL_WEBHOOKS);
         client = cluster.client();
-        source = TestPostgres.started();
+        source = TestPostgres.started().createReader();
         copies = TestPostgres.started();
         source.execute(TABLES);
         source.execute(
                 "alter table videos replica identity full",
                 "alter table logs replica identity full",
                 "create publication penstock for all tables");
-        client.sources().add(new Sources.NewSource(STREAM, source.url(), null, null, null, "penstock", List.of()));
+        client.sources()
+                .add(new Sources.NewSource(
+                        STREAM, source.readerUrl(TestPostgres.DATABASE), null, null, null, "penstock", List.of()));
         until(() -> client.sources().show(STREAM).phase().equals("ready"));
         source.execute("select pg_create_logical_replication_slot('judge', 'test_decoding')");
         copies.execute("create schema fitting; set search_path = fitting; " + TABLES[0] + "; " + TABLES[1]);

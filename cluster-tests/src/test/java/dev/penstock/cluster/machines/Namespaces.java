@@ -4,8 +4,6 @@ import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -176,15 +174,10 @@ public final class Namespaces {
     }
 
     /** Starts a Postgres that also listens on the bridge, where the namespaces log in with a password. */
-    public TestPostgres startPostgres(Sandbox sandbox) throws IOException, SQLException {
+    public TestPostgres startPostgres(Sandbox sandbox) throws IOException {
         TestPostgres postgres = new TestPostgres();
         sandbox.watchdog().watchPostgres(postgres.dataDirectory());
         postgres.start("listen_addresses=127.0.0.1," + bridgeAddress());
-        Files.writeString(
-                postgres.dataDirectory().resolve("pg_hba.conf"),
-                "host all all " + network() + " scram-sha-256\n",
-                StandardOpenOption.APPEND);
-        postgres.query("select pg_reload_conf()");
         return postgres;
     }
 }

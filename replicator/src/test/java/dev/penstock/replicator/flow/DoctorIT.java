@@ -79,7 +79,7 @@ class DoctorIT {
     }
 
     private SourceConfig as(String user, SourceConfig was) {
-        return was.withAccount(was.jdbcUrl(), user, () -> "");
+        return was.withAccount(was.jdbcUrl(), user, () -> SourceHarness.PASSWORD);
     }
 
     @Test
@@ -127,7 +127,9 @@ class DoctorIT {
     void shouldApplyTheFixesThatTheRolesMay() throws SQLException {
         // given
         String plain = "plain_" + source.database;
-        source.sql("create role " + plain + " login", "grant connect on database " + source.database + " to " + plain);
+        source.sql(
+                "create role " + plain + " login password '" + SourceHarness.PASSWORD + "'",
+                "grant connect on database " + source.database + " to " + plain);
         SourceConfig config = as(plain, source.config("x.t"));
         Report before = Doctor.examine(config);
         assertThat(one(before, Check.REPLICATION_PRIVILEGE).status()).isEqualTo(Status.FAIL);

@@ -75,7 +75,7 @@ class FailoverIT {
 
     /** Starts a primary, a standby that synchronizes slots, and a replicator with both addresses. */
     private Replicator startAll(boolean waitsForStandby) throws Exception {
-        primary.start();
+        primary.start().createReader();
         primary.execute(
                 "select pg_create_physical_replication_slot('standby', true)",
                 "create table t(id int primary key)",
@@ -126,8 +126,8 @@ class FailoverIT {
                 "main",
                 "jdbc:postgresql://localhost:" + primary.port() + ",localhost:" + standby.port()
                         + "/postgres?targetServerType=primary",
-                "postgres",
-                () -> "",
+                TestPostgres.READER,
+                () -> TestPostgres.PASSWORD,
                 "penstock",
                 "penstock",
                 List.of(),
@@ -226,7 +226,7 @@ class FailoverIT {
     @Test
     void shouldNotTakeAnOlderCopyForTheServerThatItKnows() throws Exception {
         // given: a copy from before the log's last event
-        primary.start();
+        primary.start().createReader();
         primary.execute("create table t(id int primary key)", "create publication penstock for table t");
         Replicator first = lead(1);
         SourceHarness.awaitState(first, SourceStatus.State.STREAMING);
@@ -294,8 +294,8 @@ class FailoverIT {
         startAll(false).close();
         SourceConfig ofStandby = config().withAccount(
                         "jdbc:postgresql://localhost:" + standby.port() + "/postgres?targetServerType=any",
-                        "postgres",
-                        () -> "");
+                        TestPostgres.READER,
+                        () -> TestPostgres.PASSWORD);
         standby.execute("select pg_wal_replay_pause()");
         insert(primary);
         Lsn written =
@@ -317,8 +317,8 @@ class FailoverIT {
         startAll(false).close();
         SourceConfig ofStandby = config().withAccount(
                         "jdbc:postgresql://localhost:" + standby.port() + "/postgres?targetServerType=any",
-                        "postgres",
-                        () -> "");
+                        TestPostgres.READER,
+                        () -> TestPostgres.PASSWORD);
         RowReader.Request request = new RowReader.Request("public", "t", "", "", 10);
 
         try (RowReader rows = new PgServer(Replicator.settings(ofStandby, 1)).rows()) {

@@ -35,7 +35,7 @@ class RestartIT {
 
     @BeforeEach
     void stream() throws Exception {
-        postgres = TestPostgres.started();
+        postgres = TestPostgres.started().createReader();
         postgres.execute("create table t(id int primary key)", "create publication penstock for table t");
         lead(1);
         SourceHarness.awaitState(replicator, SourceStatus.State.STREAMING);
@@ -247,8 +247,8 @@ class RestartIT {
         return new SourceConfig(
                 "main",
                 "jdbc:postgresql://localhost:" + postgres.port() + "/postgres",
-                "postgres",
-                () -> "",
+                TestPostgres.READER,
+                () -> TestPostgres.PASSWORD,
                 "penstock",
                 "penstock",
                 List.of(),

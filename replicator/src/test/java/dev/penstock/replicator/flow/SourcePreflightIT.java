@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.setup.SetupProblem;
 import dev.penstock.replicator.setup.SourcePreflight;
+import dev.penstock.testkit.TestCertificate;
 import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -98,17 +98,17 @@ class SourcePreflightIT extends PostgresTestBase {
     void shouldNameAMissingPrivilege() throws SQLException {
         // given
         String plain = "plain_" + source.database;
-        source.sql("create publication penstock for table t", "create role " + plain + " login");
+        source.sql("create publication penstock for table t", "create role " + plain + " login password 'plain'");
         SourceConfig config = source.config();
 
         // then
         only(
-                SourcePreflight.check(with(config, config.jdbcUrl(), plain, "")),
+                SourcePreflight.check(with(config, config.jdbcUrl(), plain, "plain")),
                 "privilege_missing",
                 "GRANT CONNECT ON DATABASE");
         source.sql("grant connect on database " + source.database + " to " + plain);
         only(
-                SourcePreflight.check(with(config, config.jdbcUrl(), plain, "")),
+                SourcePreflight.check(with(config, config.jdbcUrl(), plain, "plain")),
                 "replication_privilege_missing",
                 "ALTER ROLE \"" + plain + "\" REPLICATION");
         source.sql("drop owned by " + plain, "drop role " + plain);
@@ -165,59 +165,40 @@ class SourcePreflightIT extends PostgresTestBase {
     void shouldTrustOnlyTheServerThatItsCertificateNames(@TempDir Path directory, TestPostgres postgres)
             throws SQLException, IOException, GeneralSecurityException {
         // given: a server with a certificate for "localhost", the certificate of its issuer, and one of another issuer
-        Path certificate = directory.resolve("server.crt");
-        Path key = Files.createFile(
-                directory.resolve("server.key"),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        TestCertificate.make(directory, "EC", "dns:localhost").write(certificate, key);
+        Path certificate = postgres.certificate();
         Path foreign = Files.writeString(directory.resolve("foreign.crt"), TestCertificate.ofAnAuthority());
         source.sql("create publication penstock for table t");
         SourceConfig config = source.config();
         String query = ":" + postgres.port() + "/" + source.database + "?sslmode=verify-full&sslrootcert=";
         String right = "jdbc:postgresql://localhost" + query + certificate;
-        only(SourcePreflight.check(with(config, right, config.user(), "")), "tls_failed", "ssl = on");
-        try {
-            source.sql(
-                    "alter system set ssl_cert_file = '" + certificate + "'",
-                    "alter system set ssl_key_file = '" + key + "'",
-                    "alter system set ssl = on",
-                    "select pg_reload_conf()");
 
-            // then
-            await().atMost(Duration.ofSeconds(40))
-                    .untilAsserted(() -> assertThat(
-                                    SourcePreflight.check(with(config, right, config.user(), SourceHarness.PASSWORD)))
-                            .isEmpty());
-            Replicator replicator =
-                    source.start(with(config, right, config.user(), SourceHarness.PASSWORD), source.log, 1);
-            source.sql("insert into t values (1)");
-            source.events(1);
-            assertThat(source.ask(
-                            "select bool_and(ssl) and count(*) > 1 from pg_stat_ssl join pg_stat_activity using (pid)"
-                                    + " where datname = current_database() and usename = '" + SourceHarness.ROLE + "'"))
-                    .isEqualTo("t");
-            replicator.close();
-            only(
-                    SourcePreflight.check(
-                            with(config, "jdbc:postgresql://127.0.0.1" + query + certificate, config.user(), "")),
-                    "tls_failed",
-                    "127.0.0.1 could not be verified");
-            only(
-                    SourcePreflight.check(
-                            with(config, "jdbc:postgresql://localhost" + query + foreign, config.user(), "")),
-                    "tls_failed",
-                    "sslrootcert has to name a file with the root");
-            only(
-                    SourcePreflight.check(with(config, right + ".none", config.user(), "")),
-                    "tls_failed",
-                    "Could not open SSL root certificate file");
-        } finally {
-            source.sql(
-                    "alter system reset ssl",
-                    "alter system reset ssl_cert_file",
-                    "alter system reset ssl_key_file",
-                    "select pg_reload_conf()");
+        // then
+        try (TestPostgres plain = TestPostgres.started("ssl=off")) {
+            String url = right.replace(":" + postgres.port(), ":" + plain.port());
+            only(SourcePreflight.check(with(config, url, config.user(), "")), "tls_failed", "ssl = on");
         }
+        assertThat(SourcePreflight.check(with(config, right, config.user(), SourceHarness.PASSWORD)))
+                .isEmpty();
+        Replicator replicator = source.start(with(config, right, config.user(), SourceHarness.PASSWORD), source.log, 1);
+        source.sql("insert into t values (1)");
+        source.events(1);
+        assertThat(source.ask("select bool_and(ssl) and count(*) > 1 from pg_stat_ssl join pg_stat_activity using (pid)"
+                        + " where datname = current_database() and usename = '" + SourceHarness.ROLE + "'"))
+                .isEqualTo("t");
+        replicator.close();
+        only(
+                SourcePreflight.check(
+                        with(config, "jdbc:postgresql://127.0.0.1" + query + certificate, config.user(), "")),
+                "tls_failed",
+                "127.0.0.1 could not be verified");
+        only(
+                SourcePreflight.check(with(config, "jdbc:postgresql://localhost" + query + foreign, config.user(), "")),
+                "tls_failed",
+                "sslrootcert has to name a file with the root");
+        only(
+                SourcePreflight.check(with(config, right + ".none", config.user(), "")),
+                "tls_failed",
+                "Could not open SSL root certificate file");
     }
 
     @Test

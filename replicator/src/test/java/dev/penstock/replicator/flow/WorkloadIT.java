@@ -63,8 +63,8 @@ class WorkloadIT {
         SourceConfig config = new SourceConfig(
                 "main",
                 url(),
-                "postgres",
-                () -> "",
+                TestPostgres.READER,
+                () -> TestPostgres.PASSWORD,
                 "penstock",
                 "penstock",
                 List.of(),
@@ -91,7 +91,7 @@ class WorkloadIT {
     }
 
     private void run() throws Exception {
-        postgres = TestPostgres.started();
+        postgres = TestPostgres.started().createReader();
         for (String table : TABLES) {
             postgres.execute(
                     "create table " + table + "(id bigint primary key, v int not null, big text)",

@@ -51,7 +51,8 @@ class SetupIT {
 
     /** A new database with a role of its name, and the source that is to read it. */
     private Sources.NewSource database(String name, String... tables) throws SQLException {
-        node.postgres.executeIn("postgres", "create database " + name, "create role " + name + " login");
+        node.postgres.executeIn(
+                "postgres", "create database " + name, "create role " + name + " login password 's3cret'");
         String url = "psql 'postgresql://" + name + ":s3cret@localhost:" + node.postgres.port() + "/" + name
                 + "?sslmode=prefer&channel_binding=prefer'";
         return new Sources.NewSource(name, url, null, null, null, null, List.of(tables));

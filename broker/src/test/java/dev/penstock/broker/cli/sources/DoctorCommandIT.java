@@ -32,7 +32,7 @@ class DoctorCommandIT {
     void start() throws IOException, SQLException {
         postgres = TestPostgres.started("max_slot_wal_keep_size=2GB");
         place = "localhost:" + postgres.port() + "/postgres";
-        postgres.execute("create table public.orders(id int primary key)", "create role app login");
+        postgres.execute("create table public.orders(id int primary key)", "create role app login password 'hunter2'");
     }
 
     @AfterEach
@@ -43,7 +43,7 @@ class DoctorCommandIT {
     @Test
     void shouldFindMendAndFindNothingMore() throws IOException {
         // when
-        CliRun before = CliRun.of(home, "doctor", "postgres://app@" + place, "--table", "public.orders");
+        CliRun before = CliRun.of(home, "doctor", "postgres://app:hunter2@" + place, "--table", "public.orders");
 
         // then
         assertThat(before.exitCode()).isEqualTo(1);
@@ -56,7 +56,7 @@ class DoctorCommandIT {
         CliRun mended = CliRun.of(
                 home,
                 "doctor",
-                "postgres://app@" + place,
+                "postgres://app:hunter2@" + place,
                 "--table",
                 "public.orders",
                 "--fix",
@@ -69,7 +69,7 @@ class DoctorCommandIT {
                 .contains("as postgres: CREATE PUBLICATION \"penstock\" FOR TABLE \"public\".\"orders\"");
         assertThat(mended.exitCode()).as(mended.out()).isZero();
         assertThat(mended.out()).contains("OK    20 dry run: a message came back");
-        assertThat(CliRun.of(home, "doctor", "jdbc:postgresql://" + place + "?user=app", "--fix"))
+        assertThat(CliRun.of(home, "doctor", "jdbc:postgresql://" + place + "?user=app&password=hunter2", "--fix"))
                 .satisfies(again -> {
                     assertThat(again.exitCode()).isZero();
                     assertThat(again.err()).contains("no fix that --fix may run");
@@ -80,7 +80,7 @@ class DoctorCommandIT {
     void shouldExamineTheSourceOfAConfiguration() throws IOException, SQLException {
         // given
         postgres.execute("alter role app replication", "create publication penstock for table public.orders");
-        Path password = Files.writeString(home.resolve("password"), "trusted-anyway\n");
+        Path password = Files.writeString(home.resolve("password"), "hunter2\n");
         CliRun init = CliRun.of(
                 home,
                 "init",
@@ -96,7 +96,7 @@ class DoctorCommandIT {
 
         // when
         CliRun run = CliRun.of(
-                new CliEnvironment(Map.of("PENSTOCK_DB_PASSWORD", "trusted-anyway"), home),
+                new CliEnvironment(Map.of("PENSTOCK_DB_PASSWORD", "hunter2"), home),
                 "doctor",
                 "--config",
                 file,
@@ -117,7 +117,7 @@ class DoctorCommandIT {
             assertThat(finding.get("fix").get("sql").get(0).asText())
                     .isEqualTo("GRANT SELECT ON \"public\".\"orders\" TO \"app\"");
         });
-        assertThat(run.out() + run.err()).doesNotContain("trusted-anyway");
+        assertThat(run.out() + run.err()).doesNotContain("hunter2");
     }
 
     @Test

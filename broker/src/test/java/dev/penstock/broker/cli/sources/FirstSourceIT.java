@@ -45,7 +45,8 @@ class FirstSourceIT {
         client = node.client;
         databases = client.sources().databases();
         url = "postgresql://app@localhost:" + node.postgres.port() + "/shop";
-        node.postgres.executeIn("postgres", "create role app login replication", "create database shop owner app");
+        node.postgres.executeIn(
+                "postgres", "create role app login replication password 'first'", "create database shop owner app");
         sql(
                 "create table orders(id bigint primary key, amount numeric)",
                 "create table other(n int)",
@@ -95,8 +96,8 @@ class FirstSourceIT {
     @Test
     void shouldShowTheRefusalsOfTheClusterInTheCheck() {
         for (Sources.NewSource source : List.of(
-                new Sources.NewSource("second", url, null, null, "old", "pub", List.of()),
-                new Sources.NewSource("neondb", url, null, null, "fresh", "pub", List.of()))) {
+                new Sources.NewSource("second", url, "first", null, "old", "pub", List.of()),
+                new Sources.NewSource("neondb", url, "first", null, "fresh", "pub", List.of()))) {
             List<Finding> failed = failed(databases.check(source));
 
             assertThat(failed).extracting(Finding::check).containsExactly("source");
@@ -204,9 +205,12 @@ class FirstSourceIT {
     }
 
     @Test
-    void shouldKeepWhatAChangeDoesNotName() {
-        assertThat(said("sources", "add", "neondb", url.replace("app@", "app:second@")))
-                .contains("exit 0");
+    void shouldKeepWhatAChangeDoesNotName() throws SQLException {
+        for (String password : List.of("second", "first")) {
+            node.postgres.execute("alter role app password '" + password + "'");
+            assertThat(said("sources", "add", "neondb", url.replace("app@", "app:" + password + "@")))
+                    .contains("exit 0");
+        }
         assertThat(said("sources", "update", "--numeric", "number")).contains("exit 0");
 
         assertThat(client.json("/v1/resources"))
@@ -251,7 +255,7 @@ class FirstSourceIT {
     void shouldFailTheTestOfASinkUntilItsTableCanBeWritten() throws SQLException {
         node.postgres.executeIn("postgres", "create database reports owner app");
         String test = "sinks add postgres copy --dry-run --table public.orders --database "
-                + url.replace("/shop", "/reports?sslmode=disable");
+                + url.replace("app@", "app:first@").replace("/shop", "/reports?sslmode=disable");
         assertThat(said((test + " --create-tables").split(" "))).contains("exit 0");
         assertThat(said((test + " --write-mode audit").split(" "))).contains("no table public.penstock_audit");
         assertThat(said((test + " --target-table 'shop_'+metadata.table").split(" ")))

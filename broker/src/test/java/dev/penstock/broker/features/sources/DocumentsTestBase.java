@@ -94,8 +94,9 @@ abstract class DocumentsTestBase {
     SourceConfig config;
 
     @BeforeAll
-    final void startPostgres() throws IOException {
-        postgres = TestPostgres.started("synchronous_commit=local", "synchronous_standby_names=nobody");
+    final void startPostgres() throws IOException, SQLException {
+        postgres = TestPostgres.started("synchronous_commit=local", "synchronous_standby_names=nobody")
+                .createReader();
     }
 
     @AfterAll
@@ -118,8 +119,8 @@ abstract class DocumentsTestBase {
         config = new SourceConfig(
                 "main",
                 "jdbc:postgresql://localhost:" + postgres.port() + "/shop",
-                "postgres",
-                () -> "",
+                TestPostgres.READER,
+                () -> TestPostgres.PASSWORD,
                 "penstock",
                 "penstock",
                 List.of(),

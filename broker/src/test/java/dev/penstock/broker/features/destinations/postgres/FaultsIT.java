@@ -11,6 +11,7 @@ import dev.penstock.broker.features.destinations.postgres.connection.Server;
 import dev.penstock.broker.features.destinations.postgres.source.Source;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Outcome.Fault;
+import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -100,7 +101,7 @@ class FaultsIT {
 
     @Test
     void shouldStopIfTheRoleLacksAPrivilegeAndNeedNoneToCreateWhatExists() throws SQLException {
-        db.execute("create role writer login; grant usage on schema public to writer;"
+        db.execute("create role writer login password 's3cret'; grant usage on schema public to writer;"
                 + " create table orders (id int primary key)");
         Server server = db.server("writer");
         PostgresSink sink = db.sink(db.settings(server, Mode.COPY));
@@ -154,15 +155,18 @@ class FaultsIT {
     }
 
     @Test
-    void shouldSayWhyItCannotConnect() {
+    void shouldSayWhyItCannotConnect() throws IOException {
         Server good = db.server("postgres");
         Server.Tls required = new Server.Tls("require", "prefer", "postgres", "");
 
         assertOutcome(check(db.server("postgres", "a/b?c=d")), Fault.CONFIGURATION, "\"a/b?c=d\" does not exist");
-        assertOutcome(
-                check(new Server(good.hosts(), "postgres", "postgres", () -> "", required, good.addresses())),
-                Fault.CONFIGURATION,
-                "does not support SSL");
+        try (TestPostgres plain = TestPostgres.started("ssl=off")) {
+            List<InetSocketAddress> hosts = List.of(InetSocketAddress.createUnresolved("127.0.0.1", plain.port()));
+            assertOutcome(
+                    check(new Server(hosts, "postgres", "postgres", () -> "", required, good.addresses())),
+                    Fault.CONFIGURATION,
+                    "does not support SSL");
+        }
         assertOutcome(
                 check(new Server(good.hosts(), "postgres", "postgres", () -> "", good.tls(), address -> false)),
                 Fault.CONFIGURATION,

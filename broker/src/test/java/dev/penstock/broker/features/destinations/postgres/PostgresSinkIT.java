@@ -5,15 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.penstock.replicator.flow.TestCertificate;
 import dev.penstock.testkit.InProcessCluster;
 import dev.penstock.testkit.OnSharedCluster;
 import dev.penstock.testkit.TestCluster;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -26,7 +23,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Postgres sinks on real nodes, from one database to another of the same server. */
 @Tag("slow")
@@ -249,15 +245,13 @@ class PostgresSinkIT {
     }
 
     @Test
-    void shouldVerifyTheServerAndLogInWithThePasswordOfTheUrl(@TempDir Path directory) throws Exception {
-        TestCertificate certificate = TestCertificate.make(directory, "EC", "dns:localhost");
-        requireTlsAndPassword(certificate);
+    void shouldVerifyTheServerAndLogInWithThePasswordOfTheUrl() throws Exception {
+        cluster.postgres().execute("create role copier login superuser password 'hunter2'");
         String byAddress = url("reports").replace("postgres:", "copier:") + "?channel_binding=require";
         String byName = byAddress.replace("127.0.0.1", "localhost");
-        String pem = certificate.certificatePem;
+        String pem = Files.readString(cluster.postgres().certificate());
 
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(test(byName, pem)).contains("\"ok\":true"));
+        assertThat(test(byName, pem)).contains("\"ok\":true");
         assertThat(test(byAddress + "&sslmode=require", null)).contains("\"ok\":true");
         assertThat(test(byAddress + "&sslmode=require", pem)).contains("\"ok\":true");
         assertThat(test(byAddress, pem)).contains("is for another host");
@@ -269,19 +263,5 @@ class PostgresSinkIT {
     private static String test(String url, String authorities) throws Exception {
         ObjectNode sink = sink("tls", url, "'target_schema':'tls','create_tables':true");
         return post("/v1/sinks/test", authorities == null ? sink : sink.put("tls_ca", authorities), 200);
-    }
-
-    private static void requireTlsAndPassword(TestCertificate certificate) throws Exception {
-        Path data = Path.of(query("postgres", "show data_directory").get(0));
-        Files.writeString(data.resolve("server.crt"), certificate.certificatePem);
-        Path key = Files.writeString(data.resolve("server.key"), certificate.keyPem);
-        Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
-        Path rules = data.resolve("pg_hba.conf");
-        Files.writeString(rules, "hostssl all copier all scram-sha-256\n" + Files.readString(rules));
-        cluster.postgres()
-                .execute(
-                        "create role copier login superuser password 'hunter2'",
-                        "alter system set ssl = on",
-                        "select pg_reload_conf()");
     }
 }

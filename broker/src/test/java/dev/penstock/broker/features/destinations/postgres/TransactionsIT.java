@@ -137,7 +137,8 @@ class TransactionsIT {
     @ParameterizedTest
     @ValueSource(strings = {"postgres", "plain_owner"})
     void shouldBackfillACycleOfForeignKeysAndCheckItAfterwards(String role) throws SQLException {
-        db.execute((role.equals("postgres") ? "" : "create role " + role + " login;") + "grant all on schema public to "
+        db.execute((role.equals("postgres") ? "" : "create role " + role + " login password 's3cret';")
+                + "grant all on schema public to "
                 + role + "; set role " + role
                 + "; create table stores (id int primary key, boss int not null); create table staff (id int primary key, store int not null references stores);"
                 + " alter table stores add foreign key (boss) references staff; reset role");
@@ -208,9 +209,9 @@ class TransactionsIT {
 
     @Test
     void shouldNameConstraintsAndPrivilegesInItsTest() throws SQLException {
-        db.execute(
-                ORDERS + "create role tested login; grant all on schema public to tested; grant all on lines to tested;"
-                        + " alter table lines add check (o > 0), enable row level security");
+        db.execute(ORDERS
+                + "create role tested login password 's3cret'; grant all on schema public to tested; grant all on lines to tested;"
+                + " alter table lines add check (o > 0), enable row level security");
         db.source.define("lines", List.of("id"), "id:integer", "o:integer");
         PostgresSink sink = db.sink(db.settings(db.server("tested"), Mode.COPY));
 

@@ -45,7 +45,7 @@ interface Place {
         @Override
         public String sink(int target) {
             return "'database':'%s','create_tables':true,'target_schema':'t%d'"
-                    .formatted(server.url(database, database), target);
+                    .formatted(server.url(database + ":secret", database), target);
         }
 
         @Override

@@ -73,7 +73,8 @@ final class World implements AutoCloseable {
         cluster.postgres()
                 .execute(
                         "create database " + name,
-                        "create role " + name + "_copy login superuser",
+                        "create role " + name + "_copy login superuser password 'secret'",
+                        "create role " + name + " login replication password 'secret' in role pg_read_all_data",
                         "create database %1$s_copy owner %1$s_copy".formatted(name));
         source(SCHEMA + (place instanceof Place.Postgres ? ", visits" : "") + " with (publish_via_partition_root = "
                 + viaRoot + ")");
@@ -81,7 +82,7 @@ final class World implements AutoCloseable {
                 "POST",
                 "/v1/sources",
                 "{'name':'%1$s','url':'%2$s','slot':'%1$s','publication':'pub'}"
-                        .formatted(name, cluster.postgres().url("postgres", name)));
+                        .formatted(name, cluster.postgres().url(name + ":secret", name)));
         awaitSource("streaming");
         call(
                 "POST",

@@ -1,4 +1,4 @@
-package dev.penstock.replicator.flow;
+package dev.penstock.testkit;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -81,7 +81,7 @@ public final class TestCertificate {
     }
 
     /** Certificate of another issuer. */
-    static String ofAnAuthority() throws GeneralSecurityException {
+    public static String ofAnAuthority() throws GeneralSecurityException {
         TrustManagerFactory known = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         known.init((KeyStore) null);
         X509TrustManager authorities = (X509TrustManager) known.getTrustManagers()[0];
