@@ -2,18 +2,22 @@ package dev.penstock.replicator.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.penstock.replicator.feed.ChangeFeed;
 import dev.penstock.replicator.feed.ChangeFeed.Arrival;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession;
 import dev.penstock.replicator.flow.SharedPostgres;
+import dev.penstock.replicator.postgres.connection.PgConnections;
 import dev.penstock.replicator.postgres.connection.PgSettings;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.testkit.TestPostgres;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -99,6 +103,60 @@ class SlotReaderIT {
                 assertThat(next(feed)).isIn(Arrival.KEEPALIVE, Arrival.DATA);
             }
             SharedPostgres.dropDatabase(database, sql);
+        }
+    }
+
+    private static PgSettings overTls(TestPostgres postgres) throws SQLException {
+        postgres.createReader().execute("create publication " + NAME);
+        String url = "jdbc:postgresql://localhost:" + postgres.port() + "/postgres?sslmode=require";
+        return new PgSettings(url, TestPostgres.READER, () -> TestPostgres.PASSWORD, NAME, NAME, NAME, 60_000);
+    }
+
+    /** Postgres sends each message in a TLS record of its own. */
+    @Test
+    void shouldReadAllThatHasArrivedWithoutABreak() throws Exception {
+        try (TestPostgres postgres = TestPostgres.started();
+                SourceSession session = new PgServer(overTls(postgres)).connect()) {
+            Lsn start = session.createSlot();
+            String end = postgres.query(
+                            "select max(pg_logical_emit_message(true, 'p', 'x')) from generate_series(1, 5)")
+                    .get(0);
+            ChangeFeed feed = session.stream(start);
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> postgres.query("select sent_lsn >= pg_current_wal_flush_lsn() and sent_lsn > '" + end
+                                    + "' from pg_stat_replication")
+                            .contains("t"));
+
+            StringBuilder tags = new StringBuilder();
+            for (Arrival arrival = feed.poll(); arrival != Arrival.NOTHING; arrival = feed.poll()) {
+                if (arrival == Arrival.DATA) {
+                    tags.append((char) feed.bytes()[feed.start()]);
+                }
+            }
+
+            assertThat(tags).hasToString("BMMMMMC");
+        }
+    }
+
+    /** Closing a TLS socket waits for the server for as long as a read may take, which is 15 seconds here. */
+    @Test
+    void shouldCloseWithoutWaitingForASilentServer() throws Exception {
+        try (TestPostgres postgres = TestPostgres.started()) {
+            PgSettings settings = overTls(postgres);
+            SourceSession session = new PgServer(settings).connect();
+            Connection ofDriver = PgConnections.admin(settings);
+            String pids = String.join(
+                    " ", postgres.query("select pid from pg_stat_activity where application_name = '" + NAME + "'"));
+            assertThat(new ProcessBuilder("sh", "-c", "kill -STOP " + pids)
+                            .start()
+                            .waitFor())
+                    .isZero();
+            try {
+                assertTimeoutPreemptively(Duration.ofSeconds(14), session::close);
+                assertTimeoutPreemptively(Duration.ofSeconds(14), ofDriver::close);
+            } finally {
+                new ProcessBuilder("sh", "-c", "kill -CONT " + pids).start().waitFor();
+            }
         }
     }
 }

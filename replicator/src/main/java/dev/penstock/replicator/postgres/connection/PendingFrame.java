@@ -13,6 +13,7 @@ import org.postgresql.core.PGStream;
 import org.postgresql.core.QueryExecutorBase;
 import org.postgresql.core.VisibleBufferedInputStream;
 import org.postgresql.jdbc.PgConnection;
+import org.postgresql.util.PSQLState;
 
 /**
  * Checks the size of the next message of a copy stream before the driver reads it. The driver allocates the stated
@@ -38,15 +39,28 @@ public final class PendingFrame {
     private final PGStream stream;
     private final VisibleBufferedInputStream input;
 
-    private PendingFrame(PGStream stream, VisibleBufferedInputStream input) {
+    /** What has arrived at the socket, and is not decrypted yet. */
+    private final InputStream wire;
+
+    private PendingFrame(PGStream stream) throws IOException {
         this.stream = stream;
-        this.input = input;
+        this.input = field(PGStream.class, stream, "pgInput", VisibleBufferedInputStream.class);
+        this.wire = TcpSockets.beneath(stream).orElseThrow(EOFException::new).getInputStream();
+        // Otherwise the driver does not look again for a second after it has found nothing.
+        stream.setMinStreamAvailableCheckDelay(0);
     }
 
     public static PendingFrame of(Connection connection) throws SQLException {
+        try {
+            return new PendingFrame(streamOf(connection));
+        } catch (IOException e) {
+            throw new SQLException("the connection is closed", PSQLState.CONNECTION_FAILURE.getState(), e);
+        }
+    }
+
+    static PGStream streamOf(Connection connection) throws SQLException {
         Object executor = connection.unwrap(PgConnection.class).getQueryExecutor();
-        PGStream stream = field(QueryExecutorBase.class, executor, "pgStream", PGStream.class);
-        return new PendingFrame(stream, field(PGStream.class, stream, "pgInput", VisibleBufferedInputStream.class));
+        return field(QueryExecutorBase.class, executor, "pgStream", PGStream.class);
     }
 
     private static <T> T field(Class<?> owner, Object object, String name, Class<T> type) {
@@ -66,11 +80,6 @@ public final class PendingFrame {
         }
     }
 
-    /** True if a message has begun to arrive. Does not wait: over TLS it may be false although one has. */
-    public boolean isAvailable() throws IOException {
-        return input.available() > 0;
-    }
-
     /** Waits without a limit until a message has begun to arrive. */
     public void awaitBegin() throws IOException {
         while (true) {
@@ -85,9 +94,9 @@ public final class PendingFrame {
         }
     }
 
-    /** True if a message has begun to arrive; waits about a millisecond for one. */
+    /** True if a message has begun to arrive. Waits about a millisecond if a TLS record is incomplete or holds no data. */
     public boolean hasBegun() throws IOException {
-        return stream.hasMessagePending();
+        return input.available() > 0 || (wire.available() > 0 && stream.hasMessagePending());
     }
 
     /**

@@ -1,10 +1,13 @@
 package dev.penstock.replicator.postgres.connection;
 
 import dev.penstock.replicator.feed.SourceFault;
+import java.io.IOException;
+import java.net.Socket;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.UUID;
 import org.postgresql.Driver;
@@ -179,9 +182,13 @@ public final class PgConnections {
     /** Closes the socket without notice to the server. From any thread. */
     public static void abort(Connection connection) {
         try {
+            Optional<Socket> socket = TcpSockets.beneath(PendingFrame.streamOf(connection));
+            if (socket.isPresent()) {
+                socket.get().close();
+            }
             connection.abort(Runnable::run);
-        } catch (SQLException e) {
-            // The driver throws only if a security manager forbids it; the end of the socket is noticed anyway.
+        } catch (SQLException | IOException e) {
+            // It is closed already.
             org.slf4j.LoggerFactory.getLogger(PgConnections.class).debug("a connection could not be aborted", e);
         }
     }
@@ -195,6 +202,7 @@ public final class PgConnections {
         PGProperty.TARGET_SERVER_TYPE.set(properties, settings.serverType());
         // By default the driver skips a former standby for 10 s, though it may have been promoted.
         PGProperty.HOST_RECHECK_SECONDS.set(properties, 0);
+        PGProperty.SOCKET_FACTORY.set(properties, TcpSockets.class.getName());
         PGProperty.TCP_KEEP_ALIVE.set(properties, true);
         PGProperty.SOCKET_TIMEOUT.set(properties, 0);
         // Otherwise the driver omits "replication" from the start-up packet, and sends its own settings by SET.

@@ -69,8 +69,6 @@ public final class SlotReader implements ChangeFeed {
     private boolean replyRequested;
     private @Nullable PgOutputMessage oversized;
     private long reportedNanos = System.nanoTime();
-    /** True if the last poll found nothing. */
-    private boolean quiet;
 
     private SlotReader(PgSettings settings, Connection connection, CopyDual copy, PendingFrame pending) {
         this.settings = settings;
@@ -133,7 +131,7 @@ public final class SlotReader implements ChangeFeed {
                         "connection_lost", "the server ended the stream of slot '" + settings.slot() + "'");
             }
             oversized = null;
-            if (watch.isWaiting() || !hasArrived()) {
+            if (watch.isWaiting() || !pending.hasBegun()) {
                 return null;
             }
             int length = pending.oversizedLength();
@@ -190,16 +188,6 @@ public final class SlotReader implements ChangeFeed {
         } catch (SQLException e) {
             throw SqlFaults.ofReading(e, settings);
         }
-    }
-
-    /**
-     * True if a message has arrived. Returns at once after another one, so that its events are processed first. Where
-     * single messages arrive in quick succession, a short wait here is cheaper than that of another thread.
-     */
-    private boolean hasArrived() throws IOException {
-        boolean arrived = pending.isAvailable() || (quiet && pending.hasBegun());
-        quiet = !arrived;
-        return arrived;
     }
 
     @Override

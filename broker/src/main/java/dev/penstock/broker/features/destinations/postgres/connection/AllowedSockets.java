@@ -1,21 +1,19 @@
 package dev.penstock.broker.features.destinations.postgres.connection;
 
+import dev.penstock.replicator.postgres.connection.DriverSockets;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
-import java.net.SocketException;
 import java.util.List;
 import java.util.Properties;
-import javax.net.SocketFactory;
 
 /**
  * Makes sockets that connect only to listed addresses. The driver resolves a name by itself, and the name may have another
  * address by then than the one that was checked. The class is public because the driver creates it by its name.
  */
-public final class AllowedSockets extends SocketFactory {
+public final class AllowedSockets extends DriverSockets {
 
     /** The property with the addresses, separated by commas. */
     public static final String ADDRESSES = "penstock.addresses";
@@ -39,29 +37,5 @@ public final class AllowedSockets extends SocketFactory {
                 super.connect(endpoint, timeoutMillis);
             }
         };
-    }
-
-    @Override
-    public Socket createSocket(String host, int port) throws IOException {
-        throw onlyUnconnected();
-    }
-
-    @Override
-    public Socket createSocket(String host, int port, InetAddress local, int localPort) throws IOException {
-        throw onlyUnconnected();
-    }
-
-    @Override
-    public Socket createSocket(InetAddress host, int port) throws IOException {
-        throw onlyUnconnected();
-    }
-
-    @Override
-    public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) throws IOException {
-        throw onlyUnconnected();
-    }
-
-    private static SocketException onlyUnconnected() {
-        return new SocketException("expected the driver to ask for an unconnected socket");
     }
 }

@@ -27,6 +27,12 @@ class LimitedSocket extends Socket {
         super(Proxy.NO_PROXY);
     }
 
+    /** TLS calls this when the connection is closed, and would then wait for the server until the timeout. */
+    @Override
+    public void shutdownOutput() throws IOException {
+        close();
+    }
+
     @Override
     public InputStream getInputStream() throws IOException {
         return new FilterInputStream(super.getInputStream()) {
