@@ -10,7 +10,7 @@ import org.postgresql.PGConnection;
 import org.postgresql.PGProperty;
 import org.postgresql.replication.PGReplicationStream;
 
-/** Reads a slot, counts row changes and keeps nothing: the upper limit for any program on this driver. */
+/** Reads a slot over TLS, counts row changes and keeps nothing: the upper limit for any program on this driver. */
 public final class BareReader {
     /** Long enough not to burn the core that the walsender needs, short enough not to be seen in a rate. */
     private static final long IDLE_NANOS = 50_000;
@@ -31,6 +31,7 @@ public final class BareReader {
     /** Reads {@code rows} row changes; the time counts from the start of streaming. */
     public static Result drain(PostgresServer server, String slot, String publication, long rows) throws SQLException {
         Properties properties = new Properties();
+        PGProperty.SSL_MODE.set(properties, "require");
         PGProperty.REPLICATION.set(properties, "database");
         PGProperty.PREFER_QUERY_MODE.set(properties, "simple");
         PGProperty.ASSUME_MIN_SERVER_VERSION.set(properties, "14");

@@ -22,6 +22,7 @@ public final class EmbeddedServer implements PostgresServer {
     public static final String DATABASE = "shop";
     public static final String SUPERUSER = "postgres";
     private static final String HOST = "127.0.0.1";
+    private static final String PEM = "server.pem";
     private static final Duration START_PATIENCE = Duration.ofSeconds(30);
     private static final Duration DEATH_PATIENCE = Duration.ofSeconds(10);
 
@@ -38,6 +39,10 @@ public final class EmbeddedServer implements PostgresServer {
             Map.entry("max_connections", "200"),
             Map.entry("max_prepared_transactions", "10"),
             Map.entry("max_wal_size", "2GB"),
+            // As a hosted server has it. Clients may still connect without TLS.
+            Map.entry("ssl", "on"),
+            Map.entry("ssl_cert_file", "../" + PEM),
+            Map.entry("ssl_key_file", "../" + PEM),
             Map.entry("listen_addresses", HOST),
             // No socket file in a directory that others share.
             Map.entry("unix_socket_directories", ""));
@@ -65,6 +70,7 @@ public final class EmbeddedServer implements PostgresServer {
     public void start() throws IOException {
         Files.createDirectories(directory);
         Files.createDirectories(binaries);
+        ServerCertificate.write(directory.resolve(PEM));
         EmbeddedPostgres.Builder builder = EmbeddedPostgres.builder()
                 .setDataDirectory(dataDirectory())
                 .setCleanDataDirectory(false)

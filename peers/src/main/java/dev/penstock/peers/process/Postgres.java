@@ -31,6 +31,8 @@ public final class Postgres {
                 testbed.ports(1).get(0),
                 // With these limits no checkpoint falls into a measurement.
                 Map.of(
+                        "ssl",
+                        "off",
                         "wal_level",
                         walLevel,
                         "shared_buffers",
