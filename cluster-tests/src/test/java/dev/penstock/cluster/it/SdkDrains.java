@@ -156,7 +156,7 @@ final class SdkDrains implements AutoCloseable {
         return messages.stream().map(Message::body).toList();
     }
 
-    private static List<DeleteMessageBatchRequestEntry> entries(List<Message> messages) {
+    static List<DeleteMessageBatchRequestEntry> entries(List<Message> messages) {
         List<DeleteMessageBatchRequestEntry> entries = new ArrayList<>();
         for (Message message : messages) {
             entries.add(DeleteMessageBatchRequestEntry.builder()

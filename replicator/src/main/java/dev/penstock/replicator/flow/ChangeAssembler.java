@@ -36,15 +36,7 @@ final class ChangeAssembler {
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final String slot;
-    private final int epoch;
-    /** Last event of the log at the start of the connection: nothing at or below it is new. */
-    private final SourcePosition known;
-
-    /** Last event assembled here, or {@link #known}: a server never goes back on one connection. */
-    private SourcePosition newest;
-
-    /** Commit LSN of the log's last transaction until the server has sent it again; 0/0 if it need not. */
-    private Lsn awaitedCommit;
+    private final CommitOrder order;
 
     private final RelationCache relations;
     private final PartitionIdentities partitions = new PartitionIdentities();
@@ -70,9 +62,7 @@ final class ChangeAssembler {
 
     ChangeAssembler(
             String slot,
-            int epoch,
-            SourcePosition known,
-            Lsn awaitedCommit,
+            CommitOrder order,
             RelationCache relations,
             JsonBytes out,
             EventLimit limit,
@@ -82,10 +72,7 @@ final class ChangeAssembler {
             Markers markers,
             CurrentContext context) {
         this.slot = slot;
-        this.epoch = epoch;
-        this.known = known;
-        this.newest = known;
-        this.awaitedCommit = awaitedCommit;
+        this.order = order;
         this.relations = relations;
         this.out = out;
         this.limit = limit;
@@ -120,21 +107,6 @@ final class ChangeAssembler {
         return received;
     }
 
-    /**
-     * Checks that the server has sent the log's last transaction before this LSN. An older copy of the server that was
-     * written to since has other changes at the same LSNs, and would otherwise look like the known server.
-     */
-    void requireLastTransaction(Lsn lsn) throws SourceFault.Gap {
-        if (!awaitedCommit.equals(Lsn.ZERO) && lsn.isAfter(awaitedCommit)) {
-            throw new SourceFault.Gap(
-                    "wal_regressed",
-                    "the server does not have the transaction committed at " + awaitedCommit
-                            + ", the last one in the log: it is an older copy, on which others were committed since",
-                    awaitedCommit,
-                    lsn);
-        }
-    }
-
     void accept(ChangeFeed feed, boolean isOversized, long nowNanos) throws SourceFault {
         try {
             accept(
@@ -158,13 +130,13 @@ final class ChangeAssembler {
         if (message instanceof PgOutputMessage.RowChange change) {
             row(partitions.asLogged(change), nowNanos);
         } else if (message instanceof PgOutputMessage.Begin begin) {
-            begin(begin);
+            begin(begin, nowNanos);
         } else if (message instanceof PgOutputMessage.Commit commit) {
             commit(commit, nowNanos);
         } else if (message instanceof Relation relation) {
             partitions.announce(relation);
             relations.announce(relation, xid);
-            if (!known.commitLsn().isAfter(commitLsn)) {
+            if (!order.isBeforeKnownMessage()) {
                 markers.announced(relations.table(relation.oid()), commitLsn, xid, nowNanos);
             }
         } else if (message instanceof PgOutputMessage.Truncate truncate) {
@@ -227,13 +199,15 @@ final class ChangeAssembler {
                 : relations.mayChange() && types.isDue(REFRESH_NANOS, nowNanos);
     }
 
-    private void begin(PgOutputMessage.Begin begin) throws MalformedMessageException, SourceFault.Gap {
+    private void begin(PgOutputMessage.Begin begin, long nowNanos) throws MalformedMessageException, SourceFault {
         if (inTransaction) {
             throw new MalformedMessageException(
                     "expected the end of the transaction, but another begins at " + begin.commitLsn());
         }
-        requireLastTransaction(begin.commitLsn());
-        awaitedCommit = Lsn.ZERO;
+        at = order.ofCommit(begin.commitLsn(), begin.commitMicros());
+        if (!at.commitLsn().equals(begin.commitLsn()) && order.isNew(at)) {
+            markers.beforeShifted(at.commitLsn(), nowNanos);
+        }
         inTransaction = true;
         commitLsn = begin.commitLsn();
         commitMicros = begin.commitMicros();
@@ -252,11 +226,7 @@ final class ChangeAssembler {
         context.clear();
         batches.endTransaction(commit.endLsn(), nowNanos);
         if (marker != null && ordinal < 0) {
-            markers.arrived(
-                    marker,
-                    new TableVersions.Marker(
-                            new SourcePosition(epoch, commitLsn, 0), commitMicros, xid, commit.endLsn()),
-                    nowNanos);
+            markers.arrived(marker, new TableVersions.Marker(at, commitMicros, xid, commit.endLsn()), nowNanos);
         }
         received = received.max(commit.endLsn());
     }
@@ -266,7 +236,7 @@ final class ChangeAssembler {
         if (message.prefix().equals(RowReader.MARKER_PREFIX)) {
             marker = new String(
                     message.bytes(), message.start(), message.end() - message.start(), StandardCharsets.UTF_8);
-            if (inTransaction && SourcePosition.firstOf(epoch, commitLsn).isAfter(newest)) {
+            if (inTransaction && ordinal < 0 && order.isNew(SourcePosition.firstOf(at.epoch(), at.commitLsn()))) {
                 markers.announced(marker, nowNanos);
             }
             return;
@@ -283,13 +253,11 @@ final class ChangeAssembler {
             throw new MalformedMessageException(
                     "expected no message outside transactions within one, but got one at " + message.lsn());
         }
-        requireLastTransaction(message.lsn());
-        awaitedCommit = Lsn.ZERO;
-        SourcePosition own = new SourcePosition(epoch, message.lsn(), 0);
-        if (isNew(own)) {
+        SourcePosition own = order.ofMessage(message.lsn());
+        if (order.isNew(own)) {
+            markers.beforeShifted(own.commitLsn(), nowNanos);
             commitLsn = message.lsn(); // named if the message is too large
             addMessage(message, own, feed.sendMicros(), 0, nowNanos);
-            // The message's start is the only known position; after a confirmation up to there it may be sent again.
             batches.endTransaction(message.lsn(), nowNanos);
         }
         received = received.max(message.lsn());
@@ -334,19 +302,8 @@ final class ChangeAssembler {
             throw new MalformedMessageException("expected the beginning of a transaction before its first change");
         }
         ordinal++;
-        at = new SourcePosition(epoch, commitLsn, ordinal);
-        return isNew(at);
-    }
-
-    private boolean isNew(SourcePosition place) throws MalformedMessageException {
-        if (!place.isAfter(known)) {
-            return false;
-        }
-        if (!place.isAfter(newest)) {
-            throw new MalformedMessageException("expected an event after " + newest + ", but got one at " + place);
-        }
-        newest = place;
-        return true;
+        at = new SourcePosition(at.epoch(), at.commitLsn(), ordinal);
+        return order.isNew(at);
     }
 
     private SourceFault.Stop tooLarge(String what, EventTooLargeException e) {
@@ -375,6 +332,6 @@ final class ChangeAssembler {
                 ? "the log has the earlier changes of this transaction, which the gap will name and which a copy in Postgres rolls back. To go on without this change and the rest of the transaction"
                 : "to go on without this transaction";
         return lost + ", run this and accept the gap: SELECT pg_replication_slot_advance('" + slot + "', '"
-                + new Lsn(commitLsn.value() + 1) + "')";
+                + commitLsn.plus(1) + "')";
     }
 }

@@ -10,6 +10,7 @@ final class FlushTracker {
 
     private Lsn durable;
     private Lsn confirmed;
+    private boolean isWithheld;
     private ReplicatedLog.@Nullable BackupHold hold;
     private HealthWatch.@Nullable Seen seen;
 
@@ -34,11 +35,19 @@ final class FlushTracker {
         confirmed(slot);
     }
 
+    /** Confirms nothing to a server that may be an older copy, because its slot would then pass the evidence. */
+    void withhold(boolean isInDoubt) {
+        isWithheld = isInDoubt;
+    }
+
     /**
      * Returns the LSN to report as flushed. While the slot is held for a backup, that is 0/0, which leaves the slot where it is. A
      * server that shuts down then waits only until all is received, whereas it would wait for ever for a flushed LSN that stays behind.
      */
     Lsn toReport() {
+        if (isWithheld) {
+            return Lsn.ZERO;
+        }
         if (hold == null || durable.minus(confirmed) > hold.maxBytes() || isEndangered()) {
             return durable;
         }

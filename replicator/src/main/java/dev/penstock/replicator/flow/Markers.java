@@ -80,6 +80,17 @@ final class Markers {
         }
     }
 
+    /**
+     * Takes note of a new position that is not the LSN which Postgres has sent. An earlier version has given that event another id, or has lost
+     * it. The connection ends if the offsets have to jump, so that the event is not stored before that.
+     */
+    void beforeShifted(Lsn lsn, long nowNanos) throws SourceFault.Retry {
+        if (walEnd.isAfter(lsn) && log.featureLevel() < CommitOrder.FEATURE_LEVEL && log.retraces()) {
+            diverge(nowNanos);
+            throw new SourceFault.Retry("log_moved", "the offsets of the restored stream jump at " + lsn);
+        }
+    }
+
     /** The marker was alone in its transaction. */
     void arrived(String content, TableVersions.Marker place, long nowNanos) throws SourceFault {
         backfills.markerArrived(content, place, nowNanos);
@@ -88,8 +99,7 @@ final class Markers {
     }
 
     private void diverge(long nowNanos) {
-        LOG.info(
-                "The lost cluster may have stored a backfill or a migration after its backup, so the offsets of the stream jump");
+        LOG.info("The lost cluster may have stored other events after its backup, so the offsets of the stream jump");
         batches.closeAll(nowNanos);
         pendingAppends.diverge();
     }

@@ -73,6 +73,9 @@ final class SourceLoop {
     private String stoppingFor = "";
     private final GapProof proof = new GapProof();
 
+    /** A gap that no later connection would show, until the log has it. */
+    private SourceFault.@Nullable Gap unrecorded;
+
     private enum Phase {
         CONNECT,
         OPENING,
@@ -221,8 +224,12 @@ final class SourceLoop {
         Optional<SourceState> state = log.state();
         if (state.isPresent() && state.get().phase() == SourceState.Phase.STOPPED) {
             board.stoppedByGap(state.get().stopReason());
+            unrecorded = null;
             phase = Phase.STOPPED;
             return CHECK_NANOS;
+        }
+        if (unrecorded != null) {
+            return recordGap(unrecorded);
         }
         // A connection would report that all is well, until its first event is refused. A slot is created all the same.
         boolean hasSlot = state.isPresent() && state.get().phase() == SourceState.Phase.READY;
@@ -392,7 +399,8 @@ final class SourceLoop {
             return CHECK_NANOS;
         }
         if (fault instanceof SourceFault.Gap gap) {
-            if (doubt.isEmpty()) {
+            unrecorded = gap.code().equals(CommitOrder.BROKEN) ? gap : null;
+            if (doubt.isEmpty() || unrecorded != null) {
                 return recordGap(gap);
             }
             refuse("no gap can be accepted now: " + doubt.get().getMessage());

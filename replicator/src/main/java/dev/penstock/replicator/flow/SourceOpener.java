@@ -45,11 +45,10 @@ final class SourceOpener {
     /**
      * Stream, and the log's state at its opening.
      *
-     * @param resentCommit commit LSN of the log's last transaction if the server has to send it again; else 0/0
      * @param walEnd end of the server's WAL just before the opening
      * @param slotConfirmed where the slot stood at the opening
      */
-    record Opened(SourceState state, ChangeFeed feed, Lsn resentCommit, Lsn walEnd, Lsn slotConfirmed) {}
+    record Opened(SourceState state, ChangeFeed feed, CommitOrder order, Lsn walEnd, Lsn slotConfirmed) {}
 
     /** Takes the next step; null while the log has not replied. */
     @Nullable
@@ -262,15 +261,13 @@ final class SourceOpener {
             await(log.confirmLeadership(), "confirming that this node still leads");
             return null;
         }
-        // Not from the bound on: where the slot is behind, the log's last transaction has to come first, and an older
-        // copy may have other changes below the bound.
-        Lsn last = state.last().epoch() == state.epoch() ? state.last().commitLsn() : Lsn.ZERO;
+        CommitOrder order = new CommitOrder(state, log.commitAt(state.last()));
         try {
-            ChangeFeed feed = session.stream(last.max(state.consistentPoint()));
+            ChangeFeed feed = session.stream(order.start());
             // Only now nobody else moves the slot: another reader may have done so since the first check.
             SlotFacts begun = check.slot(config.slot(), session.slot());
-            return new Opened(
-                    state, feed, begun.confirmed().isAfter(last) ? Lsn.ZERO : last, server.walEnd(), begun.confirmed());
+            order.opened(begun.confirmed());
+            return new Opened(state, feed, order, server.walEnd(), begun.confirmed());
         } catch (SourceFault.SlotBusy busy) {
             takeOver();
             throw busy;

@@ -45,6 +45,7 @@ final class StreamingRun {
     private final ReplicatedLog log;
     private final Lsn slotAtOpening;
     private final ChangeFeed feed;
+    private final CommitOrder order;
     private final FlushTracker flushed;
     private final PendingAppends pendingAppends;
     private final BatchAssembler batches;
@@ -88,6 +89,7 @@ final class StreamingRun {
         this.log = log;
         this.slotAtOpening = opened.slotConfirmed();
         this.feed = opened.feed();
+        this.order = opened.order();
         this.board = board;
         this.wake = wake;
         this.flushed = new FlushTracker(state.bound());
@@ -118,9 +120,7 @@ final class StreamingRun {
                 nowNanos);
         this.changes = new ChangeAssembler(
                 config.slot(),
-                state.epoch(),
-                state.last(),
-                opened.resentCommit(),
+                order,
                 new RelationCache(session, config.numbers(), out, eventLimit),
                 out,
                 eventLimit,
@@ -176,6 +176,7 @@ final class StreamingRun {
         }
         watches.commits().storedUpTo(nothingPending() ? written() : flushed.durable());
         boolean wanted = watches.commits().takeAwaited() || replyRequested;
+        flushed.withhold(order.awaitsProof());
         boolean answered = reporter.report(written(), wanted, lastMessageNanos, seen, nowNanos);
         // A server that shuts down asks until its whole WAL is confirmed: the idle bound must not wait then.
         replyRequested = replyRequested && !(answered && flushed.durable().compareTo(keepaliveEnd) >= 0);
@@ -315,8 +316,11 @@ final class StreamingRun {
     }
 
     private void requireAccepted(long nowNanos) throws SourceFault.Gap {
-        if (!omissions.cover(
-                pendingAppends.storedLast(), flushed.durable(), written().max(feed.unpublishedAt()))) {
+        if (!order.isBeforeKnownMessage()
+                && !omissions.cover(
+                        pendingAppends.storedLast(),
+                        flushed.durable(),
+                        written().max(feed.unpublishedAt()))) {
             throw unpublished(
                     "the publication did not exist when changes were made: they are not in the slot's stream",
                     nowNanos);
@@ -337,7 +341,7 @@ final class StreamingRun {
         replyRequested |= feed.replyRequested();
         // Within a transaction the end of the WAL precedes the commit, and must not be confirmed.
         if (!changes.inTransaction()) {
-            changes.requireLastTransaction(feed.walEnd());
+            order.sentUpTo(feed.walEnd());
             keepaliveEnd = keepaliveEnd.max(feed.walEnd());
             caughtUp = nothingPending();
         }

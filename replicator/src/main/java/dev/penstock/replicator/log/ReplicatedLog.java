@@ -102,6 +102,12 @@ public interface ReplicatedLog {
     /** Returns the offsets that the log has of its last transaction, unless retention has deleted all of them. */
     Optional<OffsetRange> lastTransaction();
 
+    /** @param isLoneMessage true for a message outside of transactions, which has the time at which it was read */
+    record StoredCommit(long micros, boolean isLoneMessage) {}
+
+    /** Returns the commit of the event at this position, unless retention has deleted the event. */
+    Optional<StoredCommit> commitAt(SourcePosition position);
+
     /** Backfills of the source as applied on this node, by id, finished ones included. */
     List<BackfillState> backfills();
 

@@ -136,6 +136,19 @@ class FakeReplicatedLog implements ReplicatedLog {
         return Optional.empty();
     }
 
+    /** Set as if retention had deleted all events. */
+    volatile boolean isTrimmed;
+
+    @Override
+    public synchronized Optional<StoredCommit> commitAt(SourcePosition position) {
+        return batches.stream()
+                .filter(batch -> !isTrimmed && batch.header().last().equals(position))
+                .findFirst()
+                .map(batch -> new StoredCommit(
+                        batch.columns().commitMicros(batch.size() - 1),
+                        batch.columns().isLoneMessage(batch.size() - 1)));
+    }
+
     volatile boolean leasesAreLate;
 
     @Override

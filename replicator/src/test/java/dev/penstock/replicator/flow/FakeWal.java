@@ -83,18 +83,23 @@ final class FakeWal {
         return at;
     }
 
-    private void lonelyMessage() {
+    /** Postgres names such a message by the end of its record, and skips it by the beginning. */
+    void lonelyMessage() {
         long lsn = advance();
         byte[] content = ("m" + row++).getBytes(StandardCharsets.UTF_8);
         if (slotExists) {
-            items.add(new Item(lsn, end, List.of(PgOutputBytes.logical(false, new Lsn(lsn), "q", content))));
-            expect(lsn, 0, "message q {\"prefix\":\"q\",\"content\":\"m" + (row - 1) + "\",\"transactional\":false}");
+            items.add(new Item(lsn, end, List.of(PgOutputBytes.logical(false, new Lsn(end), "q", content))));
+            expect(
+                    end - 1,
+                    0,
+                    "message q {\"prefix\":\"q\",\"content\":\"m" + (row - 1) + "\",\"transactional\":false}");
         }
     }
 
-    private void transaction(int changes) {
-        advance();
+    /** The commit follows the previous record directly, as if its changes had been written before that. */
+    void transaction(int changes) {
         long commitLsn = advance();
+        advance();
         long endLsn = end;
         if (!slotExists) {
             return;

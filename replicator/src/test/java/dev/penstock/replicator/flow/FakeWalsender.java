@@ -40,7 +40,7 @@ final class FakeWalsender {
 
     private final SplittableRandom random;
     private final Consumer<Lsn> confirmations;
-    private final FakeWal wal;
+    final FakeWal wal;
     private long created;
     private long confirmed;
     private @Nullable Feed reader;

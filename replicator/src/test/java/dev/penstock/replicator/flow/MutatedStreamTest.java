@@ -18,6 +18,7 @@ import dev.penstock.replicator.versions.TableVersions;
 import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
+import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.TransactionContext;
 import dev.penstock.testkit.Seed;
 import java.io.BufferedReader;
@@ -161,9 +162,7 @@ class MutatedStreamTest {
         RelationCache relations = new RelationCache(new CapturedSession(), NumberForms.USUAL, out, limit);
         return new ChangeAssembler(
                 "penstock",
-                1,
-                SourcePosition.ORIGIN,
-                Lsn.ZERO,
+                new CommitOrder(SourceState.intended("main", 1, "shop", "penstock", "penstock"), Optional.empty()),
                 relations,
                 out,
                 limit,

@@ -122,6 +122,11 @@ public final class EventBatch {
             MessageColumns messages,
             ContextColumn contexts) {
 
+        /** Returns whether the event is a logical message outside of transactions. */
+        public boolean isLoneMessage(int i) {
+            return xid(i) == 0 && action(i) == Action.MESSAGE;
+        }
+
         public Columns with(MessageColumns messages) {
             return with(messages, contexts);
         }

@@ -32,6 +32,19 @@ public record Lsn(long value) implements Comparable<Lsn> {
         return isAfter(other) ? this : other;
     }
 
+    public Lsn plus(long bytes) {
+        return new Lsn(value + bytes);
+    }
+
+    /** Rounds down to where a record can begin or end. Postgres aligns records to 8 bytes, and on some machines to 4. */
+    public Lsn aligned() {
+        return new Lsn(value & -4);
+    }
+
+    public boolean isAligned() {
+        return equals(aligned());
+    }
+
     /** Bytes of WAL from {@code earlier} to this position. */
     public long minus(Lsn earlier) {
         return value - earlier.value;

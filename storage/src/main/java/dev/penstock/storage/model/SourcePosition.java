@@ -1,7 +1,7 @@
 package dev.penstock.storage.model;
 
 /**
- * Position of a change at its source: epoch, commit LSN of its transaction (of a non-transactional message its own LSN)
+ * Position of a change at its source: epoch, commit LSN of its transaction (of a non-transactional message the last byte of its record)
  * and ordinal in the transaction, from 0. Totally ordered in this sequence; positions in the log of a source strictly
  * rise.
  *

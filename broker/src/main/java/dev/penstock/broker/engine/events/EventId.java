@@ -70,8 +70,7 @@ public final class EventId {
             return of(commitMicros, position.epoch(), event.shownOffset());
         }
         // A message outside a transaction has the time at which it was read, which differs when it is read again.
-        boolean hasNoCommit = columns.xid(i) == 0 && columns.action(i) == Action.MESSAGE;
-        long millis = hasNoCommit ? position.epoch() : Math.floorDiv(commitMicros, 1000L);
+        long millis = columns.isLoneMessage(i) ? position.epoch() : Math.floorDiv(commitMicros, 1000L);
         // An ordinal above 32 bits carries into the LSN, to bytes of its own commit record.
         long lsn = (position.commitLsn().value() + ids.salt() + (position.ordinal() >>> 32)) & LSN_MASK;
         return new UUID((millis << 16) | BY_POSITION | (lsn >>> 32), (lsn << 32) | (position.ordinal() & LOW_HALF));

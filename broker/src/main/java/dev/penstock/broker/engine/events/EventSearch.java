@@ -86,7 +86,7 @@ public final class EventSearch {
                     && scan.stream().numbering().skips(at.offset()))) {
                 StartLookup.requireStored(scan.view(), scan.stream(), start);
             }
-            long to = Math.min(offsetOf(scan, after(start)), scan.stream().end());
+            long to = Math.min(offsetAfter(scan, start), scan.stream().end());
             return new Walk(scan, wanted, -1).page(to - 1, scan.stream().earliest() - 1);
         }
     }
@@ -171,18 +171,18 @@ public final class EventSearch {
         return new StartLookup(new BatchCache(0));
     }
 
-    private static StartPosition after(StartPosition position) {
+    private static long offsetAfter(StreamScan scan, StartPosition position) {
         if (position instanceof StartPosition.AtOffset at && at.offset() < Long.MAX_VALUE) {
-            return new StartPosition.AtOffset(at.offset() + 1);
+            return offsetOf(scan, new StartPosition.AtOffset(at.offset() + 1));
         }
         if (position instanceof StartPosition.AtTime at && at.micros() < Long.MAX_VALUE) {
-            return new StartPosition.AtTime(at.micros() + 1, StartPosition.UNRESOLVED);
+            return offsetOf(scan, new StartPosition.AtTime(at.micros() + 1, StartPosition.UNRESOLVED));
         }
         // The LSN is unsigned, so -1 is the largest.
         if (position instanceof StartPosition.AtLsn at && at.lsn().value() != -1) {
-            return new StartPosition.AtLsn(new Lsn(at.lsn().value() + 1), StartPosition.UNRESOLVED);
+            return lookup().ofLsn(scan.view(), scan.stream(), at.lsn().plus(1));
         }
-        return new StartPosition.Latest();
+        return scan.stream().end();
     }
 
     /** Collects one page. */

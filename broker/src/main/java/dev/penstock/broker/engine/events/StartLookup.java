@@ -32,7 +32,11 @@ public final class StartLookup {
             return new StartPosition.AtTime(at.micros(), ofTime(view, stream, at.micros()));
         }
         if (position instanceof StartPosition.AtLsn at) {
-            return new StartPosition.AtLsn(at.lsn(), ofLsn(view, stream, at.lsn()));
+            // Postgres names a message outside of transactions by its end, which is one byte after its position.
+            long offset = ofLsn(view, stream, at.lsn());
+            boolean endsMessage = at.lsn().isAligned()
+                    && isLoneMessage(view, stream, offset - 1, at.lsn().plus(-1));
+            return new StartPosition.AtLsn(at.lsn(), endsMessage ? offset - 1 : offset);
         }
         return position instanceof StartPosition.AtOffset at
                 ? new StartPosition.AtOffset(stream.stored(at.offset()))
@@ -66,7 +70,7 @@ public final class StartLookup {
     }
 
     /** LSNs repeat from epoch to epoch: the present one is meant, or that of the stream's last event if it has none yet. */
-    private long ofLsn(MachineView view, StreamState stream, Lsn lsn) {
+    long ofLsn(MachineView view, StreamState stream, Lsn lsn) {
         int epoch =
                 view.source(stream.name()).map(source -> source.last().epoch()).orElse(0);
         return ofPosition(view, stream, SourcePosition.firstOf(epoch, lsn));
@@ -77,17 +81,18 @@ public final class StartLookup {
         SourceState source = view.source(stream.id()).orElseThrow();
         SourcePosition next = SourcePosition.firstOf(source.epoch(), end);
         long offset = next.isAfter(source.last()) ? stream.end() : ofPosition(view, stream, next);
-        if (offset == stream.end()) {
-            return offset;
+        // A message that version 0.4.0 or an earlier one has stored has the position of its end.
+        return isLoneMessage(view, stream, offset, end) ? offset + 1 : offset;
+    }
+
+    private boolean isLoneMessage(MachineView view, StreamState stream, long offset, Lsn at) {
+        if (offset < stream.earliest() || offset >= stream.end()) {
+            return false;
         }
-        // A transaction has the position at which its commit begins, but a message outside of transactions has that of
-        // its end.
         LogBatch batch = batch(view, stream, offset);
         int i = Math.toIntExact(offset - batch.baseOffset());
-        return batch.columns().xid(i) == 0
-                        && batch.columns().position(i).commitLsn().equals(end)
-                ? offset + 1
-                : offset;
+        return batch.columns().isLoneMessage(i)
+                && batch.columns().position(i).commitLsn().equals(at);
     }
 
     /** Returns the offset of the first event at or after the position, or the end of the stream. */

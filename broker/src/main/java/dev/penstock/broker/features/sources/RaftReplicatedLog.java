@@ -209,6 +209,21 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     }
 
     @Override
+    public Optional<StoredCommit> commitAt(SourcePosition position) {
+        try (MachineView view = state.openView()) {
+            BatchCache batches = new BatchCache(0);
+            long offset = new StartLookup(batches)
+                    .ofPosition(view, view.stream(streamId()).orElseThrow(), position);
+            return batches.at(view, streamId(), offset).flatMap(batch -> {
+                int i = Math.toIntExact(offset - batch.baseOffset());
+                return Optional.of(batch.columns())
+                        .filter(columns -> columns.position(i).equals(position))
+                        .map(columns -> new StoredCommit(columns.commitMicros(i), columns.isLoneMessage(i)));
+            });
+        }
+    }
+
+    @Override
     public List<BackfillState> backfills() {
         return backfills.get();
     }

@@ -12,6 +12,7 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventBatch;
+import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StartPosition;
@@ -88,5 +89,19 @@ class StartLookupTest {
 
         assertThat(find(new StartPosition.AtTime(0, -1))).isZero();
         assertThat(find(new StartPosition.AtLsn(new Lsn(1), -1))).isZero();
+    }
+
+    @Test
+    void shouldFindAMessageByTheLsnThatPostgresHasReturnedForIt() {
+        Events.open(log);
+        EventBatch.Builder batch = new EventBatch.Builder("main", "shop", last);
+        batch.add(new ChangeEvent.Builder(
+                        new SourcePosition(1, new Lsn(799), 0), Action.MESSAGE, EventSubject.message("q"))
+                .build());
+        log.append(new Command.Append(1, BatchCodec.encode(batch.build()))).join();
+
+        assertThat(List.of(799L, 800L, 801L))
+                .map(lsn -> find(new StartPosition.AtLsn(new Lsn(lsn), -1)))
+                .containsExactly(0L, 0L, 1L);
     }
 }

@@ -10,6 +10,7 @@ import dev.penstock.broker.engine.events.Events;
 import dev.penstock.replicator.log.ReplicatedLog.AppendOutcome;
 import dev.penstock.replicator.log.ReplicatedLog.Outcome;
 import dev.penstock.replicator.log.ReplicatedLog.RetryLater;
+import dev.penstock.replicator.log.ReplicatedLog.StoredCommit;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.Action;
@@ -49,6 +50,16 @@ class RaftReplicatedLogTest {
             batch.endTransaction(new Lsn(300));
         }
         return batch.build();
+    }
+
+    @Test
+    void shouldTellTheCommitOnlyOfAStoredEvent() {
+        assertThat(source.commitAt(FIRST)).isEmpty();
+
+        source.append(batch(true)).join();
+
+        assertThat(source.commitAt(FIRST)).contains(new StoredCommit(1_700_000_000_000_000L, false));
+        assertThat(source.commitAt(SourcePosition.ORIGIN)).isEmpty();
     }
 
     @Test
