@@ -14,11 +14,17 @@ public final class Relay implements AutoCloseable {
     private final List<Socket> sockets = new ArrayList<>();
     private final int targetPort;
     private final Greeting greeting;
+    private final Requests requests;
     private boolean cut;
 
     /** Passes on the first bytes that the server sends on a connection, and may change them. */
     public interface Greeting {
         void pass(Socket server, Socket client) throws IOException;
+    }
+
+    /** Passes on all that a client sends on a connection, and then closes both sockets. */
+    public interface Requests {
+        void pass(Socket client, Socket server) throws IOException;
     }
 
     private interface Work {
@@ -30,7 +36,12 @@ public final class Relay implements AutoCloseable {
     }
 
     public Relay(int targetPort, Greeting greeting) throws IOException {
+        this(targetPort, greeting, Relay::copy);
+    }
+
+    public Relay(int targetPort, Greeting greeting, Requests requests) throws IOException {
         this.greeting = greeting;
+        this.requests = requests;
         this.targetPort = targetPort;
         inBackground(() -> {
             while (!server.isClosed()) {
@@ -50,7 +61,7 @@ public final class Relay implements AutoCloseable {
         }
         Socket target = new Socket(InetAddress.getLoopbackAddress(), targetPort);
         sockets.addAll(List.of(client, target));
-        inBackground(() -> copy(client, target));
+        inBackground(() -> requests.pass(client, target));
         inBackground(() -> {
             greeting.pass(target, client);
             copy(target, client);

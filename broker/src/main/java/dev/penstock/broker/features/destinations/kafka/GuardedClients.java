@@ -16,7 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.ApiVersions;
+import org.apache.kafka.clients.ClientRequest;
 import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.clients.DefaultHostResolver;
 import org.apache.kafka.clients.KafkaClient;
@@ -65,6 +67,7 @@ final class GuardedClients {
     private final LogContext log = new LogContext();
     private final CompletableFuture<KnownFailure> refusal = new CompletableFuture<>();
     private final LastVersions adminVersions = new LastVersions();
+    private final AtomicLong commitsSent = new AtomicLong();
 
     GuardedClients(KafkaSettings settings) {
         this.settings = settings;
@@ -179,7 +182,20 @@ final class GuardedClients {
                 new DefaultHostResolver(),
                 null,
                 config.getLong("metadata.recovery.rebootstrap.trigger.ms"),
-                MetadataRecoveryStrategy.REBOOTSTRAP);
+                MetadataRecoveryStrategy.REBOOTSTRAP) {
+            @Override
+            public void send(ClientRequest request, long nowMillis) {
+                if (request.apiKey() == ApiKeys.END_TXN) {
+                    commitsSent.incrementAndGet();
+                }
+                super.send(request, nowMillis);
+            }
+        };
+    }
+
+    /** Returns how many requests to commit a transaction were sent, including those that the client has repeated by itself. */
+    long commitsSent() {
+        return commitsSent.get();
     }
 
     /** Returns whether the broker that the admin client has reached last knows this kind of request. */

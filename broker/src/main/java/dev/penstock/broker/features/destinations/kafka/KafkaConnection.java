@@ -35,6 +35,7 @@ final class KafkaConnection implements AutoCloseable {
     private final Producer<byte[], byte[]> producer;
     private final EventRecords records;
     private final Topics topics;
+    private long writes;
 
     private KafkaConnection(KafkaSettings settings, Guarantee guarantee, GuardedClients clients, Admin admin) {
         this.settings = settings;
@@ -146,8 +147,18 @@ final class KafkaConnection implements AutoCloseable {
         }
         if (!all.isEmpty()) {
             writer.write(all, position);
+            writes++;
         }
         return outcomes;
+    }
+
+    /**
+     * Returns whether a commit was sent more than once, so that one of its requests can still be in flight. Before version 2 of Kafka's
+     * transactions that request would end whichever transaction this producer has open when it arrives (KAFKA-17754). So this connection
+     * must write no more. The next {@link #takeOver} makes Kafka refuse the request.
+     */
+    boolean hasRepeatedCommit() {
+        return clients.commitsSent() > writes;
     }
 
     private List<Outcome> addRecords(SinkBatch batch, long writtenBelow, List<ProducerRecord<byte[], byte[]>> all)

@@ -130,10 +130,7 @@ public final class KafkaSink implements Sink {
                 return call.run();
             } catch (Guarantee.Refused refused) {
                 guarantee = weakerAfter(refused);
-                disconnect();
-                if (closed) {
-                    throw new InterruptedException();
-                }
+                disconnectToGoOn();
             }
         }
     }
@@ -152,6 +149,14 @@ public final class KafkaSink implements Sink {
         Outcome outcome = Failures.outcomeOf(connection == null ? failure : connection.causeOf(failure), settings);
         disconnect();
         return outcome;
+    }
+
+    /** A sink that was closed meanwhile must not connect again, because it would fence the one that replaces it. */
+    private void disconnectToGoOn() throws InterruptedException {
+        disconnect();
+        if (closed) {
+            throw new InterruptedException();
+        }
     }
 
     private void disconnect() {
@@ -215,6 +220,9 @@ public final class KafkaSink implements Sink {
     private List<List<Outcome>> outcomesOf(List<SinkBatch> batches) {
         try {
             return withStrongestGuarantee(() -> {
+                if (connection != null && connection.hasRepeatedCommit()) {
+                    disconnectToGoOn();
+                }
                 KafkaConnection open = connection == null ? connect() : connection;
                 return open.write(batches, requireNonNull(records));
             });

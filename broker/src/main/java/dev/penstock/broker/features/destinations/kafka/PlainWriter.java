@@ -5,10 +5,8 @@ import dev.penstock.sinks.SinkBatch;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
 
 /**
  * Writes to a service that has no transactions. Nothing there fences a former leader, so it has its leadership confirmed before each
@@ -27,10 +25,6 @@ record PlainWriter(Producer<byte[], byte[]> producer, Leadership leadership) imp
         if (!leadership.isConfirmed()) {
             throw new KnownFailure(Leadership.UNCONFIRMED);
         }
-        List<Future<RecordMetadata>> sent = records.stream().map(producer::send).toList();
-        producer.flush();
-        for (Future<RecordMetadata> confirmation : sent) {
-            confirmation.get();
-        }
+        RecordWriter.sendAll(producer, records);
     }
 }

@@ -2,11 +2,12 @@ package dev.penstock.broker.features.destinations.kafka;
 
 import dev.penstock.sinks.SinkBatch;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
@@ -16,18 +17,22 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes records in transactions, each of which also commits the sink's position. The position is an offset of the consumer group that is
  * named like the transactional id, so it needs no topic of its own. Kafka wants a partition for it, which is the first one of a topic in
  * the transaction. The highest of the group's offsets counts.
+ *
+ * <p>The position moves only after Kafka has confirmed the records, so a transaction that is committed in part repeats events and loses
+ * none. This class never aborts a transaction, because a delayed abort could discard confirmed records of the next one. The next producer
+ * aborts it in {@link #fence}, with a new epoch.
  */
 final class TransactionalWriter implements RecordWriter {
 
     private final Producer<byte[], byte[]> producer;
     private final String group;
     private final Map<String, Long> nextByLog = new HashMap<>();
+    private final Set<String> testedTopics = new HashSet<>();
     private boolean keepsPosition;
 
     TransactionalWriter(Producer<byte[], byte[]> producer, String transactionalId) {
@@ -77,20 +82,21 @@ final class TransactionalWriter implements RecordWriter {
     }
 
     @Override
-    public void write(List<ProducerRecord<byte[], byte[]>> records, Optional<Position> position) {
+    public void write(List<ProducerRecord<byte[], byte[]>> records, Optional<Position> position)
+            throws ExecutionException, InterruptedException {
+        String topic = records.get(0).topic();
+        boolean storesPosition = keepsPosition && position.isPresent();
         producer.beginTransaction();
-        // The position comes first, so that its refusal leaves no aborted records behind.
-        if (keepsPosition && position.isPresent()) {
-            addPosition(position.get(), records.get(0).topic());
+        if (storesPosition && testedTopics.add(topic)) {
+            // Storing the old position again tests the rights, so that a refusal leaves no aborted records behind.
+            String log = position.get().log();
+            addPosition(new Position(log, nextByLog.getOrDefault(log, 0L)), topic);
         }
-        AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
-        for (ProducerRecord<byte[], byte[]> record : records) {
-            var unused = producer.send(record, (stored, refusal) -> failure.compareAndSet(null, refusal));
-        }
-        // The position must not be committed past a record that the client has given up.
-        producer.flush();
-        if (failure.get() != null) {
-            throw new KafkaException(failure.get());
+        // The commit does not replace this wait. If the client's network thread has just seen that no record waits,
+        // it sends the commit ahead of the records that were added since.
+        RecordWriter.sendAll(producer, records);
+        if (storesPosition) {
+            addPosition(position.get(), topic);
         }
         producer.commitTransaction();
         position.ifPresent(reached -> nextByLog.put(reached.log(), reached.next()));

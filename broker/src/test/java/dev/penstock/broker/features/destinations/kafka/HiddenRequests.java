@@ -11,7 +11,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageUtil;
 
-/** Makes a broker behind a relay seem not to know some requests. */
+/** Makes a broker behind a relay seem not to know some requests, and to have no features, such as version 2 of transactions. */
 record HiddenRequests(Set<ApiKeys> hidden) implements Relay.Greeting {
 
     /** The first response on each connection lists the requests that the broker knows. */
@@ -24,6 +24,7 @@ record HiddenRequests(Set<ApiKeys> hidden) implements Relay.Greeting {
         short version = ApiKeys.API_VERSIONS.latestVersion();
         ApiVersionsResponseData known = new ApiVersionsResponseData(new ByteBufferAccessor(response), version);
         known.apiKeys().removeIf(request -> hidden.stream().anyMatch(key -> key.id == request.apiKey()));
+        known.finalizedFeatures().clear();
         ByteBuffer body = MessageUtil.toByteBufferAccessor(known, version).buffer();
         client.getOutputStream()
                 .write(ByteBuffer.allocate(8 + body.remaining())

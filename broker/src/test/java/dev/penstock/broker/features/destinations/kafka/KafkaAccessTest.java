@@ -20,6 +20,7 @@ import java.util.Optional;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -150,6 +151,8 @@ class KafkaAccessTest {
         assertThat(settings.send(order)).containsExactly(ACCEPTED);
 
         assertThat(kafka.offsets(topic)).containsExactly(0L, 0L);
+        // Only the marker of a commit lies between the records, so the refusals have left no aborted ones.
+        assertThat(kafka.read(topic)).extracting(ConsumerRecord::offset).containsExactly(0L, 2L);
     }
 
     private void grant(ResourceType type, String name, AclOperation operation) throws Exception {

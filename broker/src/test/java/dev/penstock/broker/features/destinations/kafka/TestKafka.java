@@ -52,12 +52,17 @@ final class TestKafka implements AutoCloseable {
     final int relayedPort = FreePorts.one();
 
     private final int limitedPort = FreePorts.one();
+    private final int oldPort = FreePorts.one();
 
     final Relay relay;
     /** Through this relay the broker seems to have neither transactions nor settings of topics. */
     final Relay withoutTransactions = new Relay(
             limitedPort,
             new HiddenRequests(Set.of(ApiKeys.INIT_PRODUCER_ID, ApiKeys.END_TXN, ApiKeys.DESCRIBE_CONFIGS)));
+
+    final LateCommits lateCommits = new LateCommits();
+    /** Through this relay clients use the transactions of Kafka 3, and {@link #lateCommits} passes on their requests. */
+    final Relay withOldTransactions = new Relay(oldPort, new HiddenRequests(Set.of()), lateCommits);
     /** The certificate of the broker, which clients use too. */
     final KafkaAccess.Identity identity;
 
@@ -116,11 +121,11 @@ final class TestKafka implements AutoCloseable {
                 Integer.toString(plainPort),
                 Integer.toString(controllerPort),
                 "listeners=" + same + ",RELAYED://127.0.0.1:" + relayedPort + ",LIMITED://127.0.0.1:" + limitedPort
-                        + ",CONTROLLER://127.0.0.1:" + controllerPort,
+                        + ",OLD://127.0.0.1:" + oldPort + ",CONTROLLER://127.0.0.1:" + controllerPort,
                 "advertised.listeners=" + same + ",RELAYED://127.0.0.1:" + relay.port() + ",LIMITED://127.0.0.1:"
-                        + withoutTransactions.port(),
+                        + withoutTransactions.port() + ",OLD://127.0.0.1:" + withOldTransactions.port(),
                 "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_SSL:SASL_SSL,RELAYED:PLAINTEXT,"
-                        + "LIMITED:PLAINTEXT,CONTROLLER:PLAINTEXT",
+                        + "LIMITED:PLAINTEXT,OLD:PLAINTEXT,CONTROLLER:PLAINTEXT",
                 "num.network.threads=1",
                 "auto.create.topics.enable=false",
                 "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
@@ -221,6 +226,7 @@ final class TestKafka implements AutoCloseable {
         admin.close(Duration.ZERO);
         relay.close();
         withoutTransactions.close();
+        withOldTransactions.close();
         process.destroyForcibly().onExit().join();
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
