@@ -64,7 +64,9 @@ public final class TableShapeSql {
     /**
      * One row for each table, or one without a table. Partitions have the missing values of their root, which count only if they agree.
      * The text of money depends on the session. A system column keeps the transaction and the command that created its table, and
-     * {@code ATTACH PARTITION} alters all other columns.
+     * {@code ATTACH PARTITION} alters all other columns. The command id 0 is that of a first command, but also that of every row that
+     * a recovery or a standby has replayed. So it counts only if the rows that later steps of the creation write have kept their ids.
+     * Three catalogs are asked, because the image of a page in the WAL preserves the ids of that page.
      */
     private static final String SHAPES = """
             select (select cast(pg_current_snapshot() as text)) as snapshot,
@@ -124,7 +126,13 @@ public final class TableShapeSql {
                            array(select cast(oid as bigint) from down where oid <> c.oid and exists (
                                select from pg_attribute s, pg_attribute a where s.attrelid = down.oid and s.attname = 'tableoid'
                                    and a.attrelid = down.oid and a.attnum > 0 and a.xmin = s.xmin and a.cmin = s.cmin
-                                   and a.xmax = 0 and s.xmax = 0 offset 0)) as created
+                                   and a.xmax = 0 and s.xmax = 0
+                                   and not (s.cmin = '0' and (pg_is_in_recovery() or exists (
+                                       select from pg_inherits i, pg_class k, pg_depend d
+                                       where i.inhrelid = down.oid and k.oid = down.oid and d.classid = k.tableoid and d.objid = down.oid
+                                           and d.refclassid = k.tableoid and d.refobjid = i.inhparent
+                                           and (i.cmin = '0' or d.cmin = '0' or k.cmin = '0' and k.xmin = s.xmin))))
+                                   offset 0)) as created
                     from (select oid, (select relfilenode from pg_class where oid = down.oid) as file from down) leaf
                     where file <> 0) leaves
                 cross join lateral (
