@@ -71,7 +71,7 @@ final class PublicationCheck {
                 .filter(table -> !table.mayBePublished())
                 .toList();
         List<String> notOwned = wanted(database)
-                .filter(table -> !table.owned())
+                .filter(table -> !table.owned() && database.wanted().names(table.name()))
                 .map(Table::name)
                 .toList();
         boolean may = database.role().createOnDatabase() && notOwned.isEmpty();
@@ -146,7 +146,9 @@ final class PublicationCheck {
                 broken.isEmpty() && ServerVersion.isSafe(database.server().version());
         String missing =
                 lacking.isEmpty() ? "later tables of schema " + ListText.some(schemas) : ListText.some(lacking);
-        String by = schemas.isEmpty() ? "as the owner of the tables and of the publication" : "as a superuser";
+        String by = schemas.isEmpty()
+                ? "as the owner of the tables and of the publication"
+                : "as an owner of the publication who may publish schemas, such as a superuser";
         return Optional.of(new Finding(
                 Check.PUBLICATION,
                 lacking.isEmpty() ? Finding.Status.WARN : Finding.Status.FAIL,

@@ -31,6 +31,11 @@ public record WantedTables(List<String> tables, List<String> unmatched, List<Str
         return "ALTER PUBLICATION " + SqlText.identifier(publication) + " ADD " + objects(lacking);
     }
 
+    /** Returns whether the statements name this table, which only its owner may do. */
+    boolean names(String table) {
+        return !allTables && !schemas.contains(TableName.parse(table).schema());
+    }
+
     private String objects(List<String> names) {
         String single = names.stream()
                 .map(TableName::parse)

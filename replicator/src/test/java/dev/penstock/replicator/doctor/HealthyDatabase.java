@@ -35,6 +35,7 @@ final class HealthyDatabase {
     Optional<Publication> publication =
             Optional.of(new Publication(false, true, true, true, true, false, "", List.of(), Set.of(), false));
     final List<Table> tables = new ArrayList<>(List.of(table("public.orders", 'd', "id")));
+    List<String> wholeSchemas = List.of();
     Optional<Slot> slot = Optional.empty();
     final List<OpenTransaction> openTransactions = new ArrayList<>();
     final List<OtherSlot> otherSlots = new ArrayList<>();
@@ -110,7 +111,7 @@ final class HealthyDatabase {
                 vendor,
                 replication,
                 publication,
-                new WantedTables(target.tables(), List.of(), List.of(), false),
+                new WantedTables(target.tables(), List.of(), wholeSchemas, false),
                 tables,
                 slot,
                 openTransactions,

@@ -47,6 +47,18 @@ class SetupChecksTest {
     }
 
     @Test
+    void shouldNotAskForTheOwnerOfATableWhoseSchemaIsPublished() {
+        made.publication = Optional.empty();
+        made.role = new Role(false, true, false, true, true);
+        made.tables.set(0, HealthyDatabase.unpublished("public.orders", false, "id"));
+        assertThat(codes(false)).containsExactly("publication_missing");
+
+        made.wholeSchemas = List.of("public");
+
+        assertThat(codes(false)).isEmpty();
+    }
+
+    @Test
     void shouldCreateAPublicationOnlyOfTablesThatItMayPublish() {
         made.publication = Optional.empty();
         made.role = new Role(false, true, false, true, true);

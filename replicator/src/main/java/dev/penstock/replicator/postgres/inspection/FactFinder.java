@@ -55,7 +55,8 @@ public final class FactFinder implements AutoCloseable {
             select r.rolsuper, r.rolreplication,
               exists (select from pg_roles p where p.rolname in ('rds_replication', 'rds_superuser')
                 and pg_has_role(p.oid, 'usage')),
-              has_database_privilege(current_database(), 'create'), pg_has_role('pg_read_all_stats', 'usage')
+              has_database_privilege(current_database(), 'create'), pg_has_role('pg_read_all_stats', 'usage'),
+              current_user = session_user
             from pg_roles r where r.rolname = current_user
             """;
 
@@ -63,8 +64,6 @@ public final class FactFinder implements AutoCloseable {
             select array(select cast(rolname as text) from pg_roles
               where rolname in ('neon_superuser', 'rds_superuser', 'cloudsqlsuperuser', 'azure_pg_admin', 'supabase_admin'))
             """;
-
-    private static final String TLS = "select version from pg_stat_ssl where pid = pg_backend_pid() and ssl";
 
     private final PgSettings settings;
     private final Target target;
@@ -91,7 +90,7 @@ public final class FactFinder implements AutoCloseable {
         }
         try {
             String product = one(connection, "select version()");
-            Link link = new Link(addresses, Optional.empty(), product, pooler(connection), tls(connection));
+            Link link = new Link(addresses, Optional.empty(), product, pooler(connection), Encryption.of(connection));
             return new FactFinder(settings, target, link, Optional.of(connection));
         } catch (SQLException e) {
             PgConnections.abort(connection);
@@ -182,13 +181,28 @@ public final class FactFinder implements AutoCloseable {
         }
     }
 
-    private static DatabaseState.Role role(Connection connection) throws SQLException {
+    private DatabaseState.Role role(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(ROLE)) {
             row.next();
-            return new DatabaseState.Role(
-                    row.getBoolean(1), row.getBoolean(2), row.getBoolean(3), row.getBoolean(4), row.getBoolean(5));
+            boolean superuser = row.getBoolean(1);
+            boolean replication = row.getBoolean(2);
+            boolean byProvider = !superuser && !replication && mayReplicate(row.getBoolean(3), row.getBoolean(6));
+            return new DatabaseState.Role(superuser, replication, byProvider, row.getBoolean(4), row.getBoolean(5));
         }
+    }
+
+    /**
+     * Tries a replication connection, because each provider grants that right in its own way.
+     *
+     * @param hasKnownRole is the answer if the attempt gives none
+     * @param isLoginRole false if the session has switched to another role, about which a login proves nothing
+     */
+    private boolean mayReplicate(boolean hasKnownRole, boolean isLoginRole) {
+        return replication()
+                .refusal()
+                .map(refusal -> hasKnownRole && !refusal.code().equals("replication_privilege_missing"))
+                .orElse(isLoginRole || hasKnownRole);
     }
 
     private Vendor vendor(Connection connection) throws SQLException {
@@ -243,14 +257,6 @@ public final class FactFinder implements AutoCloseable {
     private static String pooler(Connection connection) {
         try {
             return one(connection, "SHOW pool_version");
-        } catch (SQLException e) {
-            return "";
-        }
-    }
-
-    private static String tls(Connection connection) {
-        try {
-            return one(connection, TLS);
         } catch (SQLException e) {
             return "";
         }

@@ -10,10 +10,7 @@ import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TablePattern;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -25,8 +22,7 @@ import java.util.stream.Stream;
 public final class PatternFinder {
 
     private static final String SCHEMAS = """
-            select current_setting('is_superuser') = 'on', array(
-              select cast(nspname as text) from pg_namespace where nspname !~ '^pg_' and nspname <> 'information_schema' order by 1)
+            select cast(nspname as text) from pg_namespace where nspname !~ '^pg_' and nspname <> 'information_schema' order by 1
             """;
 
     private PatternFinder() {}
@@ -43,31 +39,30 @@ public final class PatternFinder {
         if (patterns.isEmpty()) {
             return new WantedTables(names, List.of(), List.of(), false);
         }
-        try (Statement statement = admin.createStatement();
-                ResultSet row = statement.executeQuery(SCHEMAS)) {
-            row.next();
-            boolean isSuperuser = row.getBoolean(1);
-            boolean allTables = publication
-                    .map(Publication::allTables)
-                    .orElseGet(() -> isSuperuser
-                            && patterns.stream().anyMatch(pattern -> pattern.hasAnySchema() && pattern.hasAnyTable()));
-            List<String> existing = Queries.texts(row, 2);
-            List<String> listed =
-                    allTables ? existing : publication.map(Publication::schemas).orElse(List.of());
-            // Beside a schema Postgres refuses column lists, and it ignores the row filters of the schema's tables.
-            boolean mayList = isSuperuser
-                    && admin.getMetaData().getDatabaseMajorVersion() >= TableShapeSql.PUBLISHES_SCHEMAS
-                    && publication.filter(Publication::isRestricted).isEmpty();
-            List<String> whole = new ArrayList<>(mayList ? existing : listed);
-            whole.removeIf(schema -> patterns.stream().noneMatch(pattern -> selectsWhole(pattern, schema)));
-            List<String> unmatched = patterns.stream()
-                    .filter(pattern -> whole.stream().noneMatch(schema -> selectsWhole(pattern, schema))
-                            && matching.keySet().stream().map(TableName::parse).noneMatch(pattern::matches))
-                    .map(TablePattern::text)
-                    .toList();
-            whole.removeAll(listed);
-            return new WantedTables(names, unmatched, whole, allTables);
-        }
+        PublishingRights rights = new PublishingRights(admin);
+        boolean allTables = publication.isPresent()
+                ? publication.get().allTables()
+                : patterns.stream().anyMatch(pattern -> pattern.hasAnySchema() && pattern.hasAnyTable())
+                        && rights.allowAllTables();
+        List<String> selected = Queries.list(admin, SCHEMAS, row -> row.getString(1)).stream()
+                .filter(schema -> patterns.stream().anyMatch(pattern -> selectsWhole(pattern, schema)))
+                .toList();
+        List<String> listed =
+                allTables ? selected : publication.map(Publication::schemas).orElse(List.of());
+        List<String> lacking =
+                selected.stream().filter(schema -> !listed.contains(schema)).toList();
+        // Beside a schema Postgres refuses column lists, and it ignores the row filters of the schema's tables.
+        boolean mayList = !lacking.isEmpty()
+                && admin.getMetaData().getDatabaseMajorVersion() >= TableShapeSql.PUBLISHES_SCHEMAS
+                && publication.filter(Publication::isRestricted).isEmpty()
+                && rights.allowSchema(lacking.get(0), publication.isPresent());
+        List<String> whole = mayList ? selected : listed;
+        List<String> unmatched = patterns.stream()
+                .filter(pattern -> whole.stream().noneMatch(schema -> selectsWhole(pattern, schema))
+                        && matching.keySet().stream().map(TableName::parse).noneMatch(pattern::matches))
+                .map(TablePattern::text)
+                .toList();
+        return new WantedTables(names, unmatched, mayList ? lacking : List.of(), allTables);
     }
 
     private static boolean selectsWhole(TablePattern pattern, String schema) {
