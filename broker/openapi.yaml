@@ -6885,6 +6885,9 @@ components:
           - omit
           - stop
           description: "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a source omits them, unless it was created before version 0.4.0."
+        accept_decoding_bugs:
+          type: boolean
+          description: "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop sending them, when a publication or a table is altered beside an open transaction. Default: false."
       required:
       - name
       - url
@@ -7767,6 +7770,9 @@ components:
           - omit
           - stop
           description: "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a source omits them, unless it was created before version 0.4.0."
+        accept_decoding_bugs:
+          type: boolean
+          description: "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop sending them, when a publication or a table is altered beside an open transaction. Default: false."
       required:
       - url
       additionalProperties: false
@@ -8863,6 +8869,9 @@ components:
           - omit
           - stop
           description: "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a source omits them, unless it was created before version 0.4.0."
+        accept_decoding_bugs:
+          type: boolean
+          description: "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop sending them, when a publication or a table is altered beside an open transaction. Default: false."
         statements:
           type: array
           items:
@@ -12995,6 +13004,9 @@ components:
           - omit
           - stop
           description: "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a source omits them, unless it was created before version 0.4.0."
+        accept_decoding_bugs:
+          type: boolean
+          description: "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop sending them, when a publication or a table is altered beside an open transaction."
         lag_seconds:
           type:
           - number
@@ -14165,6 +14177,11 @@ components:
           - stop
           - null
           description: "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a source omits them, unless it was created before version 0.4.0. Null restores the default."
+        accept_decoding_bugs:
+          type:
+          - boolean
+          - "null"
+          description: "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop sending them, when a publication or a table is altered beside an open transaction. Null restores the default."
       additionalProperties: false
     UpdateStreamRequest:
       type: object

@@ -29,7 +29,8 @@ const consumerOptions = (consumer) => ({
 });
 
 /** @param {Api.Database} database */
-const databaseOptions = ({slot, publication, tables}) => ({table: tables, slot, publication});
+const databaseOptions = ({slot, publication, tables, accept_decoding_bugs: accepts}) =>
+    ({'table': tables, slot, publication, 'accept-decoding-bugs': accepts ?? undefined});
 
 /** @param {Api.Role} [role] */
 const maskedRole = (role) => role && {user: role.user, password: 'PASSWORD'};

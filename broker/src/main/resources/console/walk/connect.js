@@ -36,10 +36,12 @@ const fixer = (database, onDone) => ({action: (statements, as) => actions.fixDat
 /** @type {Component<{first: Named | undefined, onNext: (database: Named, slots: string[]) => void}>} */
 const Connection = component(({first, onNext}) => {
     const taken = useStore(watched).cluster?.sources.map(({name}) => name) ?? [];
-    const [fields, set] = useForm({url: first?.url ?? '', name: first?.name ?? ''});
+    const [fields, set] = useForm({url: first?.url ?? '', name: first?.name ?? '', accepts: first?.accept_decoding_bugs ?? false});
     const [checked, setChecked] = useState(/** @type {{database: Named, report: Api.Report} | undefined} */ (undefined));
     const {busy, error, run} = useRunner();
-    const database = {url: fields.url.trim(), name: fields.name || (taken.includes('main') ? '' : 'main')};
+    const database = {url: fields.url.trim(), name: fields.name || (taken.includes('main') ? '' : 'main'),
+        accept_decoding_bugs: fields.accepts || undefined};
+    const isOld = checked?.report.findings.some(({check, status}) => check === 'server_version' && ['warn', 'fail'].includes(status));
     const report = JSON.stringify(checked?.database) === JSON.stringify(database) && !error ? checked?.report : undefined;
     const show = (/** @type {Api.Report} */ found) => setChecked({database, report: found});
     const action = actions.checkDatabase(database);
@@ -52,6 +54,8 @@ const Connection = component(({first, onNext}) => {
                 required: taken.includes('main'), placeholder: taken.includes('main') ? '' : 'main',
                 hint: taken.includes(fields.name) ? ['A source has this name already. You can edit it on ',
                     h('a', {href: href(['sources', fields.name])}, 'its page'), '.'] : 'Its stream gets the same name.'}),
+            (fields.accepts || isOld) && checkbox('Accept the decoding bugs of this release', fields.accepts, (accepts) => set({accepts}),
+                'It can silently lose changes, or stop sending them, when a publication or a table is altered beside an open transaction.'),
             problem(error),
             h('div.actions', adminButton({label: report ? 'Check again' : 'Check the database',
                 look: report?.server ? undefined : 'primary', busy}),

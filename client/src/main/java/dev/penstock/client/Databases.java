@@ -44,7 +44,13 @@ public final class Databases {
 
     /** Runs the doctor's checks, and changes nothing. */
     public DatabaseReport check(Sources.NewSource source) {
-        return post("/v1/databases/check", source, true, DatabaseReport.class);
+        return check(source, Map.of());
+    }
+
+    /** The same with further settings by their names in the HTTP API, such as {@code accept_decoding_bugs}. */
+    public DatabaseReport check(Sources.NewSource source, Map<String, ?> settings) {
+        return post(
+                "/v1/databases/check", Json.object(source).setAll(Json.object(settings)), true, DatabaseReport.class);
     }
 
     /** @param tables that are to be published as well; may be empty */

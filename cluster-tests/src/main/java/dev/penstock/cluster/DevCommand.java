@@ -39,6 +39,11 @@ final class DevCommand implements Callable<Integer> {
             description = "Table of your database to capture. May be repeated. Default: all that have a key.")
     private List<String> tables = List.of();
 
+    @Option(
+            names = "--accept-decoding-bugs",
+            description = "Accept an old minor release of Postgres, such as 16.8, which can silently lose changes.")
+    private boolean acceptsDecodingBugs;
+
     @Mixin
     private final WorkspaceOptions workspace = new WorkspaceOptions();
 
@@ -64,6 +69,7 @@ final class DevCommand implements Callable<Integer> {
         DevOptions options = new DevOptions(
                 workspace.givenServer("--database-url", databaseUrl),
                 tables,
+                acceptsDecodingBugs,
                 workspace.dataDir(),
                 httpPort,
                 workspace.postgresPort(),

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
  * @param numbers form of numeric and bigint values
  * @param clusterId part of application_name, with the term: only a higher term terminates a predecessor
  * @param adoptsSlot true if a new source may take over an unused slot of this name that it did not create
+ * @param acceptsDecodingBugs true if the server may be a minor release whose logical decoding has known bugs
  */
 public record SourceConfig(
         String name,
@@ -33,7 +34,8 @@ public record SourceConfig(
         String nodeId,
         NumberForms numbers,
         Limits limits,
-        boolean adoptsSlot) {
+        boolean adoptsSlot,
+        boolean acceptsDecodingBugs) {
 
     private static final int DEFAULT_PORT = 5432;
     private static final Pattern STANDBYS = Pattern.compile("[?&]targetServerType=(?!primary(&|$)|master(&|$))");
@@ -97,7 +99,20 @@ public record SourceConfig(
             String nodeId,
             NumberForms numbers,
             Limits limits) {
-        this(name, jdbcUrl, user, password, slot, publication, tables, clusterId, nodeId, numbers, limits, false);
+        this(
+                name,
+                jdbcUrl,
+                user,
+                password,
+                slot,
+                publication,
+                tables,
+                clusterId,
+                nodeId,
+                numbers,
+                limits,
+                false,
+                false);
     }
 
     /** Source with the default form of numbers. */
@@ -133,7 +148,8 @@ public record SourceConfig(
                 nodeId,
                 numbers,
                 limits,
-                adoptsSlot);
+                adoptsSlot,
+                acceptsDecodingBugs);
     }
 
     /** The same source with this slot and this publication of these tables. */
@@ -150,7 +166,8 @@ public record SourceConfig(
                 nodeId,
                 numbers,
                 limits,
-                adoptsSlot);
+                adoptsSlot,
+                acceptsDecodingBugs);
     }
 
     /** The same source, read by this node of this cluster. */
@@ -167,13 +184,44 @@ public record SourceConfig(
                 nodeId,
                 numbers,
                 limits,
-                adoptsSlot);
+                adoptsSlot,
+                acceptsDecodingBugs);
     }
 
     /** The same source, which may or may not adopt its slot. */
     public SourceConfig withAdoption(boolean adopts) {
         return new SourceConfig(
-                name, jdbcUrl, user, password, slot, publication, tables, clusterId, nodeId, numbers, limits, adopts);
+                name,
+                jdbcUrl,
+                user,
+                password,
+                slot,
+                publication,
+                tables,
+                clusterId,
+                nodeId,
+                numbers,
+                limits,
+                adopts,
+                acceptsDecodingBugs);
+    }
+
+    /** The same source, which also takes an old minor release of Postgres. */
+    public SourceConfig acceptingDecodingBugs() {
+        return new SourceConfig(
+                name,
+                jdbcUrl,
+                user,
+                password,
+                slot,
+                publication,
+                tables,
+                clusterId,
+                nodeId,
+                numbers,
+                limits,
+                adoptsSlot,
+                true);
     }
 
     /** Name of the database, as the URL spells it. */

@@ -113,7 +113,8 @@ public final class NodeSettings {
                 AddedSourceSettings.LARGE_VALUES.in(fields),
                 SourceConfig.Limits.defaults().walSenderTimeoutMillis(),
                 // SourceService decides about the adoption when the source is added.
-                Optional.of(false));
+                Optional.of(false),
+                AddedSourceSettings.ACCEPT_DECODING_BUGS.in(fields).orElseThrow());
         return source(config, settings, () -> logins.password(settings.url(), password(config, added)));
     }
 
@@ -163,7 +164,8 @@ public final class NodeSettings {
                         source.walSenderTimeoutMillis(),
                         config.delivery().grantsWithAppends(),
                         source.largeValues().map("omit"::equals)),
-                source.adoptsSlot());
+                source.adoptsSlot(),
+                source.acceptDecodingBugs());
     }
 
     static List<ApiKey> keys(NodeConfig config) {

@@ -197,7 +197,11 @@ class DeployFilesTest {
                 Optional.empty(),
                 "",
                 PlannedSource.of(
-                        "postgresql://penstock@postgres:5432/shop", List.of(), Optional.empty(), Optional.empty()),
+                        "postgresql://penstock@postgres:5432/shop",
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        false),
                 new SecureRandom());
         assertThat(plan.files(Path.of(".")).keySet())
                 .contains("n1/penstock.yaml", "n2/penstock.yaml", "n3/penstock.yaml", "client.env");

@@ -16,6 +16,7 @@ import java.util.Optional;
 public record DevOptions(
         Optional<GivenServer> postgres,
         List<String> tables,
+        boolean acceptsDecodingBugs,
         Optional<Path> dataDir,
         int httpPort,
         int postgresPort,

@@ -87,7 +87,7 @@ public final class DevRun {
         boolean choosesTables =
                 options.postgres().isPresent() && options.tables().isEmpty();
         List<String> tables = choosesTables ? source.publishableTables(screen) : options.tables();
-        source.capture(tables, READY_TIMEOUT);
+        source.capture(tables, options.acceptsDecodingBugs(), READY_TIMEOUT);
         workspace.writeContext(url, state.key().token());
         writeEnvFile(url, state.key(), postgres);
         screen.text(banner(url, state, postgres, tables));

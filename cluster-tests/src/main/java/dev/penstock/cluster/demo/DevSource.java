@@ -8,6 +8,7 @@ import dev.penstock.cluster.postgres.PostgresServer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
@@ -47,9 +48,10 @@ final class DevSource {
     }
 
     /** Returns when changes are captured. */
-    void capture(List<String> tables, Duration timeout) throws StoppedException, InterruptedException {
+    void capture(List<String> tables, boolean acceptsDecodingBugs, Duration timeout)
+            throws StoppedException, InterruptedException {
         boolean isFromEarlierRun = !sources.list().isEmpty();
-        SourceInfo source = sources.add(definition(tables));
+        SourceInfo source = sources.add(definition(tables), Map.of("accept_decoding_bugs", acceptsDecodingBugs));
         long deadline = System.nanoTime() + timeout.toNanos();
         while (!source.state().equals("streaming")) {
             if (source.phase().equals("stopped") || System.nanoTime() > deadline) {

@@ -43,7 +43,7 @@ public final class Examination {
     public static List<Finding> ofFacts(Target target, Link link, DatabaseState database) {
         List<Finding> findings = new ArrayList<>();
         findings.add(ConnectionCheck.evaluate(target, link));
-        findings.add(ServerChecks.version(database.server()));
+        findings.add(ServerChecks.version(target, database.server()));
         findings.add(ServerChecks.recovery(database));
         findings.add(ServerChecks.walLevel(database));
         findings.add(RoleChecks.privilege(target, database));
@@ -71,7 +71,7 @@ public final class Examination {
      */
     public static List<Finding> ofSetup(Target target, DatabaseState database, boolean standbyAllowed) {
         List<Finding> findings = new ArrayList<>();
-        findings.add(ServerChecks.version(database.server()));
+        findings.add(ServerChecks.version(target, database.server()));
         if (!standbyAllowed || !ServerVersion.decodesOnStandby(database.server().version())) {
             findings.add(ServerChecks.recovery(database));
         }

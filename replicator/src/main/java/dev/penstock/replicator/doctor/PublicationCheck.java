@@ -142,8 +142,10 @@ final class PublicationCheck {
                 .filter(table -> !table.published())
                 .toList();
         // On an old minor release the statement itself loses changes.
-        boolean safe =
-                broken.isEmpty() && ServerVersion.isSafe(database.server().version());
+        boolean isFixed = ServerVersion.isSafe(database.server().version());
+        String when = isFixed
+                ? ""
+                : ", and on this release in one transaction after LOCK TABLE … IN SHARE MODE of the tables";
         String missing =
                 lacking.isEmpty() ? "later tables of schema " + ListText.some(schemas) : ListText.some(lacking);
         String by = schemas.isEmpty()
@@ -155,9 +157,9 @@ final class PublicationCheck {
                 "publication '" + target.publication() + "' lacks " + missing,
                 "changes of a table are sent from the moment on in which it is published",
                 new Fix(
-                        broken.isEmpty() ? by : breaks(broken),
+                        broken.isEmpty() ? by + when : breaks(broken),
                         List.of(database.wanted().add(target.publication(), lacking)),
-                        safe)));
+                        broken.isEmpty() && isFixed)));
     }
 
     private static Optional<Finding> operations(Target target, Publication publication) {

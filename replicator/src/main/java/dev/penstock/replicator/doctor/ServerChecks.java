@@ -13,16 +13,30 @@ final class ServerChecks {
 
     private ServerChecks() {}
 
-    static Finding version(Server server) {
+    static Finding version(Target target, Server server) {
         String found = ServerVersion.text(server.version());
-        return ServerVersion.isSafe(server.version())
-                ? Finding.ok(Check.SERVER_VERSION, found)
-                : Finding.obstacle(
-                        "server_version",
-                        Check.SERVER_VERSION,
-                        found + ", expected " + ServerVersion.EXPECTED,
-                        ServerVersion.flaw(server.version()),
-                        Fix.byHand("update the server"));
+        String flaw = ServerVersion.flaw(server.version());
+        if (flaw.isEmpty()) {
+            return Finding.ok(Check.SERVER_VERSION, found);
+        }
+        boolean isReadable = ServerVersion.isReadable(server.version());
+        if (isReadable && target.acceptsDecodingBugs()) {
+            return Finding.warn(
+                    Check.SERVER_VERSION,
+                    found + ", whose decoding bugs are accepted",
+                    flaw,
+                    Fix.byHand("until you have " + ServerVersion.EXPECTED
+                            + ", alter publications and tables only while no other transaction is writing"));
+        }
+        return Finding.obstacle(
+                "server_version",
+                Check.SERVER_VERSION,
+                found + ", expected " + ServerVersion.EXPECTED,
+                flaw,
+                Fix.byHand(
+                        isReadable
+                                ? "update the server, or accept this risk with --accept-decoding-bugs or the source's setting accept_decoding_bugs"
+                                : "update the server"));
     }
 
     static Finding recovery(DatabaseState database) {

@@ -24,9 +24,14 @@ public final class ServerVersion {
         return flaw(number).isEmpty();
     }
 
+    /** Returns whether Penstock can read this version at all, whatever bugs it has. */
+    static boolean isReadable(int number) {
+        return number >= OLDEST;
+    }
+
     /** Defect of this version; empty if there is none. */
     public static String flaw(int number) {
-        if (number < OLDEST) {
+        if (!isReadable(number)) {
             return "it has no pgoutput as it is needed";
         }
         for (int good : FIRST_GOOD) {

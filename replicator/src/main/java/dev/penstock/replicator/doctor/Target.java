@@ -10,6 +10,7 @@ import java.util.List;
  * @param tables names and patterns of the tables that are to be published; may be empty
  * @param walSenderTimeoutMillis value that Penstock sets on its replication connection
  * @param bigintsAsNumbers true if events have every bigint as a JSON number
+ * @param acceptsDecodingBugs true if an old minor release is only a warning
  */
 public record Target(
         String host,
@@ -19,7 +20,8 @@ public record Target(
         List<String> tables,
         String cluster,
         long walSenderTimeoutMillis,
-        boolean bigintsAsNumbers) {
+        boolean bigintsAsNumbers,
+        boolean acceptsDecodingBugs) {
 
     /** Target whose events have bigints as JSON numbers, the default. */
     public Target(
@@ -30,7 +32,7 @@ public record Target(
             List<String> tables,
             String cluster,
             long walSenderTimeoutMillis) {
-        this(host, user, slot, publication, tables, cluster, walSenderTimeoutMillis, true);
+        this(host, user, slot, publication, tables, cluster, walSenderTimeoutMillis, true, false);
     }
 
     public Target {

@@ -154,6 +154,7 @@ public final class Doctor {
                 config.tables(),
                 ReaderName.of(config.clusterId(), config.nodeId(), NO_TERM).cluster(),
                 config.limits().walSenderTimeoutMillis(),
-                config.numbers().bigint() == NumberForm.NUMBER);
+                config.numbers().bigint() == NumberForm.NUMBER,
+                config.acceptsDecodingBugs());
     }
 }

@@ -46,6 +46,19 @@ class SetupChecksTest {
         assertThat(codes(false)).isEqualTo(code.isEmpty() ? List.of() : List.of(code));
     }
 
+    @ParameterizedTest
+    @CsvSource({"130020, FAIL", "140000, WARN", "160008, WARN", "160009, WARN", "160010, OK"})
+    void shouldAcceptDecodingBugsButNoServerThatCannotBeRead(int version, Finding.Status status) {
+        made.version = version;
+        assertThat(made.of(Check.SERVER_VERSION).fix().text().contains("--accept-decoding-bugs"))
+                .isEqualTo(status == Finding.Status.WARN);
+
+        made.target = new Target("db", "app", "penstock", "penstock", List.of(), "", 15_000, true, true);
+
+        assertThat(made.of(Check.SERVER_VERSION).status()).isEqualTo(status);
+        assertThat(codes(false).contains("server_version")).isEqualTo(status == Finding.Status.FAIL);
+    }
+
     @Test
     void shouldNotAskForTheOwnerOfATableWhoseSchemaIsPublished() {
         made.publication = Optional.empty();

@@ -172,6 +172,7 @@ class TableAndSlotChecksTest {
                 was.tables(),
                 was.cluster(),
                 was.walSenderTimeoutMillis(),
+                false,
                 false);
 
         // then

@@ -99,7 +99,15 @@ public record SourceSettings(
                 doc = "Whether a new source takes over an unused slot that exists. By default it does, unless the slot"
                         + " is `penstock`, which may belong to another cluster.",
                 change = ConfigKey.Change.RESTART)
-        Optional<Boolean> adoptSlot) {
+        Optional<Boolean> adoptSlot,
+
+        @ConfigKey(
+                key = "accept_decoding_bugs",
+                doc =
+                        "Accepts an [old minor release](postgres.md#old-minor-releases) of Postgres, which can silently lose changes.",
+                fallback = "false",
+                change = ConfigKey.Change.RESTART)
+        boolean acceptDecodingBugs) {
 
     public static final String DEFAULT_SLOT = "penstock";
     public static final String SLOT = "[a-z0-9_]{1,63}";

@@ -232,6 +232,7 @@ public record ClusterPlan(
                         .orElse("  slot: penstock\n")
                 + "  publication: " + quoted(planned.publication()) + "\n"
                 + "  bigint: safe      # numbers that JavaScript would round are strings\n"
+                + (planned.acceptsDecodingBugs() ? "  accept_decoding_bugs: true\n" : "")
                 + (tables.isEmpty() ? "" : "  # Used once, to create the publication. Change that in SQL.\n  tables:\n")
                 + tables;
     }

@@ -3,6 +3,7 @@ package dev.penstock.broker.cli.setup;
 import dev.penstock.broker.base.config.Address;
 import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.sources.PlannedSource;
+import dev.penstock.broker.engine.settings.AddedSourceSettings;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -89,14 +90,17 @@ public final class InitCommand implements Callable<Integer> {
     @Option(names = "--publication", paramLabel = "NAME", description = "Publication. Default: penstock.")
     private @Nullable String publication;
 
+    @Option(names = "--accept-decoding-bugs", description = AddedSourceSettings.ABOUT_DECODING_BUGS)
+    private boolean acceptsDecodingBugs;
+
     @Spec
     private @Nullable CommandSpec spec;
 
     @Override
     public Integer call() {
         List<Address> addresses = NodeAddresses.of(nodes);
-        Optional<PlannedSource> source =
-                PlannedSource.of(databaseUrl, tables, Optional.ofNullable(slot), Optional.ofNullable(publication));
+        Optional<PlannedSource> source = PlannedSource.of(
+                databaseUrl, tables, Optional.ofNullable(slot), Optional.ofNullable(publication), acceptsDecodingBugs);
         ClusterPlan plan = ClusterPlan.create(
                 addresses,
                 Optional.ofNullable(clientUrl).map(NodeAddresses::clientUrl),

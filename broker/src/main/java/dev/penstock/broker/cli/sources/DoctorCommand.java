@@ -6,6 +6,7 @@ import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.CommandName;
 import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.Session;
+import dev.penstock.broker.engine.settings.AddedSourceSettings;
 import dev.penstock.broker.features.sources.api.DoctorReport;
 import dev.penstock.broker.http.bind.RecordWriter;
 import dev.penstock.replicator.SourceConfig;
@@ -97,6 +98,9 @@ public final class DoctorCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Same as -o json.")
     private boolean json;
 
+    @Option(names = "--accept-decoding-bugs", description = AddedSourceSettings.ABOUT_DECODING_BUGS)
+    private boolean acceptsDecodingBugs;
+
     @Spec
     private @Nullable CommandSpec spec;
 
@@ -151,7 +155,8 @@ public final class DoctorCommand implements Callable<Integer> {
     /** Options override the configuration. */
     private SourceConfig source() {
         PlannedSource.checkTables(tables);
-        SourceConfig source = database.source(cli, "doctor", NumberForms.USUAL);
+        SourceConfig given = database.source(cli, "doctor", NumberForms.USUAL);
+        SourceConfig source = acceptsDecodingBugs ? given.acceptingDecodingBugs() : given;
         return source.withNames(
                         slot == null ? source.slot() : slot,
                         source.publication(),

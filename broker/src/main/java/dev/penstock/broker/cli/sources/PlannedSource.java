@@ -15,10 +15,19 @@ import java.util.Optional;
  * @param slot slot that the user has named, which is adopted if it exists
  */
 public record PlannedSource(
-        String url, Optional<String> password, List<String> tables, Optional<String> slot, String publication) {
+        String url,
+        Optional<String> password,
+        List<String> tables,
+        Optional<String> slot,
+        String publication,
+        boolean acceptsDecodingBugs) {
 
     public static Optional<PlannedSource> of(
-            String databaseUrl, List<String> tables, Optional<String> slot, Optional<String> publication) {
+            String databaseUrl,
+            List<String> tables,
+            Optional<String> slot,
+            Optional<String> publication,
+            boolean acceptsDecodingBugs) {
         checkTables(tables);
         slot.ifPresent(name -> check(name, SourceSettings.SLOT, SourceSettings.SLOT_IN_WORDS + " for --slot"));
         publication.ifPresent(name ->
@@ -26,6 +35,9 @@ public record PlannedSource(
         if (databaseUrl.isEmpty()) {
             if (slot.isPresent() || publication.isPresent()) {
                 throw new CommandFailed(ExitCode.USAGE, "expected --database-url with --slot and --publication", "");
+            }
+            if (acceptsDecodingBugs) {
+                throw new CommandFailed(ExitCode.USAGE, "expected --database-url with --accept-decoding-bugs", "");
             }
             return Optional.empty();
         }
@@ -39,8 +51,8 @@ public record PlannedSource(
                     "");
         }
         Optional<String> password = Optional.of(given.password()).filter(text -> !text.isEmpty());
-        return Optional.of(
-                new PlannedSource(given.url().text(), password, tables, slot, publication.orElse("penstock")));
+        return Optional.of(new PlannedSource(
+                given.url().text(), password, tables, slot, publication.orElse("penstock"), acceptsDecodingBugs));
     }
 
     /** Refuses names that are not {@code schema.table}. */

@@ -40,7 +40,16 @@ public final class AddedSourceSettings {
             "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a"
                     + " source omits them, unless it was created before version 0.4.0.");
 
-    public static final List<Setting<?>> ALL = List.of(NUMERIC, BIGINT, LARGE_VALUES);
+    /** Also describes the option of the commands that take no other settings. */
+    public static final String ABOUT_DECODING_BUGS =
+            "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop"
+                    + " sending them, when a publication or a table is altered beside an open transaction.";
+
+    public static final Setting<Boolean> ACCEPT_DECODING_BUGS = Setting.tagged(
+                    4, 8, "accept_decoding_bugs", ValueType.flag(), ABOUT_DECODING_BUGS)
+            .byDefault(false);
+
+    public static final List<Setting<?>> ALL = List.of(NUMERIC, BIGINT, LARGE_VALUES, ACCEPT_DECODING_BUGS);
 
     private static final String BIGINT_SEPARATOR = " bigint=";
 

@@ -78,7 +78,7 @@ record SourceAdmission(ClusterSources sources, Databases databases) {
         return new Admitted(Optional.of(adoption), result.warnings(), advice);
     }
 
-    /** Names the failures that the doctor will report although the source can be read, and a default that can falsify ids. */
+    /** Names the failures that the doctor will report although the source can be read, an accepted risk, and a default that can falsify ids. */
     private List<String> advice(NewSource source, SourceConfig config, SourcePreflight.Result checked) {
         List<String> advice = new ArrayList<>();
         for (Finding finding : databases.examine(config, false).findings()) {
@@ -89,6 +89,8 @@ record SourceAdmission(ClusterSources sources, Databases databases) {
                     && !endsByItself
                     && !checked.warnings().contains(finding.sentence())) {
                 advice.add("a check has failed: " + finding.sentence());
+            } else if (finding.check() == Check.SERVER_VERSION && finding.status() == Finding.Status.WARN) {
+                advice.add(finding.sentence());
             }
         }
         if (source.settings().get(AddedSourceSettings.BIGINT).isEmpty()) {

@@ -19,7 +19,7 @@ public final class AuditedValues {
     /** An expression is not among them, because it can quote a row or contain a token. */
     private static final Set<String> SAFE = Set.of("""
             name stream type start to since until offset visibility_timeout delay max_deliveries dead_letter_group mode
-            ordering key_columns retention numeric bigint large_values slot publication table
+            ordering key_columns retention numeric bigint large_values accept_decoding_bugs slot publication table
             tables add remove scopes overlap method timeout batch_size concurrency write_mode target_schema topic_prefix node
             filter.tables filter.actions transform.include transform.exclude transform.mask transform.rename transform.format
             root with columns rate QueueName

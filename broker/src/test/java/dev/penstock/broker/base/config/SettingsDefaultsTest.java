@@ -70,7 +70,8 @@ class SettingsDefaultsTest {
                         "number",
                         Optional.empty(),
                         15_000,
-                        Optional.empty()));
+                        Optional.empty(),
+                        false));
     }
 
     @Test

@@ -66,6 +66,7 @@ class SettingsMappingTest {
               large_values: stop
               wal_sender_timeout: 5s
               adopt_slot: false
+              accept_decoding_bugs: true
             keys:
               - id: app
                 secret: { value: abcdefghijklmnop }
@@ -214,7 +215,8 @@ class SettingsMappingTest {
                                 "text",
                                 Optional.of("stop"),
                                 5_000,
-                                Optional.of(false))),
+                                Optional.of(false),
+                                true)),
                         List.of(new KeySettings(
                                 "app",
                                 new Secret.Inline("abcdefghijklmnop"),

@@ -79,7 +79,10 @@ record Source(
 
     static final class Settings extends SettingMembers.Shown {
         Settings() {
-            super(AddedSourceSettings.ALL, Set.of(), Set.of("numeric", "bigint", "large_values"));
+            super(
+                    AddedSourceSettings.ALL,
+                    Set.of(),
+                    Set.of("numeric", "bigint", "large_values", "accept_decoding_bugs"));
         }
     }
 
