@@ -66,6 +66,16 @@ class ReleasedBackupIT {
         });
     }
 
+    @Test
+    void shouldRestoreABackupWithAMirrorLogicalMessagesAndOrderedLeases() throws Exception {
+        assertRestored(
+                "0070a35a",
+                client -> assertThat(receive(client, "ordered"))
+                        .as("only the update, because the delete waits for the leased insert of its row")
+                        .extracting(Event::action)
+                        .containsExactly("update"));
+    }
+
     /** Restores the backup of a release and starts one node. Checks what all these backups have, and then {@code further}. */
     private void assertRestored(String release, Consumer<PenstockClient> further) throws Exception {
         // given
