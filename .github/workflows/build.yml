@@ -23,6 +23,9 @@ jobs:
       options: --privileged --init --volume /dev:/dev
     steps:
       - uses: actions/checkout@v5
+        with:
+          # The tests of upgrades build the releases from their commits.
+          fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -40,6 +43,9 @@ jobs:
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
+        with:
+          # The tests of upgrades build the releases from their commits.
+          fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -68,7 +74,7 @@ jobs:
         run: |
           sudo apt-get update
           sudo apt-get install -y "$RUNNER_TEMP"/packages/*.deb
-          mvn -Pslow -pl cluster-tests -am verify -Dit.test=UpgradeFromLevel6ClusterIT -Dpenstock.launcher=/usr/bin/penstock \
+          mvn -Pslow -pl cluster-tests -am verify -Dit.test=UpgradeFromLevel7ClusterIT -Dpenstock.launcher=/usr/bin/penstock \
             -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
       - uses: actions/upload-artifact@v4
         with:

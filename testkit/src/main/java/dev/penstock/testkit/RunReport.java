@@ -18,6 +18,9 @@ import java.util.Map;
  * something did. With the argument {@code --part} it requires no test to have run.
  */
 public final class RunReport {
+    /** A test gives this reason, followed by the commit, if it skips itself because the tree has no history. */
+    public static final String MISSING_RELEASE = "this tree lacks the commit of the release ";
+
     private static final int SLOWEST = 20;
     private static final int MAX_PROBLEM_CHARS = 3_000;
     private static final List<Path> PAGES_OF_PROMISES =
@@ -84,6 +87,7 @@ public final class RunReport {
         System.out.printf(
                 "%n%d passed, %d failed, %d skipped%n",
                 count(Outcome.PASSED), count(Outcome.FAILED), count(Outcome.SKIPPED));
+        RunVerdict.untestedReleases(results).forEach(System.out::println);
         for (String problem : problems) {
             // The end of a long message has the failures of a suite that another program ran.
             int half = MAX_PROBLEM_CHARS / 2;

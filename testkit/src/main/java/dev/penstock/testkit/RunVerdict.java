@@ -3,6 +3,8 @@ package dev.penstock.testkit;
 import dev.penstock.testkit.TestResult.Outcome;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -12,6 +14,7 @@ final class RunVerdict {
     private static final Pattern ALLOWED_SKIP = Pattern.compile(
             "no Docker engine gives a container|needs Postgres \\d+ for|root may write anywhere|a small disk can be mounted");
 
+    private static final Pattern MISSING_RELEASE = Pattern.compile(RunReport.MISSING_RELEASE + "\\w+");
     private static final Pattern NAMED_TEST = Pattern.compile("`([A-Z]\\w+(?:Test|IT)(?:\\.\\w+)?)`");
     private static final Pattern TEST_OF_A_RELEASE = Pattern.compile("(Released|Golden|Upgrade)\\w*(Test|IT)");
 
@@ -34,21 +37,46 @@ final class RunVerdict {
                 .toList();
     }
 
-    /** Returns a text for each required test that has not passed, each skip without an allowed reason, and each failure. */
+    /**
+     * Returns a text for each required test that has not passed, each skip without an allowed reason, and each failure.
+     * The {@link #untestedReleases} are not among them.
+     */
     static List<String> problems(List<TestResult> results, List<String> required) {
         Stream<String> missing = required.stream()
                 .filter(name -> results.stream()
-                        .noneMatch(result -> result.outcome() == Outcome.PASSED
+                        .noneMatch(result -> (result.outcome() == Outcome.PASSED
+                                        || missingRelease(result).isPresent())
                                 && (result.type().equals(name) || result.name().equals(name))))
                 .map(name -> "NOT PASSED " + name + ", which holds a promise or a release");
         Stream<String> skipped = results.stream()
                 .filter(result -> result.outcome() == Outcome.SKIPPED
+                        && missingRelease(result).isEmpty()
                         && !ALLOWED_SKIP.matcher(result.reason()).find())
                 .map(RunVerdict::describe);
         Stream<String> failed = results.stream()
                 .filter(result -> result.outcome() == Outcome.FAILED)
                 .map(RunVerdict::describe);
         return Stream.concat(Stream.concat(missing, skipped), failed).toList();
+    }
+
+    /** Returns a text for each test that has skipped itself because the tree lacks the commit of its release. */
+    static List<String> untestedReleases(List<TestResult> results) {
+        return results.stream()
+                .flatMap(result ->
+                        missingRelease(result)
+                                .map(reason -> "NOT TESTED " + result.name() + ", because " + reason)
+                                .stream())
+                .toList();
+    }
+
+    private static Optional<String> missingRelease(TestResult result) {
+        return result.outcome() == Outcome.SKIPPED
+                ? MISSING_RELEASE
+                        .matcher(result.reason())
+                        .results()
+                        .map(MatchResult::group)
+                        .findFirst()
+                : Optional.empty();
     }
 
     private static String describe(TestResult result) {

@@ -19,6 +19,21 @@ class RunVerdictTest {
     }
 
     @Test
+    void shouldReportAReleaseWithoutItsCommitAndNotFailForIt() {
+        String reason = RunReport.MISSING_RELEASE + "0070a35a";
+        List<TestResult> results = List.of(
+                new TestResult("UpgradeIT", "shouldWork", TestResult.Outcome.SKIPPED, "Assumption failed: " + reason),
+                new TestResult("OtherIT", "shouldWork", TestResult.Outcome.FAILED, reason));
+
+        assertThat(RunVerdict.untestedReleases(results))
+                .containsExactly("NOT TESTED UpgradeIT.shouldWork, because " + reason);
+        assertThat(RunVerdict.problems(results, List.of("UpgradeIT", "UpgradeIT.shouldWork", "OtherIT")))
+                .containsExactly(
+                        "NOT PASSED OtherIT, which holds a promise or a release",
+                        "FAILED OtherIT.shouldWork: " + reason);
+    }
+
+    @Test
     void shouldNameWhatFailedWasSkippedOrDidNotRun(@TempDir Path directory) throws IOException {
         Path report = Files.writeString(directory.resolve("TEST-a.xml"), """
                 <testsuite>

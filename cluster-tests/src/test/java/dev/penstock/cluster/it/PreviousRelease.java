@@ -1,91 +1,49 @@
 package dev.penstock.cluster.it;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import dev.penstock.cluster.process.BrokerProgram;
 import dev.penstock.cluster.process.ClusterPlan;
 import dev.penstock.cluster.process.NodeSpec;
+import dev.penstock.testkit.Directories;
+import dev.penstock.testkit.RunReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.jar.JarFile;
-import java.util.stream.Stream;
+import java.util.concurrent.TimeUnit;
 
 /**
- * The packaged program of an earlier release: its own jars as they were ({@code src/test/release}), with the libraries of
- * this build beside them.
+ * The program of an earlier release, which is built from its commit and kept in {@code target/releases}. Several threads or processes
+ * may ask for the same release, because each builds in its own directory, and a program enters the cache by an atomic rename.
  */
-final class PreviousRelease {
+record PreviousRelease(Path directory) {
+    private static final int BUILD_TIMEOUT_MINUTES = 15;
 
-    /** Where today's program and its libraries are. */
-    private final Path root;
+    /** Git ends with 1 if it lacks the commit, and with 128 if it cannot read the repository. */
+    private static final String FIND =
+            "test -e \"$CHECKOUT/.git\" && git -C \"$CHECKOUT\" rev-parse --quiet --verify \"$COMMIT^{commit}\"";
 
-    private final Path directory;
+    private static final String BUILD = """
+            git -C "$CHECKOUT" archive --output "$PWD/source.tar" "$COMMIT"
+            tar -x -f source.tar
+            mvn -q -Dquick -Dmaven.buildNumber.skip -Dpenstock.commit="$COMMIT" -pl broker -am package
+            mkdir program
+            mv penstock broker/target/penstock.jar broker/target/lib program
+            """;
 
-    private PreviousRelease(Path root, Path directory) {
-        this.root = root;
-        this.directory = directory;
-    }
-
-    /** @param commit of the release, as its directory is named */
-    static PreviousRelease unpack(String commit) throws IOException {
-        Path root = Objects.requireNonNull(launcher(BrokerProgram.command()).getParent());
-        PreviousRelease release = new PreviousRelease(root, root.resolve("cluster-tests/target/release-" + commit));
-        release.fill(root.resolve("cluster-tests/src/test/release").resolve(commit));
-        release.recordNoClasses();
-        return release;
-    }
-
-    private static Path launcher(List<String> command) {
-        return Path.of(command.get(command.size() - 1));
-    }
-
-    private void fill(Path stored) throws IOException {
-        Files.createDirectories(directory.resolve("lib"));
-        for (String own : List.of("penstock", "penstock.jar")) {
-            copy(stored.resolve(own), directory.resolve(own));
+    /** Builds the release unless the cache has it. Skips the test if the checkout lacks the commit. */
+    static PreviousRelease of(Path checkout, String commit) throws IOException, InterruptedException {
+        Path cache = Files.createDirectories(checkout.resolve("target/releases"));
+        Path program = cache.resolve(commit);
+        if (!Files.exists(program)) {
+            new Build(checkout, commit, Files.createTempDirectory(cache, "build-")).into(program);
         }
-        for (String library : libraries(stored.resolve("penstock.jar"))) {
-            Path own = stored.resolve(library);
-            // The build may have put a version there that today's program does not use.
-            if (!Files.exists(directory.resolve(library))) {
-                copy(Files.exists(own) ? own : ofThisBuild(Path.of(library)), directory.resolve(library));
-            }
-        }
-    }
-
-    /** An empty record has the launcher make none: for a few starts that takes longer than it saves. */
-    private void recordNoClasses() throws IOException {
-        Files.write(directory.resolve("penstock-" + Runtime.version().feature() + ".jsa"), new byte[0]);
-    }
-
-    private static void copy(Path from, Path to) throws IOException {
-        if (!Files.exists(to)) {
-            Files.copy(from, to, StandardCopyOption.COPY_ATTRIBUTES);
-        }
-    }
-
-    private static List<String> libraries(Path jar) throws IOException {
-        try (JarFile file = new JarFile(jar.toFile())) {
-            String classPath = file.getManifest().getMainAttributes().getValue("Class-Path");
-            return List.of(classPath.split(" ", -1));
-        }
-    }
-
-    /** The library with the same version; the name of RocksDB's jar also has the platform. */
-    private Path ofThisBuild(Path library) throws IOException {
-        String name = String.valueOf(library.getFileName()).replaceFirst("(rocksdbjni-[0-9.]+)-.*", "$1");
-        Path build = root.resolve("broker/target/lib");
-        try (Stream<Path> files = Files.list(build)) {
-            return files.filter(file -> String.valueOf(file.getFileName()).startsWith(name))
-                    .findFirst()
-                    .orElseThrow(
-                            () -> new IOException(
-                                    "the release needs " + name + ", which is not in " + build
-                                            + " any more: have cluster-tests/pom.xml copy that version (see the README beside the release)"));
-        }
+        // With an empty record the launcher records no classes, which for a few starts takes longer than it saves.
+        Files.write(program.resolve("penstock-" + Runtime.version().feature() + ".jsa"), new byte[0]);
+        return new PreviousRelease(program);
     }
 
     /** The same node, run by the program of the release. */
@@ -93,5 +51,43 @@ final class PreviousRelease {
         List<String> command = new ArrayList<>(BrokerProgram.command());
         command.set(command.size() - 1, directory.resolve("penstock").toString());
         return ClusterPlan.node(today.id(), today.httpPort(), today.raftPort(), today.directory(), command);
+    }
+
+    private record Build(Path checkout, String commit, Path work) {
+        void into(Path program) throws IOException, InterruptedException {
+            try {
+                assumeTrue(run(FIND) != 1, RunReport.MISSING_RELEASE + commit);
+                if (run(BUILD) != 0) {
+                    throw failure("failed");
+                }
+                Files.move(work.resolve("program"), program, StandardCopyOption.ATOMIC_MOVE);
+            } catch (IOException e) {
+                // Another build of this release may have finished first.
+                if (!Files.exists(program)) {
+                    throw e;
+                }
+            } finally {
+                Directories.delete(work);
+            }
+        }
+
+        private int run(String script) throws IOException, InterruptedException {
+            Process shell = new ProcessBuilder("env", "CHECKOUT=" + checkout, "COMMIT=" + commit, "sh", "-ec", script)
+                    .directory(work.toFile())
+                    .redirectErrorStream(true)
+                    .redirectOutput(work.resolve("build.log").toFile())
+                    .start();
+            if (!shell.waitFor(BUILD_TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
+                shell.descendants().forEach(ProcessHandle::destroyForcibly);
+                shell.destroyForcibly().waitFor();
+                throw failure("took more than " + BUILD_TIMEOUT_MINUTES + " minutes");
+            }
+            return shell.exitValue();
+        }
+
+        private IOException failure(String what) throws IOException {
+            return new IOException("The build of the release " + commit + " " + what + ":\n"
+                    + Files.readString(work.resolve("build.log")));
+        }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.client.ClientOptions;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.cluster.api.BrokerApi;
+import dev.penstock.cluster.process.BrokerProgram;
 import dev.penstock.cluster.process.ClusterPlan;
 import dev.penstock.cluster.process.NodeSpec;
 import dev.penstock.cluster.rig.ClusterRig;
@@ -32,7 +33,7 @@ final class ReleasedCluster implements AutoCloseable {
 
     /** @param settings further lines of each node's configuration */
     static ReleasedCluster start(String commit, String... settings) throws Exception {
-        PreviousRelease release = PreviousRelease.unpack(commit);
+        PreviousRelease release = PreviousRelease.of(BrokerProgram.home(), commit);
         ProcessCluster cluster = ProcessCluster.prepare(settings);
         for (NodeSpec spec : cluster.rig().cluster().specs()) {
             cluster.rig().cluster().start(release.running(spec), List.of());

@@ -17,17 +17,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import software.amazon.awssdk.services.sqs.SqsAsyncClient;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 /** A cluster of the first release becomes one of this version node by node, while it works. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 @Order(3)
 @Weight(Weight.Kind.BUSY_PROCESSES)
@@ -36,15 +34,17 @@ class UpgradeClusterIT {
     private ReleasedCluster cluster;
     private Path certificates;
 
-    @BeforeAll
+    @BeforeEach
     void startTheFirstRelease() throws Exception {
         cluster = ReleasedCluster.start("0ae78f2");
         makeCertificates();
     }
 
-    @AfterAll
+    @AfterEach
     void stopCluster() throws Exception {
-        cluster.close();
+        if (cluster != null) {
+            cluster.close();
+        }
     }
 
     private ClusterRig rig() {
