@@ -24,5 +24,10 @@ name=$(ls "$work")
 "$work/$name/runtime/bin/java" -Xshare:dump >&2
 "$work/$name/penstock" --train
 chmod -R go+rX "$work/$name"
-tar -c -z -f "$bundle" --owner 0 --group 0 -C "$work" "$name"
+# The tar of macOS is bsdtar, which has other options for the owner than GNU tar.
+case $(tar --version) in
+    *bsdtar*) set -- --uid 0 --gid 0 ;;
+    *) set -- --owner 0 --group 0 ;;
+esac
+tar -c -z -f "$bundle" "$@" --numeric-owner -C "$work" "$name"
 echo "$bundle"
