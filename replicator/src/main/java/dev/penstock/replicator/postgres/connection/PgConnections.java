@@ -10,9 +10,11 @@ import java.sql.Statement;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.UUID;
+import javax.net.ssl.SSLSocket;
 import org.postgresql.Driver;
 import org.postgresql.PGConnection;
 import org.postgresql.PGProperty;
+import org.postgresql.core.PGStream;
 
 /**
  * Opens connections to a source, with fixed settings for everything that changes their results. Changes no setting
@@ -177,6 +179,18 @@ public final class PgConnections {
             return row.getString(1).equals(mark)
                     || row.getInt(2) == connection.unwrap(PGConnection.class).getBackendPID();
         }
+    }
+
+    /**
+     * Returns the protocol, such as TLSv1.3, or an empty text if the connection is not encrypted. It looks at our end, because behind a proxy
+     * {@code pg_stat_ssl} describes the connection of that proxy.
+     */
+    public static String encryption(Connection connection) throws SQLException {
+        PGStream stream = PendingFrame.streamOf(connection);
+        if (stream.getSocket() instanceof SSLSocket socket) {
+            return socket.getSession().getProtocol();
+        }
+        return stream.isGssEncrypted() ? "GSSAPI" : "";
     }
 
     /** Closes the socket without notice to the server. From any thread. */

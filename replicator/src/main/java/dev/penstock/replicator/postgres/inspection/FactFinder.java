@@ -90,7 +90,8 @@ public final class FactFinder implements AutoCloseable {
         }
         try {
             String product = one(connection, "select version()");
-            Link link = new Link(addresses, Optional.empty(), product, pooler(connection), Encryption.of(connection));
+            Link link = new Link(
+                    addresses, Optional.empty(), product, pooler(connection), PgConnections.encryption(connection));
             return new FactFinder(settings, target, link, Optional.of(connection));
         } catch (SQLException e) {
             PgConnections.abort(connection);
