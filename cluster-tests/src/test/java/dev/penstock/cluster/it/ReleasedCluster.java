@@ -34,7 +34,8 @@ final class ReleasedCluster implements AutoCloseable {
     /** @param settings further lines of each node's configuration */
     static ReleasedCluster start(String commit, String... settings) throws Exception {
         PreviousRelease release = PreviousRelease.of(BrokerProgram.home(), commit);
-        ProcessCluster cluster = ProcessCluster.prepare(settings);
+        // Up to version 0.4.0 a source reads only some hundred rows a second over TLS.
+        ProcessCluster cluster = new ProcessCluster(TestPostgres.started("ssl=off"), settings);
         for (NodeSpec spec : cluster.rig().cluster().specs()) {
             cluster.rig().cluster().start(release.running(spec), List.of());
         }

@@ -5,11 +5,15 @@ import static org.awaitility.Awaitility.await;
 
 import dev.penstock.client.ClusterInfo;
 import dev.penstock.client.Documents;
+import dev.penstock.client.Event;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestPostgres;
 import dev.penstock.testkit.Weight;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Order;
@@ -36,7 +40,7 @@ class UpgradeFromLevel7ClusterIT {
             assertMirrored(cluster, List.of("10", "20"), "1");
 
             // when: after the upgrade, a migration changes the rows without events
-            assertThat(cluster.upgradeUnderLoad(7)).isGreaterThanOrEqualTo(7);
+            assertThat(cluster.upgradeUnderLoad(7)).isGreaterThan(7);
             cluster.postgres()
                     .execute(
                             "alter table books alter price type bigint using price * 100",
@@ -46,6 +50,59 @@ class UpgradeFromLevel7ClusterIT {
             assertMirrored(cluster, List.of("1000", "2000"), "2");
             cluster.assertSameState();
         }
+    }
+
+    @Test
+    void shouldKeepTheCommitAfterAMessageThatALeaderOfTheOtherVersionHasStored() throws Exception {
+        try (ReleasedCluster cluster = ReleasedCluster.start(RELEASE)) {
+            cluster.postgres()
+                    .execute(
+                            "create table pairs (id int primary key)",
+                            "alter publication " + TestCluster.PUBLICATION + " add table pairs");
+            String released = cluster.rig().leader();
+            String upgraded = cluster.rig().followers().get(0);
+            cluster.upgrade(upgraded);
+
+            handOverBeforeACommit(cluster, upgraded, 1);
+            handOverBeforeACommit(cluster, released, 4);
+
+            assertThat(events(cluster))
+                    .map(event -> event.row().path("id").asText(event.action()))
+                    .containsExactly("message", "2", "3", "message", "5", "6");
+            assertThat(events(cluster)).map(Event::id).doesNotHaveDuplicates();
+            cluster.assertSameState();
+        }
+    }
+
+    /** The leader stores a message as the event with this number, and its successor two rows whose commit follows directly. */
+    private static void handOverBeforeACommit(ReleasedCluster cluster, String successor, int number) throws Exception {
+        PenstockClient client = cluster.client();
+        TestPostgres postgres = cluster.postgres();
+        try (Connection connection = postgres.connect();
+                Statement open = connection.createStatement()) {
+            open.execute("begin; insert into pairs values (%d), (%d)".formatted(number + 1, number + 2));
+            String end = postgres.query("select pg_logical_emit_message(false, 'heartbeat', '', true)")
+                    .get(0);
+            await().atMost(TestCluster.TIMEOUT)
+                    .until(() -> postgres.query("select confirmed_flush_lsn >= '" + end + "' from pg_replication_slots")
+                            .contains("t"));
+            client.sources().pause(TestCluster.STREAM);
+            await().atMost(TestCluster.TIMEOUT)
+                    .until(() -> postgres.query("select active from pg_replication_slots")
+                            .contains("f"));
+            open.execute("commit");
+        }
+        client.members().transferLeader(successor);
+        client.sources().resume(TestCluster.STREAM);
+        await().atMost(TestCluster.TIMEOUT)
+                .untilAsserted(() -> assertThat(events(cluster)).hasSize(number + 2));
+    }
+
+    private static List<Event> events(ReleasedCluster cluster) {
+        return cluster.nodes()
+                .client()
+                .events(TestCluster.STREAM, "0", 100, Duration.ZERO)
+                .events();
     }
 
     private static void createMirror(TestPostgres postgres, PenstockClient client) throws Exception {
