@@ -9,6 +9,7 @@ import dev.penstock.replicator.doctor.WantedTables;
 import dev.penstock.replicator.postgres.publication.PatternFinder;
 import dev.penstock.replicator.postgres.publication.TableFinder;
 import dev.penstock.replicator.setup.Doctor;
+import dev.penstock.testkit.TestCertificate;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
