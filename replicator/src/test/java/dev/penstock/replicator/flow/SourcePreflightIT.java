@@ -82,14 +82,17 @@ class SourcePreflightIT extends PostgresTestBase {
     void shouldNameAMissingDatabase(TestPostgres postgres) {
         SourceConfig config = source.config("x.t");
         String url = "jdbc:postgresql://localhost:" + postgres.port() + "/no_such";
-        only(SourcePreflight.check(with(config, url, config.user(), "")), "database_missing", "create the database");
+        only(
+                SourcePreflight.check(with(config, url, config.user(), SourceHarness.PASSWORD)),
+                "database_missing",
+                "create the database");
     }
 
     @Test
     void shouldNameAMissingRole() {
         SourceConfig config = source.config("x.t");
         only(
-                SourcePreflight.check(with(config, config.jdbcUrl(), "nobody_here", "")),
+                SourcePreflight.check(with(config, config.jdbcUrl(), "nobody_here", "any")),
                 "authentication_failed",
                 "must exist WITH LOGIN");
     }

@@ -155,7 +155,8 @@ public final class SqlFaults {
         if (iam.isEmpty() && state.equals("28P01")) {
             return "Postgres refused the password of role '" + settings.user() + "': " + PasswordHint.of(password)
                     + "correct the password in the configuration, or ALTER ROLE " + role
-                    + " PASSWORD '…'; if it has expired, also VALID UNTIL 'infinity'";
+                    + " PASSWORD '…'; if it has expired, also VALID UNTIL 'infinity'."
+                    + " The role must exist WITH LOGIN, and Postgres gives the same answer if it does not exist";
         }
         return "Postgres refused role '" + settings.user() + "': "
                 + iam.orElse(
