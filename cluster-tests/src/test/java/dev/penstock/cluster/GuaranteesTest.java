@@ -64,7 +64,8 @@ class GuaranteesTest {
                 String source = Files.readString(link.file());
                 int method = source.indexOf("void " + link.method() + "(");
                 assertThat(method).as("%s.%s", link.type(), link.method()).isPositive();
-                int before = source.lastIndexOf("    @Test", method);
+                int before = Math.max(
+                        source.lastIndexOf("    @Test", method), source.lastIndexOf("    @ParameterizedTest", method));
                 int comment = source.lastIndexOf("    }", before);
                 assertThat(source.substring(Math.max(0, comment), before).replaceAll("\\s+\\* ", " "))
                         .as("the comment above %s.%s", link.type(), link.method())

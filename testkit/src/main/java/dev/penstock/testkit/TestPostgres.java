@@ -181,9 +181,9 @@ public final class TestPostgres implements AutoCloseable {
         return jdbcUrl(DATABASE);
     }
 
-    /** Returns the superuser's URL for JDBC. */
+    /** Returns the superuser's URL for JDBC. It uses TLS only if it must, because tests open thousands of these connections. */
     public String jdbcUrl(String database) {
-        return "jdbc:postgresql://127.0.0.1:" + port + "/" + database + "?user=postgres";
+        return "jdbc:postgresql://127.0.0.1:" + port + "/" + database + "?user=postgres&sslmode=allow";
     }
 
     public Connection connect() throws SQLException {

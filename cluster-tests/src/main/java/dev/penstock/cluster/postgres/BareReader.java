@@ -10,7 +10,7 @@ import org.postgresql.PGConnection;
 import org.postgresql.PGProperty;
 import org.postgresql.replication.PGReplicationStream;
 
-/** Reads a slot over TLS, counts row changes and keeps nothing: the upper limit for any program on this driver. */
+/** Reads a slot over TLS, counts row changes and keeps nothing, with the driver's own replication stream. */
 public final class BareReader {
     /** Long enough not to burn the core that the walsender needs, short enough not to be seen in a rate. */
     private static final long IDLE_NANOS = 50_000;

@@ -65,7 +65,10 @@ class LargeValuesClusterIT {
 
     @BeforeAll
     void start() throws Exception {
-        cluster = ProcessCluster.start(TestCluster.LOCAL_WEBHOOKS);
+        cluster = ProcessCluster.prepare(TestCluster.LOCAL_WEBHOOKS);
+        // Without the optimizing compiler, Java decrypts only some 20 MB a second.
+        cluster.optimize();
+        cluster.rig().start();
         client = cluster.client();
         source = TestPostgres.started().createReader();
         copies = TestPostgres.started();

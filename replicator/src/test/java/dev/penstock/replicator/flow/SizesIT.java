@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.management.ThreadMXBean;
+import dev.penstock.replicator.SourceConfig;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.LargeValues;
 import dev.penstock.storage.model.SourceState;
@@ -179,7 +180,11 @@ class SizesIT extends PostgresTestBase {
         // given
         omitValues();
         source.sql("create table b(id int primary key, d bytea)");
-        source.stream("x.t, x.b");
+        source.sql("create publication penstock for table x.t, x.b");
+        // Java's TLS allocates for each record, which this test would count.
+        SourceConfig usual = source.config();
+        source.start(
+                usual.withAccount(usual.jdbcUrl() + "?sslmode=disable", usual.user(), usual.password()), source.log, 1);
         source.sql("insert into b values (0, 'x')");
         source.events(1);
         Thread reader = Thread.getAllStackTraces().keySet().stream()

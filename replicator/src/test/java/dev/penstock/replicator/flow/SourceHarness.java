@@ -76,7 +76,7 @@ final class SourceHarness implements AutoCloseable {
     }
 
     Connection connect(String to) throws SQLException {
-        return DriverManager.getConnection(postgres.jdbcUrl(to), "postgres", "");
+        return DriverManager.getConnection(postgres.jdbcUrl(to) + "?sslmode=allow", "postgres", "");
     }
 
     Connection connect() throws SQLException {

@@ -29,6 +29,8 @@ final class SteppedSource implements AutoCloseable {
 
     static final String CUT = "cut_by_the_test";
 
+    private static final int PAGE_BYTES = 8192;
+
     private final SourceConfig config;
     private final FakeReplicatedLog log;
     private final Connection connection;
@@ -108,7 +110,9 @@ final class SteppedSource implements AutoCloseable {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery("select pg_current_wal_flush_lsn()")) {
             row.next();
-            return Lsn.parse(row.getString(1));
+            Lsn end = Lsn.parse(row.getString(1));
+            // A flush of whole pages can end within a record. Asking for the end of the commits flushes the rest.
+            return end.value() % PAGE_BYTES == 0 ? loop.commits().end().join().lsn() : end;
         }
     }
 

@@ -224,7 +224,7 @@ class FirstSourceIT {
         sql("create table items(id int primary key)", "reset role", "create table locked(id int primary key)");
         Path file = directory.resolve("resources.yaml");
         String text = "sources: [{name: neondb, url: '" + url
-                + "', slot: old, publication: pub, bigint: safe, tables: [public.items]}]\nqueues: [{name: jobs}]";
+                + "', password: {env: KEPT, optional: true}, slot: old, publication: pub, bigint: safe, tables: [public.items]}]\nqueues: [{name: jobs}]";
         Files.writeString(file, text.replace("items", "locked"));
         assertThat(said("plan", "-f", file.toString())).contains("1 problem", "must be owner");
 

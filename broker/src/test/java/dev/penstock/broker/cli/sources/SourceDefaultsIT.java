@@ -36,7 +36,7 @@ class SourceDefaultsIT {
     private String database(String name, String statements) throws SQLException {
         cluster.postgres().execute("create database " + name + " owner " + TestCluster.ROLE);
         sql(name, statements);
-        return cluster.postgres().url(TestCluster.ROLE, name);
+        return cluster.postgres().url(TestCluster.ROLE + ":" + TestCluster.PASSWORD, name);
     }
 
     private void sql(String database, String statements) throws SQLException {

@@ -98,7 +98,10 @@ class QuotedRowsIT {
     }
 
     private void failSinkAndBackfill() throws Exception {
-        post("/v1/sinks", "{'name':'copy','type':'postgres','database':'" + cluster.sourceUrl() + "_missing'}");
+        post(
+                "/v1/sinks",
+                "{'name':'copy','type':'postgres','database':'" + cluster.sourceUrl() + "_missing','password':'"
+                        + TestCluster.PASSWORD + "'}");
         cluster.postgres()
                 .execute(
                         "grant select on notes to " + TestCluster.ROLE,
