@@ -134,14 +134,17 @@ class RestartIT {
         postgres.execute("insert into t values (1)");
         awaitEvents(1);
         postgres.stop();
+        Path slotFile = postgres.dataDirectory().resolve("pg_replslot/penstock/state");
+        byte[] slotBeforePromotion = Files.readAllBytes(slotFile);
         promote();
         postgres.execute("insert into t values (2)");
         awaitEvents(2);
 
-        // when: Postgres and the leader crash; the slot is as last written to disk
+        // when: Postgres and the leader crash before the slot is saved, which Postgres may do at any time
         replicator.close();
         crash();
         postgres.stop();
+        Files.write(slotFile, slotBeforePromotion);
         postgres.start();
         assertThat(confirmed()).isLessThan(log.state().orElseThrow().last().commitLsn());
         assertThat(confirmed()).isLessThanOrEqualTo(switchPoint());
