@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -57,7 +56,7 @@ class FakeReplicatedLog implements ReplicatedLog {
     private final boolean compares;
     private final boolean keeps;
     private final List<EventBatch> batches = new ArrayList<>();
-    private final TreeMap<Long, BackfillState> backfills = new TreeMap<>();
+    private final FakeBackfills backfills = new FakeBackfills();
     private List<String> tables = List.of();
     private @Nullable SourceState state;
     private long endOffset;
@@ -311,21 +310,16 @@ class FakeReplicatedLog implements ReplicatedLog {
     }
 
     synchronized void backfillForGroup(String schema, String table, int groupId) {
-        backfills.computeIfPresent(backfill(schema, table, "", 0), (id, begun) -> begun.forGroup(groupId));
+        backfills.update(backfill(schema, table, "", 0), begun -> begun.forGroup(groupId));
     }
 
     /** Starts a backfill, as an operator does. */
     synchronized long backfill(String schema, String table, String where, int rowsPerSecond) {
-        long id = backfills.size() + 1L;
-        backfills.put(
-                id,
-                new BackfillState(
-                        1, id, schema, table, where, rowsPerSecond, Phase.RUNNING, 0, new byte[0], 0, 0, 0, 0, ""));
-        return id;
+        return backfills.start(schema, table, where, rowsPerSecond);
     }
 
     synchronized void change(long id, Phase to) {
-        backfills.computeIfPresent(id, (key, was) -> was.with(to, "", 0));
+        backfills.update(id, was -> was.with(to, "", 0));
     }
 
     @Override
@@ -345,12 +339,12 @@ class FakeReplicatedLog implements ReplicatedLog {
 
     @Override
     public synchronized List<BackfillState> backfills() {
-        return List.copyOf(backfills.values());
+        return backfills.all();
     }
 
     @Override
     public synchronized Optional<BackfillState> backfill(long id) {
-        return Optional.ofNullable(backfills.get(id));
+        return backfills.get(id);
     }
 
     @Override
@@ -359,12 +353,12 @@ class FakeReplicatedLog implements ReplicatedLog {
     }
 
     private synchronized AppendOutcome applyChunk(Chunk chunk, EventBatch rows) {
-        if (!isNext(chunk)) {
+        if (!backfills.isNext(chunk)) {
             return new AppendOutcome.Refused("the backfill is not at this chunk");
         }
         AppendOutcome outcome = applyAppend(rows);
         if (outcome instanceof AppendOutcome.Stored) {
-            move(chunk);
+            backfills.move(chunk);
         }
         return outcome;
     }
@@ -375,44 +369,18 @@ class FakeReplicatedLog implements ReplicatedLog {
     }
 
     private synchronized Outcome applyPass(Chunk chunk) {
-        if (!isNext(chunk)) {
+        if (!backfills.isNext(chunk)) {
             return new Outcome.Refused("the backfill is not at this chunk");
         }
-        move(chunk);
+        backfills.move(chunk);
         return new Outcome.Accepted();
-    }
-
-    private boolean isNext(Chunk chunk) {
-        BackfillState now = backfills.get(chunk.backfill());
-        return now != null && now.phase() != Phase.DONE && now.chunks() == chunk.number();
-    }
-
-    private void move(Chunk chunk) {
-        backfills.computeIfPresent(
-                chunk.backfill(),
-                (id, was) -> new BackfillState(
-                        1,
-                        id,
-                        was.schema(),
-                        was.table(),
-                        was.where(),
-                        was.rowsPerSecond(),
-                        chunk.last() && !was.phase().isOver() ? Phase.DONE : was.phase(),
-                        was.chunks() + 1,
-                        chunk.cursor(),
-                        was.rows() + chunk.rows(),
-                        chunk.estimate(),
-                        0,
-                        0,
-                        "",
-                        was.groupId()));
     }
 
     @Override
     public CompletableFuture<Outcome> failBackfill(long backfill, String reason) {
         return transport.carry(() -> {
             synchronized (this) {
-                backfills.computeIfPresent(backfill, (id, was) -> was.with(Phase.FAILED, reason, 0));
+                backfills.update(backfill, was -> was.with(Phase.FAILED, reason, 0));
                 return new Outcome.Accepted();
             }
         });
