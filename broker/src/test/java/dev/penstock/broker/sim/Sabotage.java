@@ -16,7 +16,7 @@ enum Sabotage {
     /** The replicator hears "stored" as soon as it has proposed. */
     CONFIRM_EARLY("Postgres was told"),
     /** A bound that the log refused, because it stands elsewhere, is taken for accepted. */
-    MISMATCH_IS_ACCEPTED("Postgres was told", 25),
+    MISMATCH_IS_ACCEPTED("Postgres was told", 54),
     /** Raft counts what a member has received, whether or not it is on the disk. */
     COUNT_UNSYNCED("the made-up Raft is broken", 43),
 
@@ -26,13 +26,13 @@ enum Sabotage {
 
     // ---- plans and leases ----
     /** Plans are stamped with the present term, whenever they were made. */
-    IGNORE_PLANNED_TERM("a grant planned in term", 16),
+    IGNORE_PLANNED_TERM("a grant planned in term", 30),
     /** The machine does not compare the term of a plan with that of its entry. */
     APPLY_ANY_TERM("a grant planned in term", 34),
     /** The machine does not compare the generation and the read position of a plan with the group's. */
     APPLY_STALE_PLANS(" grant"),
     /** The machine does not compare the plan version: what was planned under another filter, or before a pause, is done. */
-    APPLY_OLD_PLAN_VERSIONS("[plan version of a grant", 67),
+    APPLY_OLD_PLAN_VERSIONS("[plan version of a grant", 57),
     /** The planner evaluates that the last event of a grant does not match. */
     SKIP_A_MATCH("is skipped for ever, but it matches", 3),
     /** Messages go out as soon as their grant is proposed. */
@@ -40,13 +40,13 @@ enum Sabotage {
     /** Log time is advanced from the last applied stamp, which contains the time elapsed already. */
     CLOCK_RUNS_AWAY("before the lease on it ends", 1),
     /** Entries are applied with a stamp that is ahead, by up to a third of a second. */
-    STAMP_AHEAD("before the lease on it ends", 20),
+    STAMP_AHEAD("before the lease on it ends", 22),
 
     // ---- what holders do ----
     /** A client is told that it is done as soon as its ack is proposed: a change of leaders forgets it. */
     ACK_EARLY("but a client had been told", 3),
     /** A client whose ack has an unknown outcome is told that it is done. */
-    ACK_UNKNOWN_IS_OK("but a client had been told", 27),
+    ACK_UNKNOWN_IS_OK("but a client had been told", 29),
     /** A lease that is extended ends at once. */
     CUT_EXTENDS("before the lease on it ends", 2),
     /** A release counts as a delivery. */
@@ -60,7 +60,7 @@ enum Sabotage {
     /** A dead letter is stored with the event of another one. */
     DEAD_LETTER_OF_ANOTHER("has the event", 1),
     /** Whoever does the work of a dead message late is told that it is done, and the dead letter stays. */
-    KEEP_WHAT_IS_DONE("but is still a dead letter", 7),
+    KEEP_WHAT_IS_DONE("but is still a dead letter", 8),
 
     // ---- order ----
     /** Messages go out under keys that nobody else has. */
@@ -84,7 +84,7 @@ enum Sabotage {
     /** Retention takes more than it may. */
     TRIM_TOO_MUCH("but retention keeps", 26),
     /** Groups hold nothing. */
-    FORGET_HOLD("though the group holds the log", 32),
+    FORGET_HOLD("though the group holds the log", 33),
     /** What is given back after it was trimmed is not counted. */
     FORGET_LOSSES("to retention, but only", 45),
 
