@@ -18,17 +18,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows the six steps of the manual in one shell, from the archive that brings its own Java. */
+/** Follows the six steps of the manual in one shell, from each of the two archives. */
 @Tag("slow")
 class FirstHourIT {
 
     private static final Pattern STEP = Pattern.compile("(?m)^\\d\\. .*\\((.+)\\)$");
     private static final Pattern COMMANDS = Pattern.compile("(?s)```sh\n(.*?)```");
 
-    /** No other Java can be started, and a failed step leaves no node behind. */
-    private static final String PREPARATION = """
+    private static final String HIDE_JAVA = """
     mkdir -p no-java/bin && printf '#!/bin/sh\\nexit 99\\n' > no-java/bin/java && chmod +x no-java/bin/java
     export JAVA_HOME=$PWD/no-java PATH=$PWD/no-java/bin:$PATH
+    """;
+
+    /** A failed step leaves no node behind. */
+    private static final String CLEAN_UP = """
     trap 'jobs -p > jobs; kill $(cat jobs) 2> /dev/null || :' EXIT
     trap 'exit 1' TERM
     """;
@@ -40,9 +43,19 @@ class FirstHourIT {
 
     @Test
     void shouldLeadFromTheDemoToProduction() throws Exception {
-        try (Shell shell = new Shell(directory);
-                TestPostgres postgres = TestPostgres.started()) {
-            shell.assumeInstalled("psql", "curl");
+        try (Shell shell = new Shell(directory)) {
+            shell.run("tar xzf \"$ARCHIVE\" --strip-components 1");
+            shell.export("PENSTOCK_NO_RECORDING", 1);
+            shell.export("PENSTOCK_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+
+            assertThat(followSteps(shell, CLEAN_UP)).hasSize(3);
+        }
+    }
+
+    @Test
+    @Tag("nightly")
+    void shouldNeedNoJavaWithTheArchiveThatBringsItsOwn() throws Exception {
+        try (Shell shell = new Shell(directory)) {
             Assumptions.assumeTrue(
                     shell.succeeds("grep -q '^JAVA_VERSION=.25' /usr/lib/jvm/*/release"), "no JDK 25 is installed");
             Shell.Job bundling = shell.start("exec sh \"$DEPLOY/bundle.sh\" \"$ARCHIVE\" .");
@@ -50,12 +63,23 @@ class FirstHourIT {
             bundling.process().waitFor(10, TimeUnit.MINUTES);
             assertThat(bundling.exitCode()).as(bundling.output()).isZero();
             shell.run("tar xzf ./*-jre.tar.gz --strip-components 1");
+
+            assertThat(followSteps(shell, HIDE_JAVA + CLEAN_UP))
+                    .hasSize(3)
+                    .allSatisfy(line -> assertThat(line).contains("/runtime/bin/java", "-XX:AOTCache="));
+        }
+    }
+
+    /** Checks what the steps print, and returns the command lines of the demo's nodes. */
+    private List<String> followSteps(Shell shell, String preparation) throws Exception {
+        shell.assumeInstalled("psql", "curl");
+        try (TestPostgres postgres = TestPostgres.started()) {
             shell.export("XDG_STATE_HOME", directory.resolve("state"));
             shell.export("XDG_CACHE_HOME", Path.of("target/cache").toAbsolutePath());
             shell.export("DATABASE_URL", "postgresql://postgres@127.0.0.1:" + postgres.port() + "/postgres");
             List<String> steps = steps();
 
-            Shell.Job demo = shell.start(PREPARATION + "exec " + steps.get(0).strip() + " --http-port " + (port + 3)
+            Shell.Job demo = shell.start(preparation + "exec " + steps.get(0).strip() + " --http-port " + (port + 3)
                     + " --pg-port " + (port + 7));
             demo.awaitThat(() -> demo.output().contains("lost 0"));
             List<String> nodes = demo.process()
@@ -64,12 +88,10 @@ class FirstHourIT {
                     .filter(line -> line.contains("penstock.jar start"))
                     .toList();
             demo.stop();
-            String output = shell.run(PREPARATION + String.join("", steps.subList(1, steps.size())));
+            String output = shell.run(preparation + String.join("", steps.subList(1, steps.size())));
 
             assertThat(steps).hasSize(6);
-            assertThat(nodes)
-                    .hasSize(3)
-                    .allSatisfy(line -> assertThat(line).contains("/runtime/bin/java", "-XX:AOTCache="));
+
             assertThat(demo.output()).doesNotContain("recording");
             assertThat(output)
                     .containsSubsequence(
@@ -83,6 +105,7 @@ class FirstHourIT {
                             "{\"id\":2,\"status\":\"new\"}",
                             "created 000001",
                             "dropped slot");
+            return nodes;
         }
     }
 
