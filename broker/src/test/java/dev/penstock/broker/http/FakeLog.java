@@ -64,8 +64,8 @@ public final class FakeLog implements AppliedState {
                 events.add(FakeEvents.event(events.size()));
             }
         }
-        listeners.forEach(
-                listener -> listener.applied(new ApplyResult(1, List.of(), Set.of(1), Set.of(), false, Map.of())));
+        listeners.forEach(listener ->
+                listener.applied(new ApplyResult(1, List.of(), Set.of(1), Set.of(), false, Map.of(), Map.of())));
     }
 
     /** One event with this body. */

@@ -168,7 +168,7 @@ final class AcknowledgeHandler {
             gone[i] = row == null;
             results[i] = row == null ? settled : item.apply(entry, group, row, lease);
         }
-        if (wasFull && group.leased < GrantHandler.IN_FLIGHT_LIMIT) {
+        if ((wasFull && group.leased < GrantHandler.IN_FLIGHT_LIMIT) || group.limitsInFlight()) {
             entry.freedGroups.add(group.id);
         }
         return new Reply.LeasesChanged(results, gone);

@@ -24,6 +24,8 @@ final class ApplyContext {
     /** Keys of acknowledged messages by ordered group, and subjects without unsettled messages. */
     final TreeMap<Integer, TreeSet<Long>> freedKeys = new TreeMap<>();
 
+    final TreeMap<Integer, Long> untriedFrom = new TreeMap<>();
+
     /** Ordered groups with a refused grant: later grants of this entry were planned on top of it. */
     final TreeSet<Integer> refusedGrants = new TreeSet<>();
 

@@ -14,6 +14,7 @@ import java.util.Set;
  *     moved or deleted groups
  * @param exhausted true if the deliveries of a message were exhausted, which becomes a dead letter next
  * @param freedKeys keys of acknowledged messages by ordered group, and subjects without unsettled messages
+ * @param untriedFrom by group, the first message that has become ready without a failed delivery
  */
 public record ApplyResult(
         long index,
@@ -21,4 +22,5 @@ public record ApplyResult(
         Set<Integer> grownStreams,
         Set<Integer> freedGroups,
         boolean exhausted,
-        Map<Integer, ? extends Set<Long>> freedKeys) {}
+        Map<Integer, ? extends Set<Long>> freedKeys,
+        Map<Integer, Long> untriedFrom) {}

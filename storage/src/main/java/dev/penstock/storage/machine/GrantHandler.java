@@ -300,7 +300,10 @@ final class GrantHandler {
                         entry.wallMillis,
                         out.get(i).order());
                 if (!inRanges || offset < c.previousReadPosition()) {
-                    messages.insert(entry, group, message);
+                    messages.insert(
+                            entry,
+                            group,
+                            message.state() == State.READY ? messages.backedOff(entry, group, message) : message);
                 }
             }
             offsets[i] = offset;

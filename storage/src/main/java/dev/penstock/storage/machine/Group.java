@@ -100,6 +100,10 @@ final class Group {
         return config.maxDeliveries() > 0 && deliveries >= config.maxDeliveries();
     }
 
+    boolean limitsInFlight() {
+        return config.settings().has(GroupConfig.MAX_IN_FLIGHT_TAG);
+    }
+
     /** Marks the group's row to be written. */
     void touch() {
         changed = true;

@@ -212,7 +212,14 @@ public final class Machine {
         clockMillis = clock;
         featureLevel = state.counters().featureLevel();
         streamBytes = state.streamBytes();
-        return new ApplyResult(index, replies, entry.grownStreams, entry.freedGroups, entry.exhausted, entry.freedKeys);
+        return new ApplyResult(
+                index,
+                replies,
+                entry.grownStreams,
+                entry.freedGroups,
+                entry.exhausted,
+                entry.freedKeys,
+                entry.untriedFrom);
     }
 
     /** Dispatches by a switch expression: a new command does not compile until it is handled. */

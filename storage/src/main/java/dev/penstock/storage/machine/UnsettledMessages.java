@@ -4,6 +4,7 @@ import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.kv.BrokenStateException;
 import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.Cursor;
+import dev.penstock.storage.model.Backoff;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.BlockedKey;
 import dev.penstock.storage.model.DeadLetter;
@@ -107,10 +108,18 @@ final class UnsettledMessages {
      */
     void failDelivery(ApplyContext entry, Group group, Stored prior, UnsettledMessage next) {
         if (!group.isLastDelivery(next.deliveries())) {
-            replace(entry, group, prior, next);
+            replace(entry, group, prior, backedOff(entry, group, next));
         } else {
             exhaust(entry, group, prior, next, DeadLetter.MAX_DELIVERIES);
         }
+    }
+
+    /** Returns the failed message as it waits for the group's backoff, or for its own delay if that is longer. */
+    UnsettledMessage backedOff(ApplyContext entry, Group group, UnsettledMessage failed) {
+        long millis = Backoff.millis(group.config, failed.deliveries());
+        return millis == 0 || state.counters().featureLevel() < Backoff.FEATURE_LEVEL
+                ? failed
+                : with(failed, State.DELAYED, Math.max(failed.dueMillis(), entry.after(millis)));
     }
 
     /** Exhausts a message at once. Until it is stored as a dead letter, the reason waits in the row of its error. */
@@ -329,6 +338,9 @@ final class UnsettledMessages {
             case READY -> {
                 ReadyTable.insert(entry.tx, group.id, group.generation, message.offset());
                 entry.freedGroups.add(group.id);
+                if (message.deliveries() == 0) {
+                    entry.untriedFrom.merge(group.id, message.offset(), Math::min);
+                }
             }
             case LEASED, DELAYED -> {
                 DueTable.insert(entry.tx, due(group.id, group.generation, message));
@@ -343,7 +355,8 @@ final class UnsettledMessages {
 
     private void leave(ApplyContext entry, Group group, UnsettledMessage message) {
         count(group, message, -1);
-        if (message.state() == State.EXHAUSTED && group.exhausted == 0) {
+        if ((message.state() == State.EXHAUSTED && group.exhausted == 0)
+                || (message.state() == State.LEASED && group.limitsInFlight())) {
             entry.freedGroups.add(group.id);
         }
         removeIndexRow(entry, group.id, group.generation, message);

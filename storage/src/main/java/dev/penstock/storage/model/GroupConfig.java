@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * @param keyColumns columns that replace the row's key for the order, by {@linkplain KeyColumns table}; ordered groups only
  * @param deadLetterGroup name of the dead-letter target: its messages come from this group's dead letters while it
  *     exists with the same stream and ordering; empty = dead letters are kept
- * @param settings further settings, which the machine does not interpret
+ * @param settings further settings, of which the machine interprets only the {@link Backoff}
  */
 public record GroupConfig(
         long visibilityMillis,
@@ -44,6 +44,9 @@ public record GroupConfig(
 
     /** The further setting with the type of a sink. The machine only looks whether it is there. */
     public static final int SINK_TAG = 10;
+
+    /** The further setting with the limit of messages in flight. The machine only reports when a lease of such a group ends. */
+    public static final int MAX_IN_FLIGHT_TAG = 43;
 
     /** Order of deliveries. The code is stored format: never renumber. */
     public enum Ordering {

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored form of the further settings of a group or a source: values by tag, as in Kafka's protocol. The machine
- * never interprets a value, so a node keeps the fields that it does not know. The same type describes a change, in which
+ * The stored form of the further settings of a group or a source: values by tag, as in Kafka's protocol. A node
+ * keeps the fields that it does not know. The same type describes a change, in which
  * an empty value removes a field. Immutable.
  */
 public final class TaggedFields {

@@ -48,7 +48,7 @@ final class MachineFixture {
 
     long stampMillis = 1000;
     long wallMillis = 5000;
-    ApplyResult lastApplied = new ApplyResult(0, List.of(), Set.of(), Set.of(), false, Map.of());
+    ApplyResult lastApplied = new ApplyResult(0, List.of(), Set.of(), Set.of(), false, Map.of(), Map.of());
 
     MachineFixture() {
         apply(new Command.SourceIntent("main", "shop", "slot", "pub"));

@@ -160,6 +160,7 @@ public final class SettingOptions {
         OptionSpec.Builder typed = switch (setting.type().argument()) {
             case TEXT, PEM -> option.type(String.class);
             case INTEGER -> option.type(Integer.class);
+            case NUMBER -> option.type(Double.class);
             case DURATION -> option.type(Duration.class);
             case WORD -> option.type(String.class).completionCandidates(words).converters(text -> word(text, words));
             case LIST ->

@@ -1,6 +1,7 @@
 package dev.penstock.broker.cli.resources;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -212,6 +213,10 @@ public final class ResourceFile {
     /** The setting decides about the type, so that a name may be a number and a number may have quotes. */
     private static JsonNode typed(Setting<?> setting, String text) {
         return switch (setting.type().argument()) {
+            case NUMBER ->
+                text.matches("[0-9]+(\\.[0-9]+)?")
+                        ? DoubleNode.valueOf(Double.parseDouble(text))
+                        : TextNode.valueOf(text);
             case INTEGER, FLAG -> YamlFile.typed(text.toLowerCase(Locale.ROOT));
             case LIST ->
                 JsonNodeFactory.instance

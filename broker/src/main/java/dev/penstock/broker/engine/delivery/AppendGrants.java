@@ -87,11 +87,23 @@ final class AppendGrants {
             MachineView view, WaitingGroup group, LogBatch next, long logMillis, long now, List<Round> rounds) {
         ReadCursor cursor = Objects.requireNonNull(group.cursor());
         GroupState state = view.group(cursor.groupId()).orElse(null);
-        if (state == null || !cursor.isValidFor(state) || !isPlannedByBatch(state, next)) {
+        if (state == null
+                || !cursor.isValidFor(state)
+                || cursor.limits.limitsGrants()
+                || !isPlannedByBatch(state, next)) {
             return 0;
         }
         GrantPlanner grants = new UnorderedGrantPlanner(
-                view, state, cursor.filter(), batches, next.baseOffset(), maxInFlight, logMillis, Effort.LOOK, next);
+                view,
+                state,
+                cursor.filter(),
+                batches,
+                cursor.ready,
+                next.baseOffset(),
+                maxInFlight,
+                logMillis,
+                Effort.LOOK,
+                next);
         RoundPlanner.Plan plan = new RoundPlanner(view, state, grants, logMillis, now)
                 .plan(group.receives(), group.outlook(), group.backOffUntilNanos());
         if (!plan.served().isEmpty()) {

@@ -92,7 +92,10 @@ final class DeliveryEngine {
             prefetcher.ended();
             Optional.ofNullable(released.waiting()).ifPresent(this::landed);
         } else if (event instanceof DeliveryEvent.GroupDeleted deleted) {
-            groups.named(deleted.group()).ifPresent(groups::replan);
+            groups.named(deleted.group()).ifPresent(group -> {
+                groups.wake(group);
+                groups.use(group, null);
+            });
         } else if (event instanceof DeliveryEvent.HandingOver handOver) {
             prefetcher.handOver(handOver.prepared(), nowNanos);
         } else if (event instanceof DeliveryEvent.Aborted aborted) {
@@ -235,13 +238,14 @@ final class DeliveryEngine {
         ReadCursor cursor = cursorFor(group, of);
         long logMillis = state.logTimeMillis();
         List<Round.Expected> expected = List.of();
-        Plan plan = obstacle(group, of, cursor, view, logMillis).orElse(null);
+        Plan plan = obstacle(group, of, cursor, view, logMillis, nowNanos).orElse(null);
         if (plan == null) {
             GrantPlanner grants = grantPlanner(group, of, cursor, view, term, logMillis);
             List<PendingReceive> receives = group.receives();
             plan = new RoundPlanner(view, of, grants, logMillis, nowNanos)
                     .plan(receives, group.outlook(), group.backOffUntilNanos());
-            if (plan.served().size() == receives.size()) {
+            cursor.rate.granted(plan.messages(), logMillis);
+            if (plan.served().size() == receives.size() && !cursor.limits.limitsGrants()) {
                 expected = prefetcher.plan(group, of, view, grants, plan, nowNanos);
             }
         }
@@ -256,12 +260,30 @@ final class DeliveryEngine {
     private GrantPlanner grantPlanner(
             WaitingGroup group, GroupState of, ReadCursor cursor, MachineView view, long term, long logMillis) {
         Effort effort = group.outlook() == Outlook.UNREAD ? Effort.SEARCH : Effort.LOOK;
+        int mayLease = cursor.mayLease(of, maxInFlight, logMillis);
         if (of.config().ordering() == GroupConfig.Ordering.NONE) {
             return new UnorderedGrantPlanner(
-                    view, of, cursor.filter(), batches, cursor.evaluatedTo(), maxInFlight, logMillis, effort, null);
+                    view,
+                    of,
+                    cursor.filter(),
+                    batches,
+                    cursor.ready,
+                    cursor.evaluatedTo(),
+                    mayLease,
+                    logMillis,
+                    effort,
+                    null);
         }
         return new OrderedGrantPlanner(
-                view, of, cursor.filter(), batches, cursor.blocked(view, of, term), maxInFlight, logMillis, effort);
+                view,
+                of,
+                cursor.filter(),
+                batches,
+                cursor.ready,
+                cursor.blocked(view, of, term),
+                mayLease,
+                logMillis,
+                effort);
     }
 
     private ReadCursor cursorFor(WaitingGroup group, GroupState of) {
@@ -275,7 +297,14 @@ final class DeliveryEngine {
 
     /** Returns the plan of a group that cannot serve receives yet. What removes the obstacle also wakes the group. */
     private Optional<Plan> obstacle(
-            WaitingGroup group, GroupState of, ReadCursor cursor, MachineView view, long logMillis) {
+            WaitingGroup group, GroupState of, ReadCursor cursor, MachineView view, long logMillis, long nowNanos) {
+        if (cursor.limits.maxInFlight() > 0 && of.leased() >= Math.min(maxInFlight, cursor.limits.maxInFlight())) {
+            return Optional.of(Plan.of(List.of(), Outlook.NOTHING));
+        }
+        if (cursor.rate.room(logMillis) == 0) {
+            return Optional.of(
+                    Plan.until(nowNanos + TimeUnit.MILLISECONDS.toNanos(cursor.rate.opensMillis() - logMillis)));
+        }
         boolean atLimit = of.leased() >= maxInFlight;
         if (atLimit && group.acks().isEmpty()) {
             throw new Refused(

@@ -134,6 +134,9 @@ final class GroupsByPhase {
         grownStreams.addAll(applied.grownStreams());
         applied.freedKeys()
                 .forEach((id, keys) -> withId(id).map(WaitingGroup::cursor).ifPresent(cursor -> cursor.freed(keys)));
+        applied.untriedFrom()
+                .forEach((id, offset) ->
+                        withId(id).map(WaitingGroup::cursor).ifPresent(cursor -> cursor.ready.untried(offset)));
         applied.freedGroups().forEach(id -> withId(id).ifPresent(this::wake));
     }
 
@@ -212,8 +215,8 @@ final class GroupsByPhase {
     private void forget(WaitingGroup group) {
         moveTo(group, Phase.IDLE);
         caughtUp.remove(group);
-        // Blocked events are expensive to read, so they are kept for the next receive.
-        if (!group.hasBlocked()) {
+        ReadCursor cursor = group.cursor();
+        if (cursor == null || !cursor.isWorthKeeping()) {
             use(group, null);
             byName.remove(group.name, group);
         }

@@ -5,7 +5,7 @@ package dev.penstock.broker.engine.delivery;
  * none of its own commands is in flight, so a plan needs nothing but the applied state.
  */
 enum Phase {
-    /** The group has no requests, or its last plan found nothing because of a pause, a delay or the in-flight limit. */
+    /** The group has no requests, or its last plan found nothing because of a pause, a delay or a limit. */
     IDLE,
     /** The group has read its stream to the end. It is in {@link CaughtUpGroups} in this phase and in no other. */
     CAUGHT_UP,

@@ -4,6 +4,8 @@ import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.engine.planning.BlockedEvents;
 import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.planning.ReadyMessageCursor;
+import dev.penstock.broker.engine.settings.DeliveryLimits;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupState;
 import java.util.Set;
@@ -11,9 +13,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How far the leader has evaluated a group's stream, which can be beyond the stored read position. It is valid for one
- * generation and plan version of the group, and it can be dropped at any time, because the log has all that it knows.
+ * generation and plan version of the group, and has the accounts of its rate and its retries. Dropping it loses no message.
  */
 final class ReadCursor {
+
+    final DeliveryLimits limits;
+    final RateWindow rate;
+    final ReadyMessageCursor ready;
 
     private final GroupState opened;
     private final GroupFilter filter;
@@ -27,6 +33,9 @@ final class ReadCursor {
     /** Throws {@link Refused} for a filter that only a newer version can read. */
     ReadCursor(GroupState group) {
         this.opened = group;
+        this.limits = DeliveryLimits.of(group.config());
+        this.rate = new RateWindow(limits.maxRate());
+        this.ready = new ReadyMessageCursor(group.config());
         try {
             this.filter = GroupFilter.of(group);
         } catch (IllegalArgumentException unreadable) {
@@ -84,7 +93,19 @@ final class ReadCursor {
         return blocked != null;
     }
 
+    /** Blocked events are expensive to read, and a consumer that returns after a slow retry must not find its accounts empty. */
+    boolean isWorthKeeping() {
+        return hasBlocked() || ready.hasRetried() || limits.maxRate() > 0;
+    }
+
+    /** Returns the number of leased messages up to which the group's limits and that of the node allow grants. */
+    int mayLease(GroupState group, int nodeLimit, long logMillis) {
+        int most = limits.maxInFlight() == 0 ? nodeLimit : Math.min(nodeLimit, limits.maxInFlight());
+        return (int) Math.min(most, group.leased() + rate.room(logMillis));
+    }
+
     void freed(Set<Long> keys) {
+        keys.forEach(ready::freed);
         if (blocked != null) {
             keys.forEach(blocked::freed);
         }
@@ -92,6 +113,7 @@ final class ReadCursor {
 
     /** Forgets the blocked events, because a plan that took some of them out was not committed. */
     void dropBlocked() {
+        ready.untried(0);
         blocked = null;
     }
 }

@@ -24,6 +24,7 @@ import java.util.OptionalLong;
  * @param followerIndex Raft index up to which the node that forwards the request reads events itself, or 0. Messages may
  *     then come without the JSON of their event
  * @param compact whether the receiver takes the receipts of runs, and events that leave out what they share with the one before
+ * @param maxRetries how many of the messages may have a failed delivery
  */
 public record ReceiveRequest(
         String group,
@@ -35,7 +36,8 @@ public record ReceiveRequest(
         Optional<String> attempt,
         Optional<ReadGate> gate,
         long followerIndex,
-        boolean compact) {
+        boolean compact,
+        int maxRetries) {
 
     /** Longest visibility timeout of a request or a group, as in SQS, and longest delay of a group or a nack. */
     public static final long MAX_VISIBILITY_MILLIS = 12 * 3_600_000L;
@@ -54,7 +56,18 @@ public record ReceiveRequest(
             long maxBytes,
             boolean waitsAtLimit,
             Optional<String> attempt) {
-        this(group, max, waitMillis, visibilityMillis, maxBytes, waitsAtLimit, attempt, Optional.empty(), 0, false);
+        this(
+                group,
+                max,
+                waitMillis,
+                visibilityMillis,
+                maxBytes,
+                waitsAtLimit,
+                attempt,
+                Optional.empty(),
+                0,
+                false,
+                max);
     }
 
     /** A request that is refused at the in-flight limit, and cannot be repeated. */
@@ -73,17 +86,43 @@ public record ReceiveRequest(
                 attempt,
                 Optional.of(own),
                 followerIndex,
-                compact);
+                compact,
+                maxRetries);
     }
 
     public ReceiveRequest withFollowerIndex(long index) {
         return new ReceiveRequest(
-                group, max, waitMillis, visibilityMillis, maxBytes, waitsAtLimit, attempt, gate, index, compact);
+                group,
+                max,
+                waitMillis,
+                visibilityMillis,
+                maxBytes,
+                waitsAtLimit,
+                attempt,
+                gate,
+                index,
+                compact,
+                maxRetries);
     }
 
     public ReceiveRequest inCompactForm() {
         return new ReceiveRequest(
-                group, max, waitMillis, visibilityMillis, maxBytes, waitsAtLimit, attempt, gate, 0, true);
+                group, max, waitMillis, visibilityMillis, maxBytes, waitsAtLimit, attempt, gate, 0, true, maxRetries);
+    }
+
+    public ReceiveRequest withMaxRetries(int most) {
+        return new ReceiveRequest(
+                group,
+                max,
+                waitMillis,
+                visibilityMillis,
+                maxBytes,
+                waitsAtLimit,
+                attempt,
+                gate,
+                followerIndex,
+                compact,
+                most);
     }
 
     /** The request's visibility timeout, else the group's. */
@@ -94,8 +133,11 @@ public record ReceiveRequest(
     /** Plans the next grant. Where a surplus could not be released, it is so small that a transform leaves none. */
     GrantPlan planWith(GrantPlanner grants, GroupState of) {
         return !canReleaseSurplus(of) && hasTransform(of)
-                ? grants.next(Math.min(max, MAX_UNRELEASABLE_MESSAGES), Math.min(maxBytes, MAX_UNRELEASABLE_BYTES))
-                : grants.next(max, maxBytes);
+                ? grants.next(
+                        Math.min(max, MAX_UNRELEASABLE_MESSAGES),
+                        Math.min(maxBytes, MAX_UNRELEASABLE_BYTES),
+                        maxRetries)
+                : grants.next(max, maxBytes, maxRetries);
     }
 
     /** Returns the size at which the messages of a grant are cut off, because the plan knows only their stored size. */

@@ -37,6 +37,10 @@ final class RoundPlanner {
             OptionalLong evaluatedTo,
             OptionalLong wakeNanos) {
 
+        static Plan until(long wakeNanos) {
+            return new Plan(List.of(), List.of(), 0, Outlook.NOTHING, OptionalLong.empty(), OptionalLong.of(wakeNanos));
+        }
+
         /** Returns a plan that serves no receive. */
         static Plan of(List<Command> commands, Outlook outlook) {
             return new Plan(List.of(), commands, 0, outlook, OptionalLong.empty(), OptionalLong.empty());

@@ -62,8 +62,6 @@ public final class BlockedEvents {
     /** Subjects whose barrier is blocked until the state has their keys. */
     private final Set<Long> unreportedSubjects = new HashSet<>();
 
-    final ReadyMessageCursor readyLook = new ReadyMessageCursor();
-
     private long readPosition;
     private long evaluated;
     /** The log's start, as far as the lines know. */

@@ -4,6 +4,8 @@ import dev.penstock.storage.command.Command;
 import dev.penstock.storage.model.DelayPlan;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KeyPlan;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * The messages that one receive may get.
@@ -38,6 +40,10 @@ public record GrantPlan(
 
     public int messages() {
         return fresh.length + retries.length + keys.unblocked().length;
+    }
+
+    LongStream offsets() {
+        return Stream.of(fresh, retries, keys.unblocked()).flatMapToLong(LongStream::of);
     }
 
     /** Whether the plan is written to the log though it has no messages. */

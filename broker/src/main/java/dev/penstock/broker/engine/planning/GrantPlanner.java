@@ -20,7 +20,12 @@ public sealed interface GrantPlanner permits UnorderedGrantPlanner, OrderedGrant
     }
 
     /** Up to {@code max} messages of up to {@code maxBytes}; the first message always fits. */
-    GrantPlan next(int max, long maxBytes);
+    default GrantPlan next(int max, long maxBytes) {
+        return next(max, maxBytes, max);
+    }
+
+    /** @param maxRetries how many of them may have a failed delivery */
+    GrantPlan next(int max, long maxBytes, int maxRetries);
 
     /** The plan made last is proposed: the next one of the round begins where it ends. */
     void accept(GrantPlan plan);

@@ -18,7 +18,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans the grants of an ordered group. First released and expired messages, then events whose keys were blocked, then
+ * Plans the grants of an ordered group. Beside its {@link ReadyMessages} it takes events whose keys were blocked, and then
  * new events. An event is granted if no earlier one with a key in common is unsettled or blocked, unless that one
  * precedes it in the same response; else it is blocked, and its keys with it ({@link BlockedEvents}). A barrier is granted
  * alone, once nothing of its subject is unsettled or blocked before it. A delayed event ends the plan: all that follow
@@ -27,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Reads the applied state and the log; changes only the blocked events. Apply checks every plan.
  */
 public final class OrderedGrantPlanner implements GrantPlanner {
-
-    /** Ready messages read in one plan: most may be blocked by others in flight. */
-    private static final int READY_BUDGET = 2_000;
 
     /** Blocked keys checked in one plan. */
     private static final int WAITING_BUDGET = 10_000;
@@ -41,6 +38,7 @@ public final class OrderedGrantPlanner implements GrantPlanner {
     private final EventOrders orders;
     private final @Nullable RowVersions versions;
     private final BatchCache batches;
+    private final ReadyMessages ready;
     private final BlockedEvents blocked;
     private final KeyBlocking blocking;
     private final long end;
@@ -50,7 +48,6 @@ public final class OrderedGrantPlanner implements GrantPlanner {
     /** Whether the plan has ended at a schema event that waits for events under another name. */
     private boolean isAtRename;
 
-    private long retryFrom;
     private int room;
 
     /**
@@ -63,6 +60,7 @@ public final class OrderedGrantPlanner implements GrantPlanner {
             GroupState group,
             GroupFilter filter,
             BatchCache batches,
+            ReadyMessageCursor readyCursor,
             BlockedEvents blocked,
             int maxInFlight,
             long nowMillis,
@@ -82,19 +80,16 @@ public final class OrderedGrantPlanner implements GrantPlanner {
                 ? new RowVersions(view, group, filter, values, batches, end, nowMillis)
                 : null;
         blocked.trimmedTo(Math.max(stream.earliest(), group.startOffset()));
-        this.retryFrom = blocked.readyLook.from();
+        this.ready = new ReadyMessages(view, group, readyCursor, nowMillis);
         this.room = (int) Math.max(0, maxInFlight - group.leased());
     }
 
     @Override
-    public GrantPlan next(int max, long maxBytes) {
+    public GrantPlan next(int max, long maxBytes, int maxRetries) {
         long readPosition = blocked.readPosition();
         KeyedPicks picks = new KeyedPicks(Math.min(max, room), maxBytes);
         readOn();
-        boolean readyLeft = pickReady(picks);
-        boolean waitingLeft = pickWaiting(picks);
-        long budgetEnd = blocked.evaluated() + UnorderedGrantPlanner.READ_BUDGET;
-        boolean goesOn = pickFresh(picks, budgetEnd);
+        boolean more = ready.fill(new Filling(picks), maxRetries);
         List<KeyOrder> freshOrders =
                 new ArrayList<>(picks.events.tailMap(readPosition).values());
         Map<Long, KeyOrder> unblocked = picks.events.headMap(readPosition);
@@ -113,45 +108,52 @@ public final class OrderedGrantPlanner implements GrantPlanner {
                 keys,
                 DelayPlan.NONE,
                 notBeforeMillis,
-                goesOn || readyLeft || waitingLeft || blocked.wantsReading() || blocked.wantsReporting());
+                more || blocked.wantsReading() || blocked.wantsReporting());
     }
 
     @Override
     public void accept(GrantPlan plan) {
         blocked.proposed();
+        ready.accept(plan);
         values.renew();
     }
 
-    // ---- released or expired ----
+    private final class Filling implements ReadyMessages.Picks {
 
-    /** True if it ended before all was read, though there was capacity left. */
-    private boolean pickReady(KeyedPicks picks) {
-        int looked = 0;
-        while (group.ready() > 0 && !picks.full) {
-            if (looked >= READY_BUDGET) {
-                blocked.readyLook.endedAt(retryFrom, view.appliedIndex());
-                return true;
-            }
-            List<UnsettledMessage> ready = view.ready(group, retryFrom, Math.min(READY_BUDGET, picks.max * 2));
-            if (ready.isEmpty()) {
-                return blocked.readyLook.isStale(view.appliedIndex());
-            }
-            for (UnsettledMessage message : ready) {
-                looked++;
-                if (!blocking.isBlocked(message.order(), message.offset(), picks)) {
-                    if (!picks.takeRetry(message, valueBytes(message.offset()))) {
-                        break;
-                    }
-                    // What waits behind it may follow it in this response.
-                    for (long key : message.order().waitingKeys()) {
-                        blocked.candidateAgain(key);
-                    }
-                }
-                retryFrom = message.offset() + 1;
-            }
+        private final KeyedPicks picks;
+
+        Filling(KeyedPicks picks) {
+            this.picks = picks;
         }
-        blocked.readyLook.restart();
-        return false;
+
+        @Override
+        public int count() {
+            return picks.count();
+        }
+
+        @Override
+        public int room() {
+            return picks.full ? 0 : picks.room();
+        }
+
+        @Override
+        public boolean take(UnsettledMessage message) {
+            if (blocking.isBlocked(message.order(), message.offset(), picks)
+                    || !picks.takeRetry(message, ready.valueBytes(batches, message))) {
+                return false;
+            }
+            // What waits behind it may follow it in this response.
+            for (long key : message.order().waitingKeys()) {
+                blocked.candidateAgain(key);
+            }
+            return true;
+        }
+
+        @Override
+        public boolean takeNew() {
+            boolean waitingLeft = pickWaiting(picks);
+            return pickFresh(picks, blocked.evaluated() + UnorderedGrantPlanner.READ_BUDGET) || waitingLeft;
+        }
     }
 
     // ---- what waited ----
@@ -338,13 +340,6 @@ public final class OrderedGrantPlanner implements GrantPlanner {
         return batches.at(view, group.streamId(), offset)
                 .orElseThrow(() -> new IllegalStateException("expected offset " + offset + " of stream "
                         + group.streamId() + ", wanted by group " + group.id() + ", to be stored"));
-    }
-
-    private int valueBytes(long offset) {
-        return batches.event(view, group, offset)
-                .orElseThrow(() -> new IllegalStateException("expected offset " + offset + " of stream "
-                        + group.streamId() + ", ready in group " + group.id() + ", to be stored"))
-                .valueBytes();
     }
 
     private static long[] toArray(Set<Long> offsets) {

@@ -1,36 +1,63 @@
 package dev.penstock.broker.engine.planning;
 
+import dev.penstock.broker.engine.settings.DeliveryLimits;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.UnsettledMessage;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
 /**
- * Position in an ordered group's ready messages. More of them may be blocked than one plan reads, and must not hide
- * free ones behind them: the next plan continues where this one ended. One thread.
+ * What the leader remembers of a group's {@link ReadyMessages} between rounds. It decides only which of them go first, because a
+ * pass finds them all. One thread.
  */
-final class ReadyMessageCursor {
+public final class ReadyMessageCursor {
 
-    private long from;
-    private long since;
+    static final long NOWHERE = Long.MAX_VALUE;
 
-    /** The offset at which the next plan starts. */
-    long from() {
-        return from;
+    /**
+     * A pass over all ready messages, by which retries take turns.
+     *
+     * @param from the offset at which it continues
+     * @param left the messages that it may still read, so that it ends although further ones fail all the time
+     * @param emptyAtIndex the applied index at which it began, as long as it has taken no message; else -1
+     */
+    record Pass(long from, long left, long emptyAtIndex) {
+        static final Pass ENDED = new Pass(0, 0, -1);
     }
 
-    /** A plan ended before it had read all, though it had capacity left. */
-    void endedAt(long offset, long appliedIndex) {
-        if (from == 0) {
-            since = appliedIndex;
+    final RetryShare share;
+    Pass pass = Pass.ENDED;
+
+    /** No message below this offset is untried, ready and free. */
+    long untriedFrom;
+
+    boolean hasRetried;
+
+    /** The first untried message that waits for each key. */
+    private final Map<Long, Long> heldBack = new HashMap<>();
+
+    public ReadyMessageCursor(GroupConfig config) {
+        this.share = new RetryShare(DeliveryLimits.of(config));
+    }
+
+    public boolean hasRetried() {
+        return hasRetried;
+    }
+
+    /** Notes that messages from this offset on may have become ready without a failed delivery. */
+    public void untried(long offset) {
+        untriedFrom = Math.min(untriedFrom, offset);
+    }
+
+    /** Notes that a message of this key is settled. */
+    public void freed(long key) {
+        Optional.ofNullable(heldBack.remove(key)).ifPresent(this::untried);
+    }
+
+    void holdBack(UnsettledMessage untried) {
+        for (long key : untried.order().waitingKeys()) {
+            heldBack.merge(key, untried.offset(), Math::min);
         }
-        from = offset;
-    }
-
-    /** All was seen; true if what earlier plans saw may have changed since. */
-    boolean isStale(long appliedIndex) {
-        boolean stale = from > 0 && appliedIndex > since;
-        from = 0;
-        return stale;
-    }
-
-    /** From the first one on again. */
-    void restart() {
-        from = 0;
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * can delay, never lose, double or reorder: apply checks it. Apply cannot check only one thing: that an offset does not
  * match, or is superseded.
  *
- * <p>Ready messages (released or expired) come first, in order of offset, then events that were never delivered. No
+ * <p>{@link ReadyMessages} decides between the ready messages and the events that were never delivered. No
  * overlay of proposals on their way is needed: a group is planned only while none of its grants is.
  */
 public final class UnorderedGrantPlanner implements GrantPlanner {
@@ -34,12 +34,13 @@ public final class UnorderedGrantPlanner implements GrantPlanner {
     private final ValueFilter values;
     private final @Nullable RowVersions versions;
     private final BatchCache batches;
+    private final ReadyMessages ready;
     private final @Nullable LogBatch next;
     private final long end;
     private final long nowMillis;
     private long readPosition;
     private long evaluated;
-    private long retryFrom;
+
     private int room;
     /** All that follows waits until then. */
     private long notBeforeMillis;
@@ -56,6 +57,7 @@ public final class UnorderedGrantPlanner implements GrantPlanner {
             GroupState group,
             GroupFilter filter,
             BatchCache batches,
+            ReadyMessageCursor readyCursor,
             long evaluatedTo,
             int maxInFlight,
             long nowMillis,
@@ -76,24 +78,15 @@ public final class UnorderedGrantPlanner implements GrantPlanner {
                 : null;
         this.readPosition = group.readPosition();
         this.evaluated = Math.max(group.readPosition(), evaluatedTo);
-        this.retryFrom = 0;
+        this.ready = new ReadyMessages(view, group, readyCursor, nowMillis);
         this.room = (int) Math.max(0, maxInFlight - group.leased());
     }
 
     @Override
-    public GrantPlan next(int max, long maxBytes) {
+    public GrantPlan next(int max, long maxBytes, int maxRetries) {
         Picked picked = new Picked(Math.min(max, room), maxBytes);
-        pickReady(picked);
-        long budgetEnd = evaluated + READ_BUDGET;
         notBeforeMillis = GrantPlan.NOW;
-        while (!picked.full
-                && !picked.hasManyDelayed()
-                && notBeforeMillis == GrantPlan.NOW
-                && evaluated < end
-                && evaluated < budgetEnd
-                && !values.isSpent()) {
-            pickFresh(picked, batchAt(evaluated));
-        }
+        boolean more = ready.fill(picked, maxRetries);
         GrantPlan plan = new GrantPlan(
                 readPosition,
                 evaluated,
@@ -102,7 +95,7 @@ public final class UnorderedGrantPlanner implements GrantPlanner {
                 KeyPlan.NONE,
                 picked.delays(),
                 notBeforeMillis,
-                picked.full || (evaluated < end && notBeforeMillis == GrantPlan.NOW));
+                more);
         room -= plan.messages();
         return plan;
     }
@@ -118,23 +111,8 @@ public final class UnorderedGrantPlanner implements GrantPlanner {
     @Override
     public void accept(GrantPlan plan) {
         readPosition = plan.newReadPosition();
+        ready.accept(plan);
         values.renew();
-    }
-
-    private void pickReady(Picked picked) {
-        if (group.ready() == 0 || picked.full) {
-            return;
-        }
-        List<UnsettledMessage> ready = view.ready(group, retryFrom, picked.room());
-        for (UnsettledMessage message : ready) {
-            GroupEvent event = batches.event(view, group, message.offset())
-                    .orElseThrow(() -> new IllegalStateException("expected offset " + message.offset() + " of stream "
-                            + group.streamId() + ", ready in group " + group.id() + ", to be stored"));
-            if (!picked.takeRetry(message.offset(), event.valueBytes())) {
-                return;
-            }
-            retryFrom = message.offset() + 1;
-        }
     }
 
     private void pickFresh(Picked picked, LogBatch batch) {
@@ -174,7 +152,7 @@ public final class UnorderedGrantPlanner implements GrantPlanner {
     }
 
     /** The messages picked for one plan, within its limits. */
-    private static final class Picked {
+    private final class Picked implements ReadyMessages.Picks {
         private final int max;
         private final long maxBytes;
         private long[] fresh = new long[16];
@@ -192,18 +170,38 @@ public final class UnorderedGrantPlanner implements GrantPlanner {
             this.full = max <= 0;
         }
 
-        int room() {
-            return max - freshCount - retryCount;
+        @Override
+        public int count() {
+            return freshCount + retryCount;
         }
 
-        boolean takeRetry(long offset, int bodyBytes) {
-            if (!fits(bodyBytes)) {
+        @Override
+        public int room() {
+            return full ? 0 : max - count();
+        }
+
+        @Override
+        public boolean takeNew() {
+            long budgetEnd = Math.min(end, evaluated + READ_BUDGET);
+            while (!full
+                    && !hasManyDelayed()
+                    && notBeforeMillis == GrantPlan.NOW
+                    && evaluated < budgetEnd
+                    && !values.isSpent()) {
+                pickFresh(this, batchAt(evaluated));
+            }
+            return full || (evaluated < end && notBeforeMillis == GrantPlan.NOW);
+        }
+
+        @Override
+        public boolean take(UnsettledMessage message) {
+            if (!fits(ready.valueBytes(batches, message))) {
                 return false;
             }
             if (retryCount == retries.length) {
                 retries = Arrays.copyOf(retries, Math.max(16, retryCount * 2));
             }
-            retries[retryCount++] = offset;
+            retries[retryCount++] = message.offset();
             full = room() == 0;
             return true;
         }
@@ -251,6 +249,7 @@ public final class UnorderedGrantPlanner implements GrantPlanner {
         }
 
         long[] retries() {
+            Arrays.sort(retries, 0, retryCount);
             return Arrays.copyOf(retries, retryCount);
         }
     }

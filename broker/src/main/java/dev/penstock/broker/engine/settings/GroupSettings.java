@@ -76,7 +76,8 @@ public final class GroupSettings {
             "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so.");
 
     /** The settings that are stored in {@link GroupConfig#settings}. */
-    public static final List<Setting<?>> FURTHER = List.of(TRANSFORM, REMOVE_UNMATCHED);
+    public static final List<Setting<?>> FURTHER =
+            Setting.joined(List.of(TRANSFORM, REMOVE_UNMATCHED), DeliveryLimits.SETTINGS);
 
     public static final List<Setting<?>> ALL = Stream.concat(
                     Stream.<Setting<?>>of(
@@ -130,8 +131,10 @@ public final class GroupSettings {
         }
         put(members, MODE, config.mode() == Mode.ROWS ? "rows" : "changes");
         put(members, RETENTION, config.hold() ? "hold" : "trim");
-        FURTHER.forEach(
-                setting -> setting.shownIn(config.settings()).ifPresent(value -> members.put(setting.name(), value)));
+        FURTHER.stream()
+                .filter(setting -> config.settings().has(setting.tag()))
+                .forEach(setting ->
+                        setting.shownIn(config.settings()).ifPresent(value -> members.put(setting.name(), value)));
         members.remove(TRANSFORM.name(), TRANSFORM.defaultJson().orElseThrow());
         return members;
     }

@@ -31,7 +31,8 @@ public final class SinkSettings {
 
     /** The settings of a group that a new sink takes. */
     public static final List<Setting<?>> OF_GROUP = GroupSettings.ALL.stream()
-            .filter(setting -> !setting.equals(GroupSettings.VISIBILITY_TIMEOUT))
+            .filter(setting ->
+                    !setting.equals(GroupSettings.VISIBILITY_TIMEOUT) && !DeliveryLimits.SETTINGS.contains(setting))
             .toList();
 
     private SinkSettings() {}

@@ -3,6 +3,7 @@ package dev.penstock.broker.engine.settings;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -49,6 +50,7 @@ public record ValueType<T>(
         TEXT,
         WORD,
         INTEGER,
+        NUMBER,
         DURATION,
         FLAG,
         /** Texts with commas between them. */
@@ -88,6 +90,26 @@ public record ValueType<T>(
                 IntNode::valueOf,
                 new Keywords(schema),
                 Argument.INTEGER,
+                "N");
+    }
+
+    /** A number from 0 on, with at most three decimal places. */
+    public static ValueType<Double> number(int max) {
+        return new ValueType<>(
+                (value, name) -> {
+                    double number = value.doubleValue();
+                    require(
+                            value.isNumber()
+                                    && number >= 0
+                                    && number <= max
+                                    && Math.rint(number * 1_000) / 1_000 == number,
+                            "a number from 0 to " + max + " with at most three decimal places",
+                            name);
+                    return number;
+                },
+                number -> number % 1 == 0 ? IntNode.valueOf(number.intValue()) : DoubleNode.valueOf(number),
+                new Keywords("type: number, minimum: 0, maximum: " + max),
+                Argument.NUMBER,
                 "N");
     }
 

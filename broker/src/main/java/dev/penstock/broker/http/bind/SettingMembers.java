@@ -20,7 +20,8 @@ import java.util.function.UnaryOperator;
 public final class SettingMembers {
 
     /** These types have no room for a text, so the scope {@code view} gets their values. */
-    private static final Set<Argument> SAFE = Set.of(Argument.FLAG, Argument.INTEGER, Argument.DURATION, Argument.WORD);
+    private static final Set<Argument> SAFE =
+            Set.of(Argument.FLAG, Argument.INTEGER, Argument.NUMBER, Argument.DURATION, Argument.WORD);
 
     private SettingMembers() {}
 

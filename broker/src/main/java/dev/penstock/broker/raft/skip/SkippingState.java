@@ -56,7 +56,7 @@ record SkippingState(ReplicatedState state, Set<EntryId> skipped, FailedEntries 
         if (skipped.contains(id)) {
             LOG.warn("Skipped the Raft entry of {}, as operators decided: none of its commands took effect", id);
             state.skipEntry(term, index);
-            return new ApplyResult(index, List.of(), Set.of(), Set.of(), false, Map.of());
+            return new ApplyResult(index, List.of(), Set.of(), Set.of(), false, Map.of(), Map.of());
         }
         try {
             return state.apply(term, index, entry);

@@ -185,6 +185,7 @@ class ResourceRoundTripTest {
     private static void draw(Random random, Setting<?> setting, ObjectNode resource) {
         JsonNode value = switch (setting.type().argument()) {
             case FLAG -> BooleanNode.valueOf(random.nextBoolean());
+            case NUMBER -> YAML.getNodeFactory().numberNode(random.nextInt(40) / 8.0);
             case INTEGER -> IntNode.valueOf(1 << random.nextInt(12));
             case DURATION -> TextNode.valueOf(pick(random, List.of("0", "1500ms", "20", "PT1M", "2m")));
             case WORD ->

@@ -38,6 +38,8 @@ import org.junit.jupiter.api.Test;
 /** Plans of an ordered group, applied to a machine; the blocked events are those of one leader unless a test makes a new one. */
 class OrderedGrantPlannerTest {
 
+    private final ReadyMessageCursor ready = new ReadyMessageCursor(GroupConfig.defaults());
+
     private static final EventSubject ORDERS = EventSubject.table("public", "orders", List.of("id"));
     private static final EventSubject CUSTOMERS = EventSubject.table("public", "customers", List.of("id"));
     private static final long TRUNCATE = -1;
@@ -135,6 +137,7 @@ class OrderedGrantPlannerTest {
                         group,
                         GroupFilter.compile(group.config()),
                         batches,
+                        ready,
                         known,
                         120_000,
                         view.clockMillis(),

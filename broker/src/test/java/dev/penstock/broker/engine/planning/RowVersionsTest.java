@@ -104,6 +104,7 @@ class RowVersionsTest {
                             group,
                             GroupFilter.of(group),
                             batches,
+                            new ReadyMessageCursor(group.config()),
                             0,
                             1_000,
                             nowMillis,

@@ -284,6 +284,7 @@ class UnorderedGrantPlannerTest {
                 group,
                 GroupFilter.compile(group.config()),
                 batches,
+                new ReadyMessageCursor(group.config()),
                 evaluatedTo,
                 maxInFlight,
                 view.clockMillis(),

@@ -105,7 +105,7 @@ class OnControlledLog {
         for (int i = 0; i < entry.commands(); i++) {
             replies.add(new Reply.Appended(index, i));
         }
-        proposer.applied(entry.entry, new ApplyResult(index, replies, Set.of(), Set.of(), false, Map.of()));
+        proposer.applied(entry.entry, new ApplyResult(index, replies, Set.of(), Set.of(), false, Map.of(), Map.of()));
         entry.end.complete(index);
     }
 

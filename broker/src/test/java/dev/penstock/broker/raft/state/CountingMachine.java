@@ -127,7 +127,7 @@ public final class CountingMachine implements ReplicatedState {
         CRC32C crc = new CRC32C();
         crc.update(entry);
         digest = digest * 31 + crc.getValue();
-        return new ApplyResult(entryIndex, replies, Set.of(), Set.of(), false, Map.of());
+        return new ApplyResult(entryIndex, replies, Set.of(), Set.of(), false, Map.of(), Map.of());
     }
 
     @Override

@@ -1,0 +1,163 @@
+package dev.penstock.broker.engine.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.penstock.broker.engine.delivery.SimulatedWorkers.Delivery;
+import dev.penstock.broker.engine.delivery.SimulatedWorkers.Handlers;
+import dev.penstock.broker.engine.settings.GroupSettings;
+import dev.penstock.broker.engine.settings.SettingCodec;
+import dev.penstock.broker.engine.settings.SettingValues;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupConfig.Ordering;
+import dev.penstock.storage.model.TaggedFields;
+import dev.penstock.testkit.Seed;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** How long healthy messages wait beside failing ones, and what the limits of a group do. */
+class HealthyMessagesTest {
+
+    private static final long HOUR = 3_600_000;
+    private static final int BAD_ROWS = 20;
+
+    static LongStream seeds() {
+        return LongStream.range(0, Integer.getInteger("penstock.runs", 12)).map(i -> Seed.VALUE + i);
+    }
+
+    /** Promise 10: Healthy messages go on. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldGoOnWithHealthyMessagesWhateverOthersDo(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        Handlers handlers = new Handlers(
+                random.nextInt(1, 5),
+                pick(random, List.of(1, 3, 10)),
+                pick(random, List.of(10, 50, 200)),
+                pick(random, List.of(5, 50, 300, 1_500)),
+                random.nextBoolean(),
+                random.nextBoolean());
+        long receiveMillis =
+                handlers.batch() * Math.max(handlers.millis(), handlers.failureMillis()) + SimulatedWorkers.TICK_MILLIS;
+        Map<String, ?> settings = pick(
+                random,
+                List.of(
+                        Map.of(),
+                        Map.of(),
+                        Map.of("backoff", "1s"),
+                        Map.of("max_rate", 20),
+                        Map.of("max_in_flight", 100)));
+        GroupConfig group = group(pick(random, List.of(Ordering.values())), receiveMillis, settings);
+        SimulatedWorkers calm = new SimulatedWorkers(group, handlers);
+        SimulatedWorkers troubled = new SimulatedWorkers(group, handlers);
+        for (int i = 1; i <= 1_000; i++) {
+            if (i <= BAD_ROWS / 2 || i % 100 == 0) {
+                troubled.change(-i);
+            }
+            calm.change(1L + i % 300);
+            troubled.change(1L + i % 300);
+        }
+        String run = "seed " + seed + ", " + handlers + ", " + group.ordering() + ", " + settings;
+
+        // The first failure of a message costs its time, and with a rate also the messages that are released after it.
+        boolean hasRate = settings.containsKey("max_rate");
+        long firstFailures =
+                BAD_ROWS * (handlers.failureMillis() / handlers.count() + (hasRate ? 50L * handlers.batch() : 0));
+        long turn = 2 * receiveMillis + 1_000;
+        long bound = (calm.finishHealthy(HOUR) + firstFailures) * 5 / 4 + turn;
+        assertThat(troubled.finishHealthy(bound)).as("backlog, %s", run).isLessThanOrEqualTo(bound);
+
+        for (int i = 1; i <= 3; i++) {
+            troubled.run(random.nextInt(2_000), () -> false);
+            troubled.change(i);
+            assertThat(troubled.finishHealthy(turn)).as("live change, %s", run).isLessThanOrEqualTo(turn);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldRetryEachMessageInTurnDuringABacklog(Ordering ordering) {
+        SimulatedWorkers workers =
+                new SimulatedWorkers(group(ordering, 30_000, Map.of()), new Handlers(2, 3, 100, 100, true, false));
+        LongStream.rangeClosed(-BAD_ROWS, 1_000).filter(key -> key != 0).forEach(workers::change);
+
+        workers.finishHealthy(HOUR);
+
+        assertThat(workers.deliveries).filteredOn(one -> one.count() == 4).hasSize(BAD_ROWS);
+        assertThat(workers.deliveries).filteredOn(one -> one.count() > 1).hasSizeBetween(80, 140);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NONE, true, 50", "KEY, true, 50", "NONE, false, 500", "KEY, false, 500"})
+    void shouldDoubleTheBackoffUpToItsLimit(Ordering ordering, boolean nacks, long failure) {
+        GroupConfig group = group(ordering, 500, Map.of("backoff", "1500ms", "max_backoff", "5s"));
+        SimulatedWorkers workers = new SimulatedWorkers(group, new Handlers(1, 1, 50, 50, nacks, false));
+        workers.change(-1);
+
+        workers.run(HOUR, () -> workers.deliveries.size() == 5);
+
+        assertThat(workers.deliveries)
+                .extracting(one -> one.atMillis() - (one.count() - 1) * failure)
+                .containsExactly(0L, 1_500L, 4_500L, 9_500L, 14_500L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NONE, 25, 25, 1000", "KEY, 25, 25, 1000", "NONE, 0.5, 1, 2000", "NONE, 2.5, 3, 1200"})
+    void shouldReachTheRateAndNeverExceedIt(Ordering ordering, double rate, int messages, long windowMillis) {
+        SimulatedWorkers workers = new SimulatedWorkers(
+                group(ordering, 30_000, Map.of("max_rate", rate)), new Handlers(3, 10, 5, 5, true, false));
+        workers.run(15_000, () -> false);
+        LongStream.rangeClosed(1, 10L * messages).forEach(workers::change);
+
+        assertThat(workers.finishHealthy(HOUR)).isLessThan(10 * windowMillis);
+
+        List<Delivery> all = workers.deliveries;
+        for (int i = messages; i < all.size(); i++) {
+            assertThat(all.get(i).atMillis() - all.get(i - messages).atMillis()).isGreaterThanOrEqualTo(windowMillis);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldLetReceivesWaitAtTheLimitUntilAMessageIsAcknowledged(Ordering ordering) {
+        SimulatedWorkers workers = new SimulatedWorkers(
+                group(ordering, 30_000, Map.of("max_in_flight", 4)), new Handlers(8, 3, 10, 10, true, false));
+        LongStream.rangeClosed(1, 200).forEach(workers::change);
+
+        assertThat(workers.finishHealthy(HOUR)).isBetween(500L, 1_000L);
+        assertThat(workers.mostInFlight).isEqualTo(4);
+    }
+
+    @Test
+    void shouldKeepPlacesInFlightFreeOfRetries() {
+        SimulatedWorkers workers = new SimulatedWorkers(
+                group(Ordering.NONE, 30_000, Map.of("max_in_flight", 4)), new Handlers(2, 10, 10, 10, false, false));
+        LongStream.range(-8, 0).forEach(workers::change);
+        workers.run(130_000, () -> false);
+
+        workers.change(1);
+
+        assertThat(workers.finishHealthy(HOUR)).isEqualTo(10);
+    }
+
+    private static <T> T pick(SplittableRandom random, List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    private static GroupConfig group(Ordering ordering, long visibilityMillis, Map<String, ?> settings) {
+        SettingValues values = SettingValues.read(GroupSettings.ALL, new ObjectMapper().valueToTree(settings));
+        return new GroupConfig.Builder()
+                .ordering(ordering)
+                .visibilityMillis(visibilityMillis)
+                .build()
+                .withSettings(new SettingCodec(level -> true, Optional.empty()).change(values, "g", TaggedFields.NONE));
+    }
+}

@@ -1,0 +1,161 @@
+package dev.penstock.broker.engine.delivery;
+
+import dev.penstock.broker.base.ports.LocalLog;
+import dev.penstock.broker.engine.events.KeyedEvents;
+import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.features.groups.SteppedGroups;
+import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.CommandCodec;
+import dev.penstock.storage.kv.InMemoryStore;
+import dev.penstock.storage.machine.Machine;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.StartPosition;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/** Workers that handle the messages of one group one after the other, in simulated time. Rows with a negative key always fail. */
+final class SimulatedWorkers {
+
+    /**
+     * @param nacks false if a failed message is left to its visibility timeout
+     * @param releases whether the rest of a receive is released after a failure
+     */
+    record Handlers(int count, int batch, long millis, long failureMillis, boolean nacks, boolean releases) {}
+
+    record Delivery(long atMillis, long offset, int count) {}
+
+    /** The engine looks at its timers this often. */
+    static final long TICK_MILLIS = 50;
+
+    final List<Delivery> deliveries = new ArrayList<>();
+    long mostInFlight;
+    long nowMillis;
+
+    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final KeyedEvents events = new KeyedEvents(log, new Random(0), 1);
+    private final SteppedGroups groups = new SteppedGroups(
+            log,
+            log,
+            log,
+            new BatchCache(16 << 20),
+            new ReceiptHandles("secret"),
+            Runnable::run,
+            Clock.fixed(Instant.EPOCH, ZoneOffset.UTC),
+            1_000,
+            () -> nowMillis * 1_000_000);
+    private final MessageDelivery delivery = groups.service().delivery();
+    private final Handlers handlers;
+    private final List<Worker> workers;
+    private int healthyLeft;
+
+    SimulatedWorkers(GroupConfig group, Handlers handlers) {
+        this.handlers = handlers;
+        this.workers = Stream.generate(Worker::new).limit(handlers.count).toList();
+        log.submit(List.of(new Command.RaiseFeatureLevel(CommandCodec.FEATURE_LEVEL)))
+                .join();
+        groups.service()
+                .create("g", "main", new StartPosition.Earliest(), group)
+                .join();
+    }
+
+    void change(long key) {
+        events.append(key, 1);
+        healthyLeft += key > 0 ? 1 : 0;
+    }
+
+    /** Returns the time until all healthy messages are acknowledged, or more than the limit. */
+    long finishHealthy(long limitMillis) {
+        return run(limitMillis, () -> healthyLeft == 0);
+    }
+
+    long run(long limitMillis, BooleanSupplier until) {
+        long start = nowMillis;
+        while (true) {
+            for (int turn = 0; turn < 3; turn++) {
+                workers.forEach(Worker::step);
+                groups.round();
+            }
+            workers.forEach(Worker::step);
+            if (until.getAsBoolean() || nowMillis - start > limitMillis) {
+                return nowMillis - start;
+            }
+            long step = workers.stream()
+                    .filter(worker -> !worker.held.isEmpty())
+                    .mapToLong(worker -> worker.doneMillis - nowMillis)
+                    .reduce(TICK_MILLIS, Math::min);
+            nowMillis += step;
+            log.advanceOnly(step);
+            try (MachineView view = log.openView()) {
+                mostInFlight =
+                        Math.max(mostInFlight, view.group("g").orElseThrow().leased());
+                if (view.nextDueMillis() <= log.logTimeMillis()) {
+                    log.advance(0);
+                }
+            }
+        }
+    }
+
+    private static long offsetOf(DeliveredMessage message) {
+        return message.lease().lease().offset();
+    }
+
+    private boolean fails(DeliveredMessage message) {
+        return events.seen().get((int) offsetOf(message)).key() < 0;
+    }
+
+    private final class Worker {
+
+        private final Deque<DeliveredMessage> held = new ArrayDeque<>();
+        private CompletableFuture<ReceiveResult> receive;
+        private long doneMillis;
+
+        void step() {
+            if (receive != null && receive.isDone()) {
+                held.addAll(receive.join().deliveries());
+                held.forEach(one -> deliveries.add(new Delivery(nowMillis, offsetOf(one), one.deliveryCount())));
+                receive = null;
+                begin();
+            } else if (!held.isEmpty() && doneMillis <= nowMillis) {
+                finish(held.remove());
+                begin();
+            }
+            if (receive == null && held.isEmpty()) {
+                receive = delivery.receive(
+                        new ReceiveRequest("g", handlers.batch, 20_000, OptionalLong.empty(), 1 << 20));
+            }
+        }
+
+        private void begin() {
+            doneMillis =
+                    nowMillis + (!held.isEmpty() && fails(held.element()) ? handlers.failureMillis : handlers.millis);
+        }
+
+        private void finish(DeliveredMessage message) {
+            if (!fails(message)) {
+                var unused = delivery.ack("g", List.of(message.receipt())).thenRun(() -> healthyLeft--);
+                return;
+            }
+            if (handlers.nacks) {
+                delivery.nack("g", List.of(message.receipt()), 0, "").join();
+            }
+            if (handlers.releases) {
+                delivery.release(
+                                "g",
+                                held.stream().map(DeliveredMessage::receipt).toList())
+                        .join();
+                held.clear();
+            }
+        }
+    }
+}
