@@ -1,6 +1,7 @@
 package dev.penstock.broker.expressions;
 
 import dev.penstock.storage.json.TextBuilder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,22 +24,34 @@ public final class ColumnValues {
         this.columns = names.size();
     }
 
-    /** Empty if the event lacks one of them, or has another old value for one. */
-    public Optional<String> of(EventAt event) {
+    /** @param before empty unless the event has another old value for one of the columns */
+    public record Texts(String after, Optional<String> before) {}
+
+    /** Empty if the event lacks one of them. */
+    public Optional<Texts> of(EventAt event) {
         Evaluation evaluation = new Evaluation(event, members, 2 * columns);
-        TextBuilder text = new TextBuilder();
+        List<Value> after = new ArrayList<>(columns);
+        List<Value> before = new ArrayList<>(columns);
+        boolean changes = false;
         for (int i = 0; i < columns; i++) {
             Value value = evaluation.member(Fragment.RECORD, i);
-            if (value == Value.Missing.ABSENT
-                    || value instanceof Value.Failed
-                    || evaluation.member(Fragment.CHANGES, columns + i) != Value.Missing.ABSENT) {
+            Value old = evaluation.member(Fragment.CHANGES, columns + i);
+            if (value == Value.Missing.ABSENT || value instanceof Value.Failed || old instanceof Value.Failed) {
                 return Optional.empty();
             }
-            text.append(value instanceof Value.Text ? "'" : "")
-                    .append(textOf(value))
-                    .append('\0');
+            changes |= old != Value.Missing.ABSENT;
+            after.add(value);
+            before.add(old == Value.Missing.ABSENT ? value : old);
         }
-        return Optional.of(text.build());
+        return Optional.of(new Texts(joined(after), changes ? Optional.of(joined(before)) : Optional.empty()));
+    }
+
+    private static String joined(List<Value> values) {
+        TextBuilder text = new TextBuilder();
+        values.forEach(value -> text.append(value instanceof Value.Text ? "'" : "")
+                .append(textOf(value))
+                .append('\0'));
+        return text.build();
     }
 
     /** Objects and arrays are not looked into: all of them are one. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Codec of grants. Lists the subjects of the keys once and then refers to them by number, since a grant has many keys
@@ -20,6 +21,7 @@ final class GrantCodec {
 
     private static final int NO_KEYS = 0;
     private static final int KEYS = 1;
+    private static final int THIRD_KEYS = 2;
     private static final int HAS_OLD_KEY = 1;
 
     private GrantCodec() {}
@@ -78,11 +80,13 @@ final class GrantCodec {
             return;
         }
         Map<Long, Integer> subjects = subjects(keys);
-        out.u8(KEYS).varint(subjects.size());
+        boolean hasThird = Stream.concat(keys.fresh().stream(), keys.unblockedOrders().stream())
+                .anyMatch(order -> order.thirdKey() != 0);
+        out.u8(hasThird ? THIRD_KEYS : KEYS).varint(subjects.size());
         subjects.keySet().forEach(out::i64);
-        writeOrders(out, keys.fresh(), subjects);
+        writeOrders(out, keys.fresh(), subjects, hasThird);
         out.rising(keys.unblocked(), 0);
-        writeOrders(out, keys.unblockedOrders(), subjects);
+        writeOrders(out, keys.unblockedOrders(), subjects, hasThird);
         out.varint(keys.blocks().size());
         for (BlockedKey block : keys.blocks()) {
             out.varint(subjects.getOrDefault(block.subject(), 0))
@@ -101,7 +105,8 @@ final class GrantCodec {
         return subjects;
     }
 
-    private static void writeOrders(ByteWriter out, List<KeyOrder> orders, Map<Long, Integer> subjects) {
+    private static void writeOrders(
+            ByteWriter out, List<KeyOrder> orders, Map<Long, Integer> subjects, boolean hasThird) {
         out.varint(orders.size());
         for (KeyOrder order : orders) {
             int subject = subjects.getOrDefault(order.subject(), 0);
@@ -109,6 +114,9 @@ final class GrantCodec {
                     .i64(order.key());
             if (order.oldKey() != 0) {
                 out.i64(order.oldKey());
+            }
+            if (hasThird) {
+                out.zigzag(order.thirdKey());
             }
         }
     }
@@ -118,16 +126,16 @@ final class GrantCodec {
         if (form == NO_KEYS) {
             return KeyPlan.NONE;
         }
-        if (form != KEYS) {
-            throw new UnknownFormatException("form of a grant's keys", form, "0 and 1");
+        if (form != KEYS && form != THIRD_KEYS) {
+            throw new UnknownFormatException("form of a grant's keys", form, "0 to 2");
         }
         long[] subjects = new long[in.count("subjects", Long.BYTES)];
         for (int i = 0; i < subjects.length; i++) {
             subjects[i] = in.i64();
         }
-        List<KeyOrder> fresh = readOrders(in, subjects);
+        List<KeyOrder> fresh = readOrders(in, subjects, form == THIRD_KEYS);
         long[] unblocked = in.rising(0);
-        List<KeyOrder> unblockedOrders = readOrders(in, subjects);
+        List<KeyOrder> unblockedOrders = readOrders(in, subjects, form == THIRD_KEYS);
         List<BlockedKey> blocks = in.list("blocked keys", 10, () -> {
             long subject = subjects[in.bounded("a subject", subjects.length - 1)];
             return new BlockedKey(in.i64(), previousReadPosition + in.zigzag(), subject);
@@ -135,10 +143,14 @@ final class GrantCodec {
         return new KeyPlan(fresh, unblocked, unblockedOrders, blocks);
     }
 
-    private static List<KeyOrder> readOrders(ByteReader in, long[] subjects) {
+    private static List<KeyOrder> readOrders(ByteReader in, long[] subjects, boolean hasThird) {
         return in.list("keys", 9, () -> {
             int head = in.bounded("a subject", 2 * (subjects.length - 1) + 1);
-            return new KeyOrder(in.i64(), (head & HAS_OLD_KEY) != 0 ? in.i64() : 0, subjects[head >>> 1]);
+            return new KeyOrder(
+                    in.i64(),
+                    (head & HAS_OLD_KEY) != 0 ? in.i64() : 0,
+                    subjects[head >>> 1],
+                    hasThird ? in.zigzag() : 0);
         });
     }
 }

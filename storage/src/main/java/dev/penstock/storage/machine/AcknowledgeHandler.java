@@ -168,6 +168,7 @@ final class AcknowledgeHandler {
             gone[i] = row == null;
             results[i] = row == null ? settled : item.apply(entry, group, row, lease);
         }
+        group.updateOrder(state.counters().featureLevel(), entry.index);
         if ((wasFull && group.leased < GrantHandler.IN_FLIGHT_LIMIT) || group.limitsInFlight()) {
             entry.freedGroups.add(group.id);
         }

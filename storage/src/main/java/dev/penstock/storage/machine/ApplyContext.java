@@ -67,11 +67,8 @@ final class ApplyContext {
     void noteFreed(Group group, KeyOrder order) {
         freedGroups.add(group.id);
         Set<Long> freed = freedKeys.computeIfAbsent(group.id, id -> new TreeSet<>());
-        if (order.key() != 0) {
-            freed.add(order.key());
-        }
-        if (order.oldKey() != 0) {
-            freed.add(order.oldKey());
+        for (long key : order.keys()) {
+            freed.add(key);
         }
         if (group.keyCounts().ofSubject(order.subject()) == 0) {
             freed.add(order.subject());

@@ -2,6 +2,7 @@ package dev.penstock.storage.machine;
 
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.Losses;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.table.GroupTable;
@@ -19,6 +20,7 @@ final class Group {
     GroupConfig config;
     boolean paused;
     boolean followsTables;
+    boolean ordersMoves;
     long changedWallMillis;
     Losses losses;
     SortedMap<String, String> tags = new TreeMap<>();
@@ -63,6 +65,7 @@ final class Group {
         requestedStart = state.requestedStart();
         paused = state.paused();
         followsTables = state.followsTables();
+        ordersMoves = state.ordersMoves();
         changedWallMillis = state.changedWallMillis();
         losses = state.losses();
         lowWatermark = row.lowWatermark();
@@ -98,6 +101,19 @@ final class Group {
     /** True if a failure after so many deliveries makes the message a dead letter. */
     boolean isLastDelivery(int deliveries) {
         return config.maxDeliveries() > 0 && deliveries >= config.maxDeliveries();
+    }
+
+    /** Takes the newest rules of order if no message is unsettled or blocked, because these are stored under the keys of the old rules. */
+    void updateOrder(int featureLevel, long index) {
+        if (!ordersMoves
+                && ordered()
+                && !config.isSink()
+                && featureLevel >= KeyOrder.MOVES_FEATURE_LEVEL
+                && unsettledRows() + blocked.size() == 0) {
+            ordersMoves = true;
+            planVersion = index;
+            touch();
+        }
     }
 
     boolean limitsInFlight() {
@@ -154,7 +170,8 @@ final class Group {
                 exhausted,
                 redriven,
                 deadLetters,
-                followsTables);
+                followsTables,
+                ordersMoves);
         return new GroupTable.Row(state, lowWatermark);
     }
 }

@@ -110,6 +110,7 @@ final class GroupHandler {
                 id, c.name(), c.streamId(), entry.index, start, c.config(), c.start(), entry.wallMillis);
         Group group = new Group(new GroupTable.Row(created, start));
         group.followsTables = counters.featureLevel() >= GroupState.FOLLOWING_FEATURE_LEVEL;
+        group.updateOrder(counters.featureLevel(), entry.index);
         SortedMap<String, String> kept = SqsAttributes.changed(group.attributes, attributes);
         AttributeTable.change(entry.tx, id, group.attributes, kept);
         group.attributes = kept;

@@ -86,11 +86,8 @@ final class KeyCounts {
     }
 
     private void change(KeyOrder order, int by) {
-        if (order.key() != 0) {
-            change(order.key(), by);
-        }
-        if (order.hasOldKey()) {
-            change(order.oldKey(), by);
+        for (long key : order.keys()) {
+            change(key, by);
         }
         changeSubject(order, by);
     }

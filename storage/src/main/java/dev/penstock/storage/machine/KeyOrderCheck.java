@@ -92,7 +92,7 @@ final class KeyOrderCheck {
             if (!isPassed(order, out.getKey())) {
                 return out.getKey();
             }
-            for (long key : new long[] {order.key(), order.oldKey(), order.subject()}) {
+            for (long key : new long[] {order.key(), order.oldKey(), order.thirdKey(), order.subject()}) {
                 if (key != 0 && RedrivenOffset.isRedriven(out.getKey())) {
                     lastRedrivenByKey.merge(key, out.getKey(), Math::max);
                 } else if (key != 0) {

@@ -19,6 +19,7 @@ package dev.penstock.storage.model;
  * @param redriven redriven messages among the unsettled ones
  * @param deadLetters number of kept dead letters, see {@link DeadLetter}
  * @param followsTables true if it was created at {@link #FOLLOWING_FEATURE_LEVEL} or later. An upgrade must not give the others further rows.
+ * @param ordersMoves true if it orders by the rules of {@link KeyOrder#MOVES_FEATURE_LEVEL}
  */
 public record GroupState(
         int id,
@@ -41,7 +42,8 @@ public record GroupState(
         long exhausted,
         long redriven,
         long deadLetters,
-        boolean followsTables) {
+        boolean followsTables,
+        boolean ordersMoves) {
 
     /** The feature level from which on the filter of a new group selects partitions and renamed tables. */
     public static final int FOLLOWING_FEATURE_LEVEL = 7;
@@ -76,6 +78,7 @@ public record GroupState(
                 0,
                 0,
                 0,
+                false,
                 false);
     }
 

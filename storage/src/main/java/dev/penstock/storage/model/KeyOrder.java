@@ -1,5 +1,7 @@
 package dev.penstock.storage.model;
 
+import java.util.stream.LongStream;
+
 /**
  * Order of an event in an ordered group. Events with a common key are delivered one after the other. A barrier (a
  * truncate) waits until no other event of its subject is unsettled, and blocks all later events of its subject. All
@@ -8,11 +10,19 @@ package dev.penstock.storage.model;
  * @param key hash of the event's key; 0 = none; a barrier has its {@code subject}
  * @param oldKey second hash of the key, such as that before a key change; else 0
  * @param subject hash of the table or message prefix
+ * @param thirdKey hash of the chosen columns or of the key that a row has left; else 0. Only from {@link #MOVES_FEATURE_LEVEL} on
  */
-public record KeyOrder(long key, long oldKey, long subject) {
+public record KeyOrder(long key, long oldKey, long subject, long thirdKey) {
+
+    /** From this level on a row that moves is ordered by the key that it has left, and by its new one. */
+    public static final int MOVES_FEATURE_LEVEL = 8;
 
     /** Order of every event in an unordered group. */
     public static final KeyOrder NONE = new KeyOrder(0, 0, 0);
+
+    public KeyOrder(long key, long oldKey, long subject) {
+        this(key, oldKey, subject, 0);
+    }
 
     public boolean isBarrier() {
         return key != 0 && key == subject;
@@ -22,13 +32,19 @@ public record KeyOrder(long key, long oldKey, long subject) {
         return oldKey != 0 && oldKey != key;
     }
 
-    /** Returns its distinct keys, of which there are none, one or two. */
+    /** Returns its distinct keys, of which there are at most three. */
     public long[] keys() {
-        return key == 0 && oldKey == 0 ? new long[0] : waitingKeys();
+        return key == 0 && oldKey == 0 && thirdKey == 0 ? new long[0] : waitingKeys();
     }
 
     /** Keys that the event blocks while it waits: its own, or its subject's if it has none. */
     public long[] waitingKeys() {
+        if (thirdKey != 0) {
+            return LongStream.of(key, oldKey, thirdKey)
+                    .filter(hash -> hash != 0)
+                    .distinct()
+                    .toArray();
+        }
         if (key == 0 && oldKey == 0) {
             return new long[] {subject};
         }

@@ -70,10 +70,9 @@ public final class DeadLetterTable {
                 .zigzag(deadLetter.lastDeliveredWallMillis())
                 .zigzag(deadLetter.deadLetteredWallMillis())
                 .text(deadLetter.reason());
-        return out.i64(deadLetter.order().key())
-                .i64(deadLetter.order().oldKey())
-                .i64(deadLetter.order().subject())
-                .toBytes();
+        KeyOrder order = deadLetter.order();
+        out.i64(order.key()).i64(order.oldKey()).i64(order.subject());
+        return (order.thirdKey() == 0 ? out : out.i64(order.thirdKey())).toBytes();
     }
 
     private static DeadLetter decode(long deadLetter, byte[] value) {
@@ -86,7 +85,7 @@ public final class DeadLetterTable {
         long lastDelivered = in.zigzag();
         long deadLettered = in.zigzag();
         String reason = in.text();
-        KeyOrder order = new KeyOrder(in.i64(), in.i64(), in.i64());
+        KeyOrder order = new KeyOrder(in.i64(), in.i64(), in.i64(), in.remaining() > 0 ? in.i64() : 0);
         in.finish();
         return new DeadLetter(
                 deadLetter,

@@ -27,6 +27,9 @@ public final class GroupTable {
     /** The version of a row whose group has a row in {@link SettingsTable}. Other groups are spared that read. */
     private static final int WITH_SETTINGS = 2;
 
+    private static final int FOLLOWS_TABLES = 1;
+    private static final int ORDERS_MOVES = 2;
+
     private GroupTable() {}
 
     /** Lowest offset that a group holds in the stream's log; {@link Long#MAX_VALUE} if none holds it. */
@@ -110,7 +113,8 @@ public final class GroupTable {
                 .varint(group.exhausted())
                 .varint(group.redriven())
                 .varint(group.deadLetters());
-        return (group.followsTables() ? out.flag(true) : out).toBytes();
+        int marks = (group.followsTables() ? FOLLOWS_TABLES : 0) | (group.ordersMoves() ? ORDERS_MOVES : 0);
+        return (marks == 0 ? out : out.u8(marks)).toBytes();
     }
 
     private static Row decode(KeyReader reader, int groupId, byte[] value) {
@@ -137,7 +141,7 @@ public final class GroupTable {
         long exhausted = in.varint();
         long redriven = in.varint();
         long deadLetters = in.varint();
-        boolean followsTables = in.remaining() > 0 && in.flag("following of tables");
+        int marks = in.remaining() > 0 ? in.bounded("the marks of a group", FOLLOWS_TABLES | ORDERS_MOVES) : 0;
         in.finish();
         GroupState state = new GroupState(
                 groupId,
@@ -160,7 +164,8 @@ public final class GroupTable {
                 exhausted,
                 redriven,
                 deadLetters,
-                followsTables);
+                (marks & FOLLOWS_TABLES) != 0,
+                (marks & ORDERS_MOVES) != 0);
         return new Row(state, lowWatermark);
     }
 

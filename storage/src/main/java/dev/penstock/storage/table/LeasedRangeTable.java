@@ -50,6 +50,7 @@ public final class LeasedRangeTable {
 
     private static final int HAS_OLD_KEY = 1;
     private static final int HAS_SUBJECT = 2;
+    private static final int HAS_THIRD_KEY = 4;
 
     private LeasedRangeTable() {}
 
@@ -122,7 +123,9 @@ public final class LeasedRangeTable {
     private static void write(ByteWriter out, List<KeyOrder> orders) {
         long subject = 0;
         for (KeyOrder order : orders) {
-            out.u8((order.oldKey() != 0 ? HAS_OLD_KEY : 0) | (order.subject() != subject ? HAS_SUBJECT : 0))
+            out.u8((order.oldKey() != 0 ? HAS_OLD_KEY : 0)
+                            | (order.subject() != subject ? HAS_SUBJECT : 0)
+                            | (order.thirdKey() != 0 ? HAS_THIRD_KEY : 0))
                     .i64(order.key());
             if (order.oldKey() != 0) {
                 out.i64(order.oldKey());
@@ -131,6 +134,9 @@ public final class LeasedRangeTable {
                 subject = order.subject();
                 out.i64(subject);
             }
+            if (order.thirdKey() != 0) {
+                out.i64(order.thirdKey());
+            }
         }
     }
 
@@ -138,11 +144,11 @@ public final class LeasedRangeTable {
         List<KeyOrder> orders = new ArrayList<>(count);
         long subject = 0;
         for (int i = 0; i < count; i++) {
-            int flags = in.bounded("the flags of a key", HAS_OLD_KEY | HAS_SUBJECT);
+            int flags = in.bounded("the flags of a key", HAS_OLD_KEY | HAS_SUBJECT | HAS_THIRD_KEY);
             long key = in.i64();
             long oldKey = (flags & HAS_OLD_KEY) != 0 ? in.i64() : 0;
             subject = (flags & HAS_SUBJECT) != 0 ? in.i64() : subject;
-            orders.add(new KeyOrder(key, oldKey, subject));
+            orders.add(new KeyOrder(key, oldKey, subject, (flags & HAS_THIRD_KEY) != 0 ? in.i64() : 0));
         }
         return orders;
     }

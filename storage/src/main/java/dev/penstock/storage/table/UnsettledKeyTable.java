@@ -4,12 +4,11 @@ import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.Cursor;
 import dev.penstock.storage.kv.KeyRange;
 import dev.penstock.storage.kv.Transaction;
-import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.UnsettledMessage;
 
 /**
  * Unsettled messages of ordered groups, by key. Key {@code 0b | group id 4B | generation 8B | key hash 8B | offset 8B};
- * a message whose key changed has two rows, a barrier one under the hash of its subject.
+ * a message has a row for each of its keys, a barrier one under the hash of its subject.
  */
 public final class UnsettledKeyTable {
 
@@ -45,25 +44,14 @@ public final class UnsettledKeyTable {
     }
 
     public static void insert(Transaction tx, int groupId, long generation, UnsettledMessage message) {
-        KeyOrder order = message.order();
-        if (order.key() != 0) {
-            tx.insertKnownAbsent(
-                    ColumnFamily.STATE, key(groupId, generation, order.key(), message.offset()), RowKey.NOTHING);
-        }
-        if (order.hasOldKey()) {
-            tx.insertKnownAbsent(
-                    ColumnFamily.STATE, key(groupId, generation, order.oldKey(), message.offset()), RowKey.NOTHING);
+        for (long hash : message.order().keys()) {
+            tx.insertKnownAbsent(ColumnFamily.STATE, key(groupId, generation, hash, message.offset()), RowKey.NOTHING);
         }
     }
 
     public static void delete(Transaction tx, int groupId, long generation, UnsettledMessage message) {
-        KeyOrder order = message.order();
-        if (order.key() != 0) {
-            tx.deleteKnown(ColumnFamily.STATE, key(groupId, generation, order.key(), message.offset()), RowKey.NOTHING);
-        }
-        if (order.hasOldKey()) {
-            tx.deleteKnown(
-                    ColumnFamily.STATE, key(groupId, generation, order.oldKey(), message.offset()), RowKey.NOTHING);
+        for (long hash : message.order().keys()) {
+            tx.deleteKnown(ColumnFamily.STATE, key(groupId, generation, hash, message.offset()), RowKey.NOTHING);
         }
     }
 }

@@ -40,7 +40,10 @@ public final class UnsettledTable {
     /** Spares the acknowledgement of a message without an error the search for its row. */
     private static final int HAS_ERROR = 16;
 
-    private static final int ALL_FLAGS = HAS_KEY | HAS_OLD_KEY | HAS_SUBJECT | HAS_LAST_DELIVERY | HAS_ERROR;
+    private static final int HAS_THIRD_KEY = 32;
+
+    private static final int ALL_FLAGS =
+            HAS_KEY | HAS_OLD_KEY | HAS_SUBJECT | HAS_LAST_DELIVERY | HAS_ERROR | HAS_THIRD_KEY;
 
     private UnsettledTable() {}
 
@@ -106,7 +109,8 @@ public final class UnsettledTable {
                 | (order.oldKey() != 0 ? HAS_OLD_KEY : 0)
                 | (order.subject() != 0 ? HAS_SUBJECT : 0)
                 | (message.lastDeliveredWallMillis() != message.firstDeliveredWallMillis() ? HAS_LAST_DELIVERY : 0)
-                | (hasError ? HAS_ERROR : 0);
+                | (hasError ? HAS_ERROR : 0)
+                | (order.thirdKey() != 0 ? HAS_THIRD_KEY : 0);
         ByteWriter out = RowValue.write(48)
                 .u8(message.state().code())
                 .u8(flags)
@@ -115,7 +119,7 @@ public final class UnsettledTable {
                 .varint(message.dueMillis())
                 .varint(message.deliveries())
                 .zigzag(message.firstDeliveredWallMillis());
-        for (long hash : new long[] {order.key(), order.oldKey(), order.subject()}) {
+        for (long hash : new long[] {order.key(), order.oldKey(), order.subject(), order.thirdKey()}) {
             if (hash != 0) {
                 out.i64(hash);
             }
@@ -134,7 +138,7 @@ public final class UnsettledTable {
         }
         int flags = in.u8();
         if ((flags & ~ALL_FLAGS) != 0) {
-            throw new UnknownFormatException("flag set of an unsettled message", flags, "bits 0 to 4");
+            throw new UnknownFormatException("flag set of an unsettled message", flags, "bits 0 to 5");
         }
         long leaseIndex = in.varint();
         int leaseOrdinal = in.bounded("a lease ordinal", Integer.MAX_VALUE);
@@ -146,7 +150,8 @@ public final class UnsettledTable {
                 : new KeyOrder(
                         (flags & HAS_KEY) != 0 ? in.i64() : 0,
                         (flags & HAS_OLD_KEY) != 0 ? in.i64() : 0,
-                        (flags & HAS_SUBJECT) != 0 ? in.i64() : 0);
+                        (flags & HAS_SUBJECT) != 0 ? in.i64() : 0,
+                        (flags & HAS_THIRD_KEY) != 0 ? in.i64() : 0);
         long lastDelivered = (flags & HAS_LAST_DELIVERY) != 0 ? firstDelivered + in.zigzag() : firstDelivered;
         in.finish();
         return new UnsettledMessage(

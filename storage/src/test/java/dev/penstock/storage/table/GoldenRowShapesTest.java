@@ -89,6 +89,7 @@ class GoldenRowShapesTest {
             5,
             Long.MAX_VALUE,
             128,
+            false,
             false);
 
     private static final TreeMap<String, String> TAGS = new TreeMap<>(Map.of("ä", "", "b", "日本"));

@@ -169,6 +169,7 @@ class GoldenRowsTest {
                                         0,
                                         0,
                                         0,
+                                        false,
                                         false),
                                 4),
                         new GroupTable.Row(
@@ -193,6 +194,7 @@ class GoldenRowsTest {
                                         0,
                                         0,
                                         0,
+                                        false,
                                         false),
                                 0));
         assertThat(TagTable.get(store, 1)).isEmpty();

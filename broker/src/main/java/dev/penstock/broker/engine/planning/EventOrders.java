@@ -23,12 +23,13 @@ import org.jspecify.annotations.Nullable;
  * from the events' values. Thread-safe.
  *
  * <p>With key columns an event has two keys, their values and its row's own key: so the changes of a row stay in order
- * also where the columns' old values are missing. An event without the values, or that changes them, is a barrier.
+ * also where the columns' old values are missing. An event that changes one of the two also has
+ * the old one. An event without the values, or that changes both, is a barrier.
  */
 public final class EventOrders {
 
     /** Orders by the keys of rows. */
-    public static final EventOrders BY_ROW = new EventOrders(Map.of(), false);
+    public static final EventOrders BY_ROW = new EventOrders(Map.of(), false, false);
 
     private static final long FNV_OFFSET = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
@@ -38,11 +39,13 @@ public final class EventOrders {
 
     private final Map<String, List<String>> keyColumns;
     private final boolean followsTables;
+    private final boolean ordersMoves;
 
     /** Filled as subjects occur, because a plan meets few of the tables that a group may name. */
     private final Map<EventSubject, Optional<Chosen>> chosen = new ConcurrentHashMap<>();
 
-    private EventOrders(Map<String, List<String>> keyColumns, boolean followsTables) {
+    private EventOrders(Map<String, List<String>> keyColumns, boolean followsTables, boolean ordersMoves) {
+        this.ordersMoves = ordersMoves;
         this.followsTables = followsTables;
         this.keyColumns = keyColumns;
     }
@@ -50,7 +53,7 @@ public final class EventOrders {
     public static EventOrders of(GroupState group) {
         return group.config().keyColumns().isEmpty()
                 ? BY_ROW
-                : new EventOrders(group.config().keyColumns(), group.followsTables());
+                : new EventOrders(group.config().keyColumns(), group.followsTables(), group.ordersMoves());
     }
 
     /** Whether bodies are read. */
@@ -74,8 +77,7 @@ public final class EventOrders {
         if (columns == null) {
             return new KeyOrder(row, batch.columns().oldKeyHash(i), subject);
         }
-        // A key belongs to one subject, also while its table is attached or detached.
-        return byColumns(batch, i, columns, subject == own || row == 0 ? row : hash(subject, Long.toString(row)));
+        return byColumns(batch, i, columns, own);
     }
 
     private @Nullable Chosen chosenOf(LogBatch batch, int i) {
@@ -123,17 +125,29 @@ public final class EventOrders {
                 .orElse(column);
     }
 
-    private static KeyOrder byColumns(LogBatch batch, int i, Chosen columns, long row) {
+    private KeyOrder byColumns(LogBatch batch, int i, Chosen columns, long own) {
         long subject = columns.subject;
-        Optional<String> text = KeyChange.isIn(batch, i)
-                ? Optional.empty()
-                : columns.values.of(new EventAt(
+        boolean changesKey = KeyChange.isIn(batch, i);
+        ColumnValues.Texts texts = columns.values
+                .of(new EventAt(
                         batch.header(),
                         batch.columns(),
                         i,
-                        () -> batch.decoded().bodies()));
-        return text.map(found -> new KeyOrder(hash(subject, found), row, subject))
-                .orElseGet(() -> new KeyOrder(subject, 0, subject));
+                        () -> batch.decoded().bodies()))
+                .orElse(null);
+        if (texts == null || (changesKey ? 1 : 0) + (texts.before().isPresent() ? 1 : 0) > (ordersMoves ? 1 : 0)) {
+            return new KeyOrder(subject, 0, subject);
+        }
+        long left = changesKey
+                ? rowKey(batch.columns().oldKeyHash(i), own, subject)
+                : texts.before().map(old -> hash(subject, old)).orElse(0L);
+        return new KeyOrder(
+                hash(subject, texts.after()), rowKey(batch.columns().keyHash(i), own, subject), subject, left);
+    }
+
+    /** A key belongs to one subject, also while its table is attached or detached. */
+    private static long rowKey(long stored, long own, long subject) {
+        return subject == own || stored == 0 ? stored : hash(subject, Long.toString(stored));
     }
 
     /**

@@ -47,6 +47,7 @@ final class KeyBlocking {
                 || (order.isBarrier() && (picks.subjects.contains(order.subject()) || waitsForOthers(order, offset)))
                 || isBehind(order.key(), offset, picks)
                 || (order.hasOldKey() && isBehind(order.oldKey(), offset, picks))
+                || isBehind(order.thirdKey(), offset, picks)
                 || (!order.isBarrier() && isBehind(order.subject(), offset, picks))
                 || (order.isBarrier() && !redriven && !blocked.reportsSubject(order.subject(), offset));
     }
@@ -73,6 +74,7 @@ final class KeyBlocking {
         return keysOut.contains(order.subject())
                 || keysOut.contains(order.key())
                 || (order.oldKey() != 0 && keysOut.contains(order.oldKey()))
+                || (order.thirdKey() != 0 && keysOut.contains(order.thirdKey()))
                 || (order.isBarrier() && subjectsOut.contains(order.subject()));
     }
 

@@ -73,10 +73,8 @@ final class KeyedPicks {
         if (order.isBarrier()) {
             barriers.add(order.subject());
         }
-        for (long key : new long[] {order.key(), order.oldKey()}) {
-            if (key != 0) {
-                keys.add(key);
-            }
+        for (long key : order.keys()) {
+            keys.add(key);
         }
     }
 }
