@@ -6818,6 +6818,12 @@ components:
         waiting_receives:
           type: integer
           format: int64
+        limited_by:
+          type: string
+          enum:
+          - max_rate
+          - max_in_flight
+          description: "The setting that holds messages back, if it has made a receive wait in the last half minute."
       required:
       - since
       - delivered
@@ -8068,6 +8074,24 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        backoff:
+          type: string
+          pattern: "^[0-9]+m?s$"
+          description: "Time for which a message is hidden after its first failed delivery, at most 12h. It doubles with each further failure."
+        max_backoff:
+          type: string
+          pattern: "^[0-9]+m?s$"
+          description: "Time beyond which the setting backoff does not double, at most 12h."
+        max_rate:
+          type: number
+          minimum: 0
+          maximum: 1000000
+          description: "Messages that are delivered in a second, including retries. 0.5 is one message in two seconds."
+        max_in_flight:
+          type: integer
+          minimum: 0
+          maximum: 100000
+          description: Messages that may be leased at a time. A receive waits while that many are.
         filter:
           $ref: "#/components/schemas/Filter"
         ordering:
@@ -8988,6 +9012,24 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        backoff:
+          type: string
+          pattern: "^[0-9]+m?s$"
+          description: "Time for which a message is hidden after its first failed delivery, at most 12h. It doubles with each further failure."
+        max_backoff:
+          type: string
+          pattern: "^[0-9]+m?s$"
+          description: "Time beyond which the setting backoff does not double, at most 12h."
+        max_rate:
+          type: number
+          minimum: 0
+          maximum: 1000000
+          description: "Messages that are delivered in a second, including retries. 0.5 is one message in two seconds."
+        max_in_flight:
+          type: integer
+          minimum: 0
+          maximum: 100000
+          description: Messages that may be leased at a time. A receive waits while that many are.
         filter:
           $ref: "#/components/schemas/Filter"
         ordering:
@@ -9179,6 +9221,30 @@ components:
           - boolean
           - "null"
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so. Null restores the default."
+        backoff:
+          anyOf:
+          - $ref: "#/components/schemas/DurationInput"
+          - type: "null"
+          description: "Time for which a message is hidden after its first failed delivery, at most 12h. It doubles with each further failure. Null restores the default."
+        max_backoff:
+          anyOf:
+          - $ref: "#/components/schemas/DurationInput"
+          - type: "null"
+          description: "Time beyond which the setting backoff does not double, at most 12h. Null restores the default."
+        max_rate:
+          type:
+          - number
+          - "null"
+          minimum: 0
+          maximum: 1000000
+          description: "Messages that are delivered in a second, including retries. 0.5 is one message in two seconds. Null restores the default."
+        max_in_flight:
+          type:
+          - integer
+          - "null"
+          minimum: 0
+          maximum: 100000
+          description: Messages that may be leased at a time. A receive waits while that many are. Null restores the default.
         ordering:
           type: string
           enum:
@@ -9746,6 +9812,22 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        backoff:
+          $ref: "#/components/schemas/DurationInput"
+          description: "Time for which a message is hidden after its first failed delivery, at most 12h. It doubles with each further failure. Default: 0s, none, but a webhook has its own."
+        max_backoff:
+          $ref: "#/components/schemas/DurationInput"
+          description: "Time beyond which the setting backoff does not double, at most 12h. Default: 3600s."
+        max_rate:
+          type: number
+          minimum: 0
+          maximum: 1000000
+          description: "Messages that are delivered in a second, including retries. 0.5 is one message in two seconds. Default: 0, no limit."
+        max_in_flight:
+          type: integer
+          minimum: 0
+          maximum: 100000
+          description: "Messages that may be leased at a time. A receive waits while that many are. Default: 0, no limit."
         delivery:
           type: string
           enum:
@@ -11171,6 +11253,22 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        backoff:
+          $ref: "#/components/schemas/DurationInput"
+          description: "Time for which a message is hidden after its first failed delivery, at most 12h. It doubles with each further failure. Default: 0s, none, but a webhook has its own."
+        max_backoff:
+          $ref: "#/components/schemas/DurationInput"
+          description: "Time beyond which the setting backoff does not double, at most 12h. Default: 3600s."
+        max_rate:
+          type: number
+          minimum: 0
+          maximum: 1000000
+          description: "Messages that are delivered in a second, including retries. 0.5 is one message in two seconds. Default: 0, no limit."
+        max_in_flight:
+          type: integer
+          minimum: 0
+          maximum: 100000
+          description: "Messages that may be leased at a time. A receive waits while that many are. Default: 0, no limit."
       additionalProperties: false
       required:
       - name
@@ -11302,6 +11400,22 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        backoff:
+          $ref: "#/components/schemas/DurationInput"
+          description: "Time for which a message is hidden after its first failed delivery, at most 12h. It doubles with each further failure. Default: 0s, none, but a webhook has its own."
+        max_backoff:
+          $ref: "#/components/schemas/DurationInput"
+          description: "Time beyond which the setting backoff does not double, at most 12h. Default: 3600s."
+        max_rate:
+          type: number
+          minimum: 0
+          maximum: 1000000
+          description: "Messages that are delivered in a second, including retries. 0.5 is one message in two seconds. Default: 0, no limit."
+        max_in_flight:
+          type: integer
+          minimum: 0
+          maximum: 100000
+          description: "Messages that may be leased at a time. A receive waits while that many are. Default: 0, no limit."
         type:
           type: string
           enum:
@@ -12730,6 +12844,7 @@ components:
           - text
           - word
           - integer
+          - number
           - duration
           - flag
           - list
@@ -14657,6 +14772,30 @@ components:
           - boolean
           - "null"
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so. Null restores the default."
+        backoff:
+          anyOf:
+          - $ref: "#/components/schemas/DurationInput"
+          - type: "null"
+          description: "Time for which a message is hidden after its first failed delivery, at most 12h. It doubles with each further failure. Null restores the default."
+        max_backoff:
+          anyOf:
+          - $ref: "#/components/schemas/DurationInput"
+          - type: "null"
+          description: "Time beyond which the setting backoff does not double, at most 12h. Null restores the default."
+        max_rate:
+          type:
+          - number
+          - "null"
+          minimum: 0
+          maximum: 1000000
+          description: "Messages that are delivered in a second, including retries. 0.5 is one message in two seconds. Null restores the default."
+        max_in_flight:
+          type:
+          - integer
+          - "null"
+          minimum: 0
+          maximum: 100000
+          description: Messages that may be leased at a time. A receive waits while that many are. Null restores the default.
       additionalProperties: false
     Webhooks:
       type: object

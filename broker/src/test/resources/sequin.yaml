@@ -57,6 +57,7 @@ sinks:
       - { column_name: name, operator: in, comparison_value: ["O'Neil", 7] }
     message_grouping: false
     max_retry_count: 4
+    max_ack_pending: 50
     destination: { type: sequin_stream }
   - <<: *orders
     name: topic

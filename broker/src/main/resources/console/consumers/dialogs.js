@@ -57,11 +57,32 @@ export function removalField({filter, mode, removes}, isSink, onChange) {
     });
 }
 
+/** @param {Api.Group} group */
+const limitsOf = (group) => ({backoff: group.backoff ?? '', rate: String(group.max_rate ?? ''), inFlight: String(group.max_in_flight ?? '')});
+
+/** @typedef {ReturnType<typeof limitsOf>} Limits */
+
+/** @param {Limits} fields @param {Limits} before */
+const changedLimits = (fields, before) => ({
+    ...(fields.backoff !== before.backoff && {backoff: fields.backoff || '0s'}),
+    ...(fields.rate !== before.rate && {max_rate: Number(fields.rate)}),
+    ...(fields.inFlight !== before.inFlight && {max_in_flight: Number(fields.inFlight)}),
+});
+
+/** @param {Limits} fields @param {(change: Partial<Limits>) => void} set */
+const limitFields = (fields, set) => fieldRow(
+    Field({label: 'Backoff', value: fields.backoff, onInput: (backoff) => set({backoff}), hint: 'Such as 5s. It doubles.'}),
+    Field({label: 'Messages a second', value: fields.rate, onInput: (rate) => set({rate}), placeholder: 'no limit',
+        pattern: '[0-9]+([.][0-9]+)?'}),
+    Field({label: 'Limit in flight', value: fields.inFlight, onInput: (inFlight) => set({inFlight}), placeholder: 'no limit',
+        pattern: '[0-9]+'}));
+
 /** Sends only what was changed, so that the command shows just that. @type {Component<{group: Api.Group}>} */
 export const Settings = component(({group}) => {
     const before = {
         filter: group.filter, mode: group.mode, retention: group.retention, timeout: group.visibility_timeout,
         most: String(group.max_deliveries || ''), removes: String(group.remove_unmatched ?? ''),
+        ...limitsOf(group),
     };
     const [fields, set] = useForm({...before, shape: fieldsOf(group.transform)});
     const published = useTables(group.stream) ?? [];
@@ -75,6 +96,7 @@ export const Settings = component(({group}) => {
         ...(fields.timeout !== before.timeout && {visibility_timeout: fields.timeout}),
         ...(fields.most !== before.most && {max_deliveries: Number(fields.most)}),
         ...(fields.removes !== before.removes && {remove_unmatched: fields.removes === 'true'}),
+        ...changedLimits(fields, before),
         ...(isReshaped && {transform: transform ?? null}),
     };
     const action = Object.keys(change).length > 0 ? actions.updateGroup(group.name, change) : undefined;
@@ -82,6 +104,7 @@ export const Settings = component(({group}) => {
         fieldRow(
             group.delivery === 'pull' && Field({label: 'Visibility timeout', value: fields.timeout, onInput: (timeout) => set({timeout})}),
             maxDeliveriesField(fields.most, (most) => set({most}))),
+        group.delivery !== 'sink' && limitFields(fields, set),
         !group.queue && [
             fieldRow(
                 Select({label: 'Gets', value: fields.mode, onChange: (mode) => set({mode}),

@@ -32,10 +32,25 @@ function askedNote({activity}) {
 }
 
 /** @param {Api.Group} group */
+function waitingNote({activity, parked}) {
+    if (activity?.limited_by) {
+        return `held back by the ${activity.limited_by === 'max_rate' ? 'rate' : 'limit in flight'}`;
+    }
+    return Boolean(parked) && `${counted(parked ?? 0, 'key')} blocked`;
+}
+
+/** @param {Api.Group} group @returns {Parameters<typeof facts>[0]} */
+const limitFacts = ({backoff, max_backoff: longest = '3600s', max_rate: rate, max_in_flight: inFlight}) => [
+    backoff !== undefined && ['Backoff', `${duration(backoff)}, doubling up to ${duration(longest)}`],
+    rate !== undefined && ['Rate', `at most ${rate} a second`],
+    inFlight !== undefined && ['Limit in flight', counted(inFlight, 'message')],
+];
+
+/** @param {Api.Group} group */
 export const groupFigures = (group) => figures([
     group.delivery === 'sink'
         ? ['Not written yet', count((waiting(group) ?? 0) + (group.in_flight ?? 0) + (group.delayed ?? 0))]
-        : ['Waiting', count(waiting(group)), Boolean(group.parked) && `${counted(group.parked ?? 0, 'key')} blocked`],
+        : ['Waiting', count(waiting(group)), waitingNote(group)],
     group.delivery !== 'sink' && ['In flight', count(group.in_flight)],
     group.delivery !== 'sink' && ['Delayed', count(group.delayed)],
     ['Dead letters', count(group.dead_letters)],
@@ -66,6 +81,7 @@ export function settingsCard(group, actions) {
         group.delivery === 'pull' && ['Visibility timeout', duration(group.visibility_timeout)],
         group.delay !== undefined && ['Delay', duration(group.delay)],
         ['After failures', most > 0 ? `a dead letter after delivery ${count(most)}` : 'retried without a limit'],
+        ...limitFacts(group),
         sink !== undefined && ['Dead letters go to', nameLink(href(['consumers', sink]), sink)],
         ['Retention',
             `keeps what this group has not acknowledged${group.retention === 'hold' ? '' : ', unless the stream limits time or size'}`],

@@ -66,6 +66,10 @@ final class GroupInspectCommands {
                     .row("lost to it at most", group.lostAtMost())
                     .row("filter failures", group.filterFailures())
                     .row("oldest unsettled", Quantities.age(group.oldestUnsettledAge()));
+            JsonNode limit = group.json().at("/activity/limited_by");
+            if (limit.isTextual()) {
+                table.row("limited by", limit.asText());
+            }
             for (Setting<?> setting : GroupSettings.FURTHER) {
                 JsonNode value = group.json().path(setting.name());
                 if (!value.isMissingNode() && !value.isNull()) {

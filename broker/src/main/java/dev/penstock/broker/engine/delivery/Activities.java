@@ -10,6 +10,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -75,6 +76,15 @@ public final class Activities {
     public void written(String group, int events, int repeated, long[] commitMicros) {
         counted(group)
                 .written(events, repeated, commitMicros, ChronoUnit.MICROS.between(Instant.EPOCH, wallClock.instant()));
+    }
+
+    void limited(String group, GroupLimit limit) {
+        counted(group).limited(limit, wallClock.millis());
+    }
+
+    /** Returns the limit that has made a receive wait within the last half minute, which is longer than a receive waits. */
+    public Optional<GroupLimit> limitOf(String group) {
+        return of(group).limitSince(wallClock.millis() - 30_000);
     }
 
     public void deadLettered(String group, int messages) {

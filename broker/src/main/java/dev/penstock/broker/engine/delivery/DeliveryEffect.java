@@ -35,5 +35,8 @@ sealed interface DeliveryEffect {
     /** Tells clients' threads whether the group's acknowledgements should come to the engine, to share its next entry. */
     record Gather(String group, boolean gathers) implements DeliveryEffect {}
 
+    /** Notes for the description of the group that a limit binds. */
+    record Limited(String group, GroupLimit limit) implements DeliveryEffect {}
+
     record Complete(CompletableFuture<Void> future) implements DeliveryEffect {}
 }

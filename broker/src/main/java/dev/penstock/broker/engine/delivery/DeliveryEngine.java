@@ -299,9 +299,11 @@ final class DeliveryEngine {
     private Optional<Plan> obstacle(
             WaitingGroup group, GroupState of, ReadCursor cursor, MachineView view, long logMillis, long nowNanos) {
         if (cursor.limits.maxInFlight() > 0 && of.leased() >= Math.min(maxInFlight, cursor.limits.maxInFlight())) {
+            effects.add(new DeliveryEffect.Limited(group.name, GroupLimit.MAX_IN_FLIGHT));
             return Optional.of(Plan.of(List.of(), Outlook.NOTHING));
         }
         if (cursor.rate.room(logMillis) == 0) {
+            effects.add(new DeliveryEffect.Limited(group.name, GroupLimit.MAX_RATE));
             return Optional.of(
                     Plan.until(nowNanos + TimeUnit.MILLISECONDS.toNanos(cursor.rate.opensMillis() - logMillis)));
         }

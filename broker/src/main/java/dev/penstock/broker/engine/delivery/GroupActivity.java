@@ -2,6 +2,7 @@ package dev.penstock.broker.engine.delivery;
 
 import dev.penstock.storage.model.LeaseRef;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,8 @@ public final class GroupActivity {
     private long acknowledged;
     private long redelivered;
     private long dead;
+    private @Nullable GroupLimit limit;
+    private long limitedWallMillis;
     private long lastReceiveWallMillis;
     private int waitingReceives;
 
@@ -67,6 +70,15 @@ public final class GroupActivity {
     synchronized void deadLettered(int messages) {
         dead += messages;
         counts = null;
+    }
+
+    synchronized void limited(GroupLimit by, long wallMillis) {
+        limit = by;
+        limitedWallMillis = wallMillis;
+    }
+
+    synchronized Optional<GroupLimit> limitSince(long wallMillis) {
+        return Optional.ofNullable(limitedWallMillis >= wallMillis ? limit : null);
     }
 
     synchronized void forgetLeases() {

@@ -3,6 +3,7 @@ package dev.penstock.broker.engine.delivery;
 import dev.penstock.broker.engine.events.ResponseMemory;
 import dev.penstock.broker.engine.planning.GrantPlan;
 import dev.penstock.broker.engine.planning.GrantPlanner;
+import dev.penstock.broker.engine.planning.GrantPlanner.Retries;
 import dev.penstock.storage.codec.Digests;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
@@ -24,7 +25,6 @@ import java.util.OptionalLong;
  * @param followerIndex Raft index up to which the node that forwards the request reads events itself, or 0. Messages may
  *     then come without the JSON of their event
  * @param compact whether the receiver takes the receipts of runs, and events that leave out what they share with the one before
- * @param maxRetries how many of the messages may have a failed delivery
  */
 public record ReceiveRequest(
         String group,
@@ -37,7 +37,7 @@ public record ReceiveRequest(
         Optional<ReadGate> gate,
         long followerIndex,
         boolean compact,
-        int maxRetries) {
+        Retries retries) {
 
     /** Longest visibility timeout of a request or a group, as in SQS, and longest delay of a group or a nack. */
     public static final long MAX_VISIBILITY_MILLIS = 12 * 3_600_000L;
@@ -67,7 +67,7 @@ public record ReceiveRequest(
                 Optional.empty(),
                 0,
                 false,
-                max);
+                Retries.ANY);
     }
 
     /** A request that is refused at the in-flight limit, and cannot be repeated. */
@@ -87,7 +87,7 @@ public record ReceiveRequest(
                 Optional.of(own),
                 followerIndex,
                 compact,
-                maxRetries);
+                retries);
     }
 
     public ReceiveRequest withFollowerIndex(long index) {
@@ -102,15 +102,25 @@ public record ReceiveRequest(
                 gate,
                 index,
                 compact,
-                maxRetries);
+                retries);
     }
 
     public ReceiveRequest inCompactForm() {
         return new ReceiveRequest(
-                group, max, waitMillis, visibilityMillis, maxBytes, waitsAtLimit, attempt, gate, 0, true, maxRetries);
+                group, max, waitMillis, visibilityMillis, maxBytes, waitsAtLimit, attempt, gate, 0, true, retries);
     }
 
+    /** Limits the messages that have a failed delivery. */
     public ReceiveRequest withMaxRetries(int most) {
+        return with(new Retries(most, false));
+    }
+
+    /** A consumer that was told of a withheld last delivery comes for it with a receive of one message. */
+    public ReceiveRequest forWithheld() {
+        return max == 1 ? with(new Retries(1, true)) : this;
+    }
+
+    private ReceiveRequest with(Retries wanted) {
         return new ReceiveRequest(
                 group,
                 max,
@@ -122,7 +132,7 @@ public record ReceiveRequest(
                 gate,
                 followerIndex,
                 compact,
-                most);
+                wanted);
     }
 
     /** The request's visibility timeout, else the group's. */
@@ -134,10 +144,8 @@ public record ReceiveRequest(
     GrantPlan planWith(GrantPlanner grants, GroupState of) {
         return !canReleaseSurplus(of) && hasTransform(of)
                 ? grants.next(
-                        Math.min(max, MAX_UNRELEASABLE_MESSAGES),
-                        Math.min(maxBytes, MAX_UNRELEASABLE_BYTES),
-                        maxRetries)
-                : grants.next(max, maxBytes, maxRetries);
+                        Math.min(max, MAX_UNRELEASABLE_MESSAGES), Math.min(maxBytes, MAX_UNRELEASABLE_BYTES), retries)
+                : grants.next(max, maxBytes, retries);
     }
 
     /** Returns the size at which the messages of a grant are cut off, because the plan knows only their stored size. */

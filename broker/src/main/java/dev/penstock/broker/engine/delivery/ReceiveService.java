@@ -39,6 +39,7 @@ final class ReceiveService implements AutoCloseable {
     private final LeaderView leader;
     private final AppliedState state;
     private final GrantResponder responder;
+    private final Activities activities;
     private final LongSupplier nanoTime;
     private final PolicyCounts counts = new PolicyCounts();
     private final Queue<DeliveryEvent> inbox = new ConcurrentLinkedQueue<>();
@@ -55,12 +56,14 @@ final class ReceiveService implements AutoCloseable {
             LeaderView leader,
             AppliedState state,
             GrantResponder responder,
+            Activities activities,
             LongSupplier nanoTime) {
         this.engine = engine;
         this.submitter = submitter;
         this.leader = leader;
         this.state = state;
         this.responder = responder;
+        this.activities = activities;
         this.nanoTime = nanoTime;
         thread.setDaemon(true);
         state.onApplied(applied -> {
@@ -216,6 +219,8 @@ final class ReceiveService implements AutoCloseable {
             release(release);
         } else if (effect instanceof DeliveryEffect.Gather gather) {
             boolean unused = gather.gathers() ? gathering.add(gather.group()) : gathering.remove(gather.group());
+        } else if (effect instanceof DeliveryEffect.Limited limited) {
+            activities.limited(limited.group(), limited.limit());
         } else if (effect instanceof DeliveryEffect.Complete complete) {
             complete.future().complete(null);
         } else {

@@ -19,13 +19,21 @@ public sealed interface GrantPlanner permits UnorderedGrantPlanner, OrderedGrant
         }
     }
 
-    /** Up to {@code max} messages of up to {@code maxBytes}; the first message always fits. */
-    default GrantPlan next(int max, long maxBytes) {
-        return next(max, maxBytes, max);
+    /**
+     * What a receive says about messages that have a failed delivery.
+     *
+     * @param lastFirst whether it comes for a last delivery that was withheld, which keeps its turn
+     */
+    record Retries(int max, boolean lastFirst) {
+        public static final Retries ANY = new Retries(Integer.MAX_VALUE, false);
     }
 
-    /** @param maxRetries how many of them may have a failed delivery */
-    GrantPlan next(int max, long maxBytes, int maxRetries);
+    /** Up to {@code max} messages of up to {@code maxBytes}; the first message always fits. */
+    default GrantPlan next(int max, long maxBytes) {
+        return next(max, maxBytes, Retries.ANY);
+    }
+
+    GrantPlan next(int max, long maxBytes, Retries retries);
 
     /** The plan made last is proposed: the next one of the round begins where it ends. */
     void accept(GrantPlan plan);

@@ -85,11 +85,11 @@ public final class OrderedGrantPlanner implements GrantPlanner {
     }
 
     @Override
-    public GrantPlan next(int max, long maxBytes, int maxRetries) {
+    public GrantPlan next(int max, long maxBytes, Retries retries) {
         long readPosition = blocked.readPosition();
         KeyedPicks picks = new KeyedPicks(Math.min(max, room), maxBytes);
         readOn();
-        boolean more = ready.fill(new Filling(picks), maxRetries);
+        boolean more = ready.fill(new Filling(picks), retries);
         List<KeyOrder> freshOrders =
                 new ArrayList<>(picks.events.tailMap(readPosition).values());
         Map<Long, KeyOrder> unblocked = picks.events.headMap(readPosition);

@@ -3,6 +3,8 @@ package dev.penstock.broker.engine.planning;
 import dev.penstock.broker.engine.settings.DeliveryLimits;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.UnsettledMessage;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +35,9 @@ public final class ReadyMessageCursor {
     long untriedFrom;
 
     boolean hasRetried;
+
+    /** The newest messages that were granted for their last delivery. One that is ready again was withheld. */
+    final Deque<Long> lastDeliveries = new ArrayDeque<>();
 
     /** The first untried message that waits for each key. */
     private final Map<Long, Long> heldBack = new HashMap<>();

@@ -17,6 +17,9 @@ final class ReadyMessages {
     /** One search reads about this many messages, of which all may be blocked. */
     private static final int READ_BUDGET = 2_000;
 
+    /** This is the size of the largest receive. */
+    private static final int MAX_LAST_DELIVERIES = 1_000;
+
     /** The messages that a planner collects for one plan. */
     interface Picks {
 
@@ -65,9 +68,12 @@ final class ReadyMessages {
     }
 
     /** Returns true if there may be more to take or to evaluate. */
-    boolean fill(Picks picks, int maxRetries) {
+    boolean fill(Picks picks, GrantPlanner.Retries wanted) {
         retries = 0;
-        int allowed = Math.min(maxRetries, cursor.share.room());
+        if (wanted.lastFirst()) {
+            takeWithheld(picks);
+        }
+        int allowed = Math.min(wanted.max(), cursor.share.room());
         boolean retriesFirst = cursor.share.isTurnOfRetries();
         boolean more = retriesFirst && takeInTurn(picks, allowed);
         more |= takeUntried(picks);
@@ -95,6 +101,14 @@ final class ReadyMessages {
                 .orElseThrow(() -> new IllegalStateException("expected offset " + ready.offset() + " of stream "
                         + group.streamId() + ", ready in group " + group.id() + ", to be stored"))
                 .valueBytes();
+    }
+
+    private void takeWithheld(Picks picks) {
+        while (picks.room() > 0 && !cursor.lastDeliveries.isEmpty()) {
+            view.unsettled(group, cursor.lastDeliveries.remove())
+                    .filter(message -> message.state() == UnsettledMessage.State.READY)
+                    .ifPresent(message -> take(picks, message));
+        }
     }
 
     /** Continues the pass over all ready messages. Returns true if it has used up its budget. */
@@ -165,6 +179,13 @@ final class ReadyMessages {
         }
         taken.add(message.offset());
         retries += message.deliveries() > 0 ? 1 : 0;
+        int most = group.config().maxDeliveries();
+        if (most > 0 && message.deliveries() + 1 >= most) {
+            cursor.lastDeliveries.add(message.offset());
+            if (cursor.lastDeliveries.size() > MAX_LAST_DELIVERIES) {
+                cursor.lastDeliveries.remove();
+            }
+        }
         return true;
     }
 

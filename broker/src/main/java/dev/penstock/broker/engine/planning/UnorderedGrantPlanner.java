@@ -83,10 +83,10 @@ public final class UnorderedGrantPlanner implements GrantPlanner {
     }
 
     @Override
-    public GrantPlan next(int max, long maxBytes, int maxRetries) {
+    public GrantPlan next(int max, long maxBytes, Retries retries) {
         Picked picked = new Picked(Math.min(max, room), maxBytes);
         notBeforeMillis = GrantPlan.NOW;
-        boolean more = ready.fill(picked, maxRetries);
+        boolean more = ready.fill(picked, retries);
         GrantPlan plan = new GrantPlan(
                 readPosition,
                 evaluated,

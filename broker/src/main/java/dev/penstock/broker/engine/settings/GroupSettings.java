@@ -118,7 +118,7 @@ public final class GroupSettings {
         return change;
     }
 
-    /** Returns the members of a response. */
+    /** Returns the members of a response. A further setting is left out while it has its default. */
     public static Map<String, JsonNode> shown(GroupConfig config) {
         Map<String, JsonNode> members = new LinkedHashMap<>();
         put(members, VISIBILITY_TIMEOUT, config.visibilityMillis());
@@ -135,7 +135,7 @@ public final class GroupSettings {
                 .filter(setting -> config.settings().has(setting.tag()))
                 .forEach(setting ->
                         setting.shownIn(config.settings()).ifPresent(value -> members.put(setting.name(), value)));
-        members.remove(TRANSFORM.name(), TRANSFORM.defaultJson().orElseThrow());
+
         return members;
     }
 

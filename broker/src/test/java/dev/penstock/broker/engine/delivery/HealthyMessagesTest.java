@@ -15,6 +15,7 @@ import dev.penstock.testkit.Seed;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -146,6 +147,29 @@ class HealthyMessagesTest {
         workers.change(1);
 
         assertThat(workers.finishHealthy(HOUR)).isEqualTo(10);
+    }
+
+    @Test
+    void shouldKeepTheTurnOfAWithheldLastDelivery() {
+        SimulatedWorkers nobody = new SimulatedWorkers(
+                new GroupConfig.Builder().maxDeliveries(2).build(), new Handlers(0, 1, 1, 1, true, false));
+        LongStream.rangeClosed(1, 5).forEach(nobody::change);
+        ReceiveRequest single = new ReceiveRequest("g", 1, 0, OptionalLong.empty(), 1 << 20);
+        nobody.delivery
+                .nack("g", List.of(heldForSeconds(nobody, single).receipt()), 0, "")
+                .join();
+        nobody.delivery
+                .release("g", List.of(heldForSeconds(nobody, single).receipt()))
+                .join();
+
+        assertThat(heldForSeconds(nobody, single).deliveryCount()).isEqualTo(1);
+        assertThat(heldForSeconds(nobody, single.forWithheld()).deliveryCount()).isEqualTo(2);
+    }
+
+    private static DeliveredMessage heldForSeconds(SimulatedWorkers workers, ReceiveRequest request) {
+        var receive = workers.delivery.receive(request);
+        workers.run(2_000, () -> false);
+        return receive.getNow(null).deliveries().get(0);
     }
 
     private static <T> T pick(SplittableRandom random, List<T> choices) {

@@ -54,7 +54,7 @@ final class SimulatedWorkers {
             Clock.fixed(Instant.EPOCH, ZoneOffset.UTC),
             1_000,
             () -> nowMillis * 1_000_000);
-    private final MessageDelivery delivery = groups.service().delivery();
+    final MessageDelivery delivery = groups.service().delivery();
     private final Handlers handlers;
     private final List<Worker> workers;
     private int healthyLeft;

@@ -5,7 +5,9 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.penstock.broker.engine.delivery.Activities;
 import dev.penstock.broker.engine.delivery.GroupActivity;
+import dev.penstock.broker.engine.delivery.GroupLimit;
 import dev.penstock.broker.engine.delivery.MessageCounts;
+import dev.penstock.broker.engine.settings.DeliveryLimits;
 import dev.penstock.broker.features.groups.GroupDescription;
 import dev.penstock.broker.features.groups.stats.Sampler;
 import dev.penstock.broker.features.sources.warnings.GroupNeeds;
@@ -17,6 +19,7 @@ import dev.penstock.storage.model.GroupState;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -87,9 +90,16 @@ record GroupProgress(
             BigDecimal acknowledgedPerSecond,
 
             @Safe @Nullable Instant lastReceiveAt,
-            @Safe long waitingReceives) {
+            @Safe long waitingReceives,
 
-        static Activity of(String group, Activities activities, Sampler sampler) {
+            @Safe @Doc("The setting that holds messages back, if it has made a receive wait in the last half minute.")
+            Optional<GroupLimit> limitedBy) {
+
+        static Activity of(GroupDescription described, Activities activities, Sampler sampler) {
+            GroupState state = described.group();
+            String group = state.name();
+            boolean holdsBack = described.backlog() + state.ready() + state.blocked() > 0
+                    && DeliveryLimits.of(state.config()).limitsGrants();
             GroupActivity activity = activities.of(group);
             MessageCounts counts = activity.counts();
             return new Activity(
@@ -100,7 +110,8 @@ record GroupProgress(
                     counts.dead(),
                     StatsApi.figure(sampler.acknowledgedPerSecond(group).orElse(Float.NaN)),
                     timeOrNull(activity.lastReceiveWallMillis()),
-                    activity.waitingReceives());
+                    activity.waitingReceives(),
+                    activities.limitOf(group).filter(limit -> holdsBack));
         }
     }
 

@@ -200,7 +200,8 @@ record MessageApi(GroupService groups, ReceiveResponses responses, WebhookGuard 
         boolean isCompact = plain.followerIndex() == 0
                 && exchange.request().headers().hasToken("Prefer", "compact")
                 && groups.appliedState().hasFeatureLevel(ReceiptHandles.RUNS_FEATURE_LEVEL);
-        ReceiveRequest request = isCompact ? plain.inCompactForm() : plain;
+        ReceiveRequest formed = isCompact ? plain.inCompactForm() : plain;
+        ReceiveRequest request = maxDeliveryCount.isPresent() ? formed : formed.forWithheld();
         boolean withAcks = body.acks().isPresent();
         List<String> acks = body.acks().orElse(List.of());
         CompletableFuture<ReceiveResult> received =

@@ -2,6 +2,7 @@ package dev.penstock.broker.protocols.sequin.importer;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.engine.resources.Problem;
+import dev.penstock.broker.engine.settings.DeliveryLimits;
 import dev.penstock.broker.features.resources.VariableNames;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -36,6 +37,11 @@ public record SequinImport(ObjectNode resources, ObjectNode drafts, List<Problem
                     file.objectNode().put("name", name(sink, "name")).put("stream", name(sink, "database"));
             new SequinDestination(root, sink, members).convert().ifPresent(kind -> {
                 boolean isComplete = new SequinSelection(root, sink, members).convert();
+                if (!kind.section().equals("sinks")) {
+                    sink.number("max_ack_pending")
+                            .ifPresent(most ->
+                                    members.put("max_in_flight", Math.min(most, DeliveryLimits.MOST_IN_FLIGHT)));
+                }
                 (isComplete ? resources : drafts)
                         .withArrayProperty(kind.section())
                         .add(members);
