@@ -33,6 +33,7 @@ class ImportCommandTest {
         assertThat(file.at("/groups/0/filter/where").asText())
                 .isEqualTo(
                         "(metadata.schema != 'public' or metadata.table != 'jobs') and record['name'] in ['O\\'Neil', '7']");
+        assertThat(file.at("/groups/0/max_in_flight").asInt()).isEqualTo(50);
         assertThat(file.at("/sinks/0/key_columns/public.orders/0").asText()).isEqualTo("customer_id");
         try (ResourceNode cluster = new ResourceNode(home)) {
             file.findValuesAsText("env").forEach(name -> cluster.environment.put(name, "a-secret-that-is-long-enough"));
