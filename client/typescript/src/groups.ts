@@ -37,6 +37,13 @@ export interface GroupSettings {
     visibility_timeout?: Duration;
     delay?: Duration;
     max_deliveries?: number;
+    /** Delays a message after a failed delivery; 0 is off. */
+    backoff?: Duration;
+    max_backoff?: Duration;
+    /** Messages per second, which may be a fraction; 0 is no limit. */
+    max_rate?: number;
+    /** Receives wait while this many messages are leased; 0 is no limit. */
+    max_in_flight?: number;
     dead_letter_group?: string;
     ordering?: 'none' | 'key';
     key_columns?: Record<string, readonly string[]>;

@@ -43,6 +43,21 @@ public final class GroupSpec {
         return with("max_deliveries", times);
     }
 
+    /** Delays a message after a failed delivery, at first by {@code first} and at most by {@code max}; a first of zero = off. */
+    public GroupSpec backingOff(Duration first, Duration max) {
+        return with("backoff", Json.duration(first)).with("max_backoff", Json.duration(max));
+    }
+
+    /** Limits the rate of deliveries; 0 = unlimited. */
+    public GroupSpec atMostPerSecond(double messages) {
+        return with("max_rate", messages);
+    }
+
+    /** Makes receives wait while this many messages are leased; 0 = unlimited. */
+    public GroupSpec atMostInFlight(int messages) {
+        return with("max_in_flight", messages);
+    }
+
     /** @param group group that receives the dead letters as messages; by default they are kept */
     public GroupSpec deadLettersTo(String group) {
         return with("dead_letter_group", group);

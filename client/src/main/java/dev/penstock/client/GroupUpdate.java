@@ -38,6 +38,21 @@ public final class GroupUpdate {
         return with("max_deliveries", times);
     }
 
+    /** Delays a message after a failed delivery, at first by {@code first} and at most by {@code max}; a first of zero = off. */
+    public GroupUpdate backingOff(Duration first, Duration max) {
+        return with("backoff", Json.duration(first)).with("max_backoff", Json.duration(max));
+    }
+
+    /** Limits the rate of deliveries; 0 = unlimited. */
+    public GroupUpdate atMostPerSecond(double messages) {
+        return with("max_rate", messages);
+    }
+
+    /** Makes receives wait while this many messages are leased; 0 = unlimited. */
+    public GroupUpdate atMostInFlight(int messages) {
+        return with("max_in_flight", messages);
+    }
+
     /** @param group group that receives the dead letters as messages; empty = they are kept */
     public GroupUpdate deadLettersTo(String group) {
         return with("dead_letter_group", group);
