@@ -1,11 +1,14 @@
 import {redeliveryMillis} from './backoff.js';
 import type {ChangeEvent} from './events.js';
 import type {GroupRequests} from './groups.js';
-import {Leases, type Lane, type Message} from './leases.js';
+import {Leases, type Lane, type Lease, type Message} from './leases.js';
 import type {OnRetry} from './transport.js';
-import {isAborted, Watchdog} from './watchdog.js';
+import {endsWithin, isAborted, onAbort, Watchdog} from './watchdog.js';
 
-const DEFAULT_BATCH = 10;
+const MAX_BATCH = 1_000;
+
+/** 24 days, which is about the longest time that a timer takes. */
+const MAX_TIMEOUT_MILLIS = 24 * 86_400_000;
 
 /** The cluster stores no more of an error. */
 const MAX_ERROR_CHARACTERS = 1_024;
@@ -13,8 +16,11 @@ const MAX_ERROR_CHARACTERS = 1_024;
 /** Container runtimes end a process 10 seconds after they asked it to stop, or later. */
 const FINISH_MILLIS = 8_000;
 
+/** The time for a handler to end after its signal. */
+const GRACE_MILLIS = 1_000;
+
 export interface ReceiveOptions {
-    /** How many messages a receive leases at most; 10 by default. A consumer that handles a full batch within 100 ms may lease one ahead. */
+    /** The most messages that a receive leases: 1 to 1,000, the default. Within that, a consumer asks for what it can begin soon. */
     batch?: number | undefined;
     /** Stops the consumer. */
     signal?: AbortSignal | undefined;
@@ -24,6 +30,8 @@ export interface ReceiveOptions {
 export interface ConsumeOptions<E = ChangeEvent> extends ReceiveOptions {
     /** How many messages are handled at once; 1 by default. The last delivery that the group allows a message is handled alone. */
     concurrency?: number | undefined;
+    /** After this time the signal of a message is aborted, and its delivery fails. At most 24 days; 0, the default, is no limit. */
+    timeoutMillis?: number | undefined;
     /** Learns why a handler failed. By default the error goes to the console. */
     onError?: ((error: unknown, message: Message<E>) => void) | undefined;
 }
@@ -31,147 +39,200 @@ export interface ConsumeOptions<E = ChangeEvent> extends ReceiveOptions {
 /** The work. The message is acknowledged when it succeeds, and delivered again if it throws. */
 export type Handler<E = ChangeEvent> = (event: E, message: Message<E>) => unknown;
 
-/** Handles messages until the signal is aborted; then finishes those at hand, and releases what takes too long. */
+/** Handles messages until the signal is aborted; then begins no more, and signals the handlers that take too long. */
 export async function consume<E>(
     requests: GroupRequests,
     handler: Handler<E>,
     options: ConsumeOptions<E>,
 ): Promise<void> {
-    const {signal, batch = DEFAULT_BATCH, concurrency = 1, onRetry, onError = printed} = options;
-    const leases = await Leases.open<E>(requests, batch, signal, onRetry);
-    if (leases === undefined) {
-        return;
+    const {timeoutMillis = 0} = options;
+    if (!(timeoutMillis >= 0 && timeoutMillis <= MAX_TIMEOUT_MILLIS)) {
+        throw new RangeError(`expected a timeoutMillis of 0 to ${MAX_TIMEOUT_MILLIS}, but got ${timeoutMillis}`);
     }
-    const most = Math.max(1, concurrency || 1);     // NaN or 0 may come from an empty variable
-    const end = new Watchdog(signal);
-    const work = new Work<E>(end.signal);
-    const failures: unknown[] = [];
-
-    // A lane ends at a message that fails or whose lease is lost.
-    const handle = async (lane: Lane<E>): Promise<void> => {
-        for (const [i, message] of lane.entries()) {
-            if (work.isLate || failures.length > 0 || !leases.holds(message)) {
-                leases.release(lane.slice(i));
-                return;
-            }
-            try {
-                await handler(message.event, message);
-                leases.ack(message);
-            } catch (error) {
-                leases.fail(message, redeliveryMillis(message.deliveryCount), described(error));
-                leases.release(lane.slice(i + 1));
-                onError(error, message);
-                return;
-            }
-        }
-    };
-
-    const receive = async (): Promise<void> => {
-        // What was read ahead is handled too, because an older node counts a release as a failed delivery.
-        while (!end.signal.aborted || leases.hasReadAhead) {
-            for (const lane of await leases.receive(end.signal)) {
-                if (work.isLate || failures.length > 0) {
-                    return;
-                }
-                work.begin(lane, handle(lane).catch((error: unknown) => {
-                    failures.push(error);
-                    end.close();
-                }));
-                await work.until((running) => (leases.receivesSingly ? !running.has(lane) : running.size < most));
-            }
-        }
-    };
-
-    try {
-        await Promise.all(Array.from({length: leases.receivesSingly ? most : 1}, receive));
-    } finally {
-        end.close();
-        await work.until((running) => running.size === 0);
-        work.close();
-        await leases.close();
-    }
-    if (failures.length > 0) {
-        throw failures[0];
+    const leases = await open<E>(requests, options);
+    if (leases !== undefined) {
+        await new Work(leases, handler, options).run();
     }
 }
 
 /** Yields messages until the signal is aborted. One is acknowledged when the next is asked for; `break` fails it. */
-export async function* messages<E>(
-    requests: GroupRequests,
-    {batch = DEFAULT_BATCH, signal, onRetry}: ReceiveOptions,
-): AsyncGenerator<Message<E>, void, undefined> {
-    const leases = await Leases.open<E>(requests, batch, signal, onRetry);
-    let yielded: Message<E> | undefined;
+export async function* messages<E>(requests: GroupRequests, options: ReceiveOptions): AsyncGenerator<Message<E>, void, undefined> {
+    const {signal} = options;
+    const leases = await open<E>(requests, options);
+    if (leases === undefined) {
+        return;
+    }
+    const leave = onAbort(signal, () => { leases.releaseWaiting(); });
+    let yielded: Lease<E> | undefined;
     try {
-        while (leases !== undefined && !isAborted(signal)) {
-            for (const message of held(leases, await leases.receive(signal))) {
-                yielded = message;
-                yield message;
-                yielded = undefined;
-                leases.ack(message);
-                if (isAborted(signal)) {
-                    return;
+        while (!isAborted(signal)) {
+            for (const lane of await leases.receive(1, 1, signal)) {
+                for (const lease of lane) {
+                    await leases.pause();
+                    if (isAborted(signal)) {
+                        return;
+                    }
+                    if (!leases.begin(lease)) {
+                        leases.release(lane);
+                        break;
+                    }
+                    yielded = lease;
+                    yield lease.message;
+                    yielded = undefined;
+                    leases.ack(lease);
                 }
             }
         }
     } finally {
+        leave();
         if (yielded !== undefined) {
             // A generator cannot tell `break` from an exception, and a message that always throws has to reach its limit.
-            leases?.fail(yielded, 0);
+            leases.fail(yielded, 0);
         }
-        await leases?.close();
+        await leases.close();
     }
 }
 
-/** Yields the messages lane by lane, each lane up to a lost lease. */
-function* held<E>(leases: Leases<E>, lanes: Lane<E>[]): Generator<Message<E>, void, undefined> {
-    for (const lane of lanes) {
-        for (const [i, message] of lane.entries()) {
-            if (!leases.holds(message)) {
-                leases.release(lane.slice(i));
-                break;
-            }
-            yield message;
-        }
+function open<E>(requests: GroupRequests, {batch = MAX_BATCH, signal, onRetry}: ReceiveOptions): Promise<Leases<E> | undefined> {
+    const most = batch || MAX_BATCH;     // NaN or 0 may come from an empty variable
+    if (!Number.isInteger(most) || most < 1 || most > MAX_BATCH) {
+        throw new RangeError(`expected a batch of 1 to ${MAX_BATCH}, but got ${batch}`);
     }
+    return Leases.open<E>(requests, most, signal, onRetry);
 }
 
-/** The lanes whose handlers run, and the time that these have after the end. */
+/** The handlers of a consumer. */
 class Work<E> {
-    readonly #running = new Set<Lane<E>>();
+    /** The lanes that occupy a handler, with the message that it has. */
+    readonly #running = new Map<Lane<E>, Lease<E> | undefined>();
 
     /** Woken by each change. With `Promise.race` every message would leave something at a promise that stays open. */
     readonly #waiting: (() => void)[] = [];
 
+    readonly #failures: unknown[] = [];
+    readonly #end: Watchdog;
+    readonly #cutOff = new AbortController();
+    readonly #most: number;
     #timer: ReturnType<typeof setTimeout> | undefined;
-    isLate = false;
 
-    constructor(end: AbortSignal) {
-        end.addEventListener('abort', () => {
-            this.#timer = setTimeout(() => {
-                this.isLate = true;
-                this.#wake();
-            }, FINISH_MILLIS);
-        });
+    constructor(private readonly leases: Leases<E>, private readonly handler: Handler<E>, private readonly options: ConsumeOptions<E>) {
+        const {concurrency = 1, signal} = options;
+        this.#most = Math.max(1, Math.ceil(concurrency) || 1);     // NaN or 0 may come from an empty variable
+        this.#end = new Watchdog(signal);
     }
 
-    begin(lane: Lane<E>, handled: Promise<void>): void {
-        this.#running.add(lane);
-        void handled.then(() => {
-            this.#running.delete(lane);
-            this.#wake();
+    async run(): Promise<void> {
+        onAbort(this.#end.signal, () => {
+            this.leases.releaseWaiting();
+            this.#timer = setTimeout(() => { this.#signalAll(); }, FINISH_MILLIS);
         });
-    }
-
-    /** Returns when it is so, or the time is over. */
-    async until(isSo: (running: ReadonlySet<Lane<E>>) => boolean): Promise<void> {
-        while (!this.isLate && !isSo(this.#running)) {
-            await new Promise<void>((resolve) => { this.#waiting.push(resolve); });
+        try {
+            await Promise.all(Array.from({length: this.leases.receivesSingly ? this.#most : 1}, () => this.#receive()));
+        } finally {
+            this.#end.close();
+            await this.#until(() => this.#running.size === 0);
+            clearTimeout(this.#timer);
+            await this.leases.close();
+        }
+        if (this.#failures.length > 0) {
+            throw this.#failures[0];
         }
     }
 
-    close(): void {
-        clearTimeout(this.#timer);
+    async #receive(): Promise<void> {
+        const {signal} = this.#end;
+        while (!isAborted(signal)) {
+            for (const lane of await this.leases.receive(this.#most, this.#most - this.#running.size, signal)) {
+                if (isAborted(signal)) {
+                    return;
+                }
+                void this.#handle(lane);
+                await this.#until(() => (this.leases.receivesSingly ? !this.#running.has(lane) : this.#running.size < this.#most));
+            }
+        }
+    }
+
+    /** A lane ends at a message that fails or cannot be begun. Never rejects. */
+    async #handle(lane: Lane<E>): Promise<void> {
+        this.#running.set(lane, undefined);
+        for (const lease of lane) {
+            for (let pause = this.leases.pause(); pause !== undefined; pause = this.leases.pause()) {
+                await pause;
+            }
+            if (isAborted(this.#end.signal) || !this.leases.begin(lease)) {
+                break;
+            }
+            this.#running.set(lane, lease);
+            try {
+                await this.#call(lease);
+                // A handler that was told to end may return without having done its work.
+                this.#cutOff.signal.throwIfAborted();
+                this.leases.ack(lease);
+            } catch (error) {
+                this.#fail(lease, error);
+                break;
+            }
+        }
+        this.leases.release(lane);
+        this.#running.delete(lane);
+        this.#wake();
+    }
+
+    #call(lease: Lease<E>): unknown {
+        const {handler, options: {timeoutMillis = 0}} = this;
+        const result = handler(lease.message.event, lease.message);
+        return timeoutMillis > 0 ? this.#limited(result, lease, timeoutMillis) : result;
+    }
+
+    /** After the timeout it rejects, as soon as the handler has ended or has had its time for that. */
+    async #limited(result: unknown, {controller}: Lease<E>, millis: number): Promise<void> {
+        const ended = Promise.allSettled([result]);
+        if (await endsWithin(millis, ended, this.#cutOff.signal) || this.#cutOff.signal.aborted) {
+            await result;
+            return;
+        }
+        const error = Object.assign(new Error(`the handler took longer than its timeout of ${millis} ms`), {name: 'TimeoutError'});
+        controller.abort(error);
+        await endsWithin(GRACE_MILLIS, ended);
+        if (isAborted(this.#cutOff.signal)) {
+            await ended;
+        }
+        throw error;
+    }
+
+    /** The message of a handler that a stop has cut off is released uncounted instead, when the leases are closed. */
+    #fail(lease: Lease<E>, error: unknown): void {
+        if (this.#cutOff.signal.aborted) {
+            return;
+        }
+        try {
+            this.leases.fail(lease, redeliveryMillis(lease.message.deliveryCount), described(error));
+            (this.options.onError ?? printed)(error, lease.message);
+        } catch (failure) {
+            this.#failures.push(failure);
+            this.#end.close();
+        }
+    }
+
+    /** Signals the handlers that still run, and gives up those that do not end then. */
+    #signalAll(): void {
+        this.#cutOff.abort();
+        this.#running.forEach((lease) => { lease?.controller.abort(new Error('the consumer has stopped')); });
+        this.#timer = setTimeout(() => {
+            for (const lease of this.#running.values()) {
+                if (lease !== undefined) {
+                    this.leases.forget(lease);
+                }
+            }
+            this.#running.clear();
+            this.#wake();
+        }, GRACE_MILLIS);
+    }
+
+    async #until(isSo: () => boolean): Promise<void> {
+        while (!isSo()) {
+            await new Promise<void>((resolve) => { this.#waiting.push(resolve); });
+        }
     }
 
     #wake(): void {

@@ -104,6 +104,8 @@ export class ExactlyOnce<E, C extends SqlConnection> {
                     return;
                 }
                 await work(event, transaction, message);
+                // Work that was told to end may have returned half done.
+                message.signal.throwIfAborted();
                 // This also throws if the work has swallowed an error, after which a commit would roll back without one.
                 if ((await transaction.query(FIND, key)).rows.length === 0) {
                     throw new Error('the handler has rolled the transaction back; it must throw instead');

@@ -7,10 +7,13 @@ const ATTEMPTS = 3;
 /** The time after which a leader that could not withhold may have been upgraded. */
 const REFUSED_MILLIS = 60_000;
 
+/** The other handlers are idle while a last delivery waits, so it does not wait for one that has run for this long. */
+const LONG_JOB_MILLIS = 5_000;
+
 /**
  * Has a consumer take the last delivery of a message alone, so that a crash makes a dead letter only of the message that caused it.
- * Ordinary receives ask the leader to withhold last deliveries. When it does, the consumer finishes its work, and then receives and
- * handles one message at a time.
+ * Ordinary receives ask the leader to withhold last deliveries. When it does, the consumer finishes its work except for long jobs,
+ * and then receives and handles one message at a time.
  */
 export class LastDeliveries {
     /** Receives in flight, and messages that are not finished. */
@@ -25,6 +28,11 @@ export class LastDeliveries {
 
     isLast(deliveryCount: number): boolean {
         return this.maxDeliveries > 0 && deliveryCount >= this.maxDeliveries;
+    }
+
+    /** Whether a last delivery has to wait for a handler that has had such a message for this time. */
+    waitsFor(deliveryCount: number, millis: number): boolean {
+        return millis < LONG_JOB_MILLIS || this.isLast(deliveryCount);
     }
 
     /** Whether the next receive has to be made alone. */
@@ -62,9 +70,9 @@ export class LastDeliveries {
         }
     }
 
-    /** Notes the end of this many receives or messages. */
-    end(count = 1): void {
-        this.#busy -= count;
+    /** Notes the end of a receive or a message. */
+    end(): void {
+        this.#busy--;
         this.#wake();
     }
 

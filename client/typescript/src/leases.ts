@@ -3,9 +3,12 @@ import {PenstockError} from './errors.js';
 import type {ChangeEvent} from './events.js';
 import {MAX_RECEIPTS, MAX_SOCKET_RECEIPTS, type Group, type GroupRequests, type Leased, type Received, type Wanted} from './groups.js';
 import {LastDeliveries} from './last-deliveries.js';
+import {Nacks} from './nacks.js';
+import {Pace} from './pace.js';
 import {ReadAhead} from './read-ahead.js';
 import type {RequestSocket} from './socket.js';
 import type {OnRetry, RequestOptions} from './transport.js';
+import {Turns} from './turns.js';
 import {isAborted, onAbort, sleep} from './watchdog.js';
 
 const DEFAULT_LEASE_MILLIS = 30_000;
@@ -16,8 +19,17 @@ const WAIT_MILLIS = 20_000;
 /** How long a consumer that stops tries to reach the cluster. What it could not release comes again after its lease. */
 const CLOSE_MILLIS = 5_000;
 
-/** A stop leaves a receive of a last delivery this time, because a response that nobody reads makes a dead letter. */
+/** A stop leaves this time to a receive that is likely to get messages, because a response that nobody reads uses up their delivery. */
 const GRACE_MILLIS = 1_000;
+
+/** A message that no handler has begun by then goes to other consumers. It is twice the work of two receives. */
+const BEGIN_MILLIS = 1_000;
+
+/** A handler that has run for this long is not expected to be free soon. */
+const STALLED_MILLIS = 1_000;
+
+/** The precision of these limits. */
+const WATCH_MILLIS = 100;
 
 /** An event under a lease. */
 export interface Message<E = ChangeEvent> {
@@ -26,22 +38,35 @@ export interface Message<E = ChangeEvent> {
     /** 1 at the first delivery. */
     readonly deliveryCount: number;
     readonly firstDeliveredAt: Date;
-    /** Aborted if the lease is lost, so that another consumer can have the message. */
+    /** Aborted if the lease is lost, so that another consumer can have the message, and if the handler outlasts its timeout or a stop. */
     readonly signal: AbortSignal;
 }
 
 /** Messages that one handler takes one after the other: the changes of a row in an ordered group, and else a single message. */
-export type Lane<E> = Message<E>[];
+export type Lane<E> = Lease<E>[];
 
-interface Lease {
-    readonly lost: AbortController;
-    /** The lease does not run out before this time. */
-    certainUntil: number;
+export interface Lease<E> {
+    readonly message: Message<E>;
+    /** Aborts the signal of the message. */
+    readonly controller: AbortController;
+    readonly receivedAt: number;
     /** Whether later changes may be waiting for its acknowledgement. */
     readonly isAwaited: boolean;
+    /** The lease does not run out before this time. */
+    certainUntil: number;
+    /** Whether it is neither begun nor released. */
+    isWaiting: boolean;
+    /** Whether a last delivery has to wait for it. */
+    isBusy: boolean;
 }
 
-/** Receives messages, and extends their leases until they are acknowledged or released. */
+/** The response to a receive that has asked for `asked` messages. */
+interface Batch<E> {
+    lanes: Lane<E>[];
+    asked: number;
+}
+
+/** Receives as many messages as the handlers can begin soon, and extends their leases until they are acknowledged or released. */
 export class Leases<E> {
     readonly #requests: GroupRequests;
     readonly #leaseMillis: number;
@@ -52,15 +77,23 @@ export class Leases<E> {
     /** Whether each handler of an ordered group makes receives of its own, for one message. */
     readonly receivesSingly: boolean;
 
-    readonly #held = new Map<string, Lease>();
+    readonly #held = new Map<string, Lease<E>>();
+    /** When the handlers that run have begun. */
+    readonly #begun = new Map<Lease<E>, number>();
+    readonly #pace = new Pace();
+    readonly #turns = new Turns(() => Promise.all([this.#flush(), this.#extending]));
+    readonly #watch: ReturnType<typeof setInterval>;
+    readonly #nacks = new Nacks((receipts, delay, error) => this.#attempt(this.#requests.nack(receipts, delay, this.#options, error)));
     readonly #closed = new AbortController();
     readonly #options: RequestOptions;
     readonly #settling = new Set<Promise<unknown>>();
     readonly #acks = new Acks((receipts) => this.#acknowledge(receipts));
     /** No receive carries these, so they keep their order. An earlier change that stayed unacknowledged would come again, and be the last. */
     readonly #acksInOrder = new Acks((receipts) => this.#acknowledge(receipts));
-    readonly #ahead: ReadAhead<Lane<E>>;
+    readonly #ahead: ReadAhead<Batch<E>>;
     readonly #last: LastDeliveries;
+    #extending = Promise.resolve();
+    #wasFull = false;
 
     private constructor(requests: GroupRequests, group: Group, batch: number, onRetry: OnRetry | undefined) {
         this.#requests = requests;
@@ -70,8 +103,9 @@ export class Leases<E> {
         this.receivesSingly = this.#isOrdered && (batch === 1 || group.lanes !== true);
         this.#batch = this.receivesSingly ? 1 : batch;
         this.#last = new LastDeliveries(group.max_deliveries ?? 0);
-        this.#ahead = new ReadAhead(this.#batch, () => requests.connect(), (socket, waitMillis) => this.#receiveOver(socket, waitMillis));
+        this.#ahead = new ReadAhead(() => requests.connect(), (socket, max, waitMillis) => this.#receiveOver(socket, max, waitMillis));
         this.#options = {signal: this.#closed.signal, onRetry, retryMillis: Infinity};
+        this.#watch = setInterval(() => { this.#applyLimits(); }, WATCH_MILLIS);
         void this.#extend();
     }
 
@@ -81,117 +115,167 @@ export class Leases<E> {
         return group && new Leases<E>(requests, group, batch, onRetry);
     }
 
-    /** Waits for messages; returns none if none came, and after an abort only those that were read ahead. */
-    async receive(signal?: AbortSignal): Promise<Lane<E>[]> {
-        this.#acks.expectReceive(!isAborted(signal) && !this.#last.isAlone && this.#ahead.ask(performance.now()));
-        const lanes = await (this.#ahead.hasNext ? this.#ahead.next(signal) : this.#poll(signal));
-        this.#ahead.received(lanes.reduce((count, lane) => count + lane.length, 0), performance.now());
+    /** Waits for messages for these handlers, of which `free` have none. Returns none if none came. */
+    async receive(handlers: number, free: number, signal: AbortSignal | undefined): Promise<Lane<E>[]> {
+        const now = performance.now();
+        const stalled = [...this.#begun.values()].filter((begunAt) => now - begunAt >= STALLED_MILLIS).length;
+        const max = this.#pace.size(free, handlers - stalled, this.#batch);
+        this.#acks.expectReceive(this.#pace.isQuick && !this.#last.isAlone && this.#ahead.ask(max, now));
+        const {lanes, asked} = await (this.#ahead.hasNext ? this.#ahead.next(signal) : this.#poll(max, signal)) ?? {lanes: [], asked: max};
+        const messages = lanes.reduce((count, lane) => count + lane.length, 0);
+        this.#wasFull = messages === asked;
+        this.#ahead.received(messages, asked, performance.now());
         return lanes;
     }
 
-    /** Whether the next batch has been asked for already. */
-    get hasReadAhead(): boolean {
-        return this.#ahead.hasNext;
-    }
-
-    async #poll(signal: AbortSignal | undefined): Promise<Lane<E>[]> {
+    async #poll(max: number, signal: AbortSignal | undefined): Promise<Batch<E> | undefined> {
         const alone = await this.#last.beginReceive(signal);
         try {
             if (isAborted(signal)) {
-                return [];
+                return undefined;
             }
-            const received = await untilAborted(signal, alone ? this.#receiveOne(signal) : this.#receiveBatch(signal));
-            return received === undefined ? [] : this.#holdAll(received, alone);
+            const response = alone ? this.#request({max: 1, leaseMillis: this.#leaseMillis}, GRACE_MILLIS, signal) : this.#receiveBatch(max, signal);
+            const received = await untilAborted(signal, response);
+            return received && this.#holdAll(received, max, alone);
         } finally {
             this.#last.end();
         }
     }
 
-    async #receiveOne(signal: AbortSignal | undefined): Promise<Received<E>> {
+    async #request(wanted: Wanted, graceMillis: number, signal: AbortSignal | undefined): Promise<Received<E>> {
         const cancel = new AbortController();
         let leave = (): void => undefined;
-        const grace = setTimeout(() => { leave = onAbort(signal, () => { cancel.abort(); }); }, GRACE_MILLIS);
+        const grace = setTimeout(() => { leave = onAbort(signal, () => { cancel.abort(); }); }, graceMillis);
         try {
             const options = {...this.#options, signal: cancel.signal, holdMillis: WAIT_MILLIS};
-            return await this.#requests.receive<E>({max: 1, leaseMillis: this.#leaseMillis}, options);
+            return await this.#requests.receive<E>(wanted, options);
         } finally {
             clearTimeout(grace);
             leave();
         }
     }
 
-    async #receiveBatch(signal: AbortSignal | undefined): Promise<Received<E>> {
-        const wanted = this.#wanted();
+    async #receiveBatch(max: number, signal: AbortSignal | undefined): Promise<Received<E>> {
+        const wanted = this.#wanted(max);
         try {
-            return await this.#requests.receive<E>(wanted, {...this.#options, signal, holdMillis: WAIT_MILLIS});
+            return await this.#request(wanted, this.#wasFull ? GRACE_MILLIS : 0, signal);
         } catch (failure) {
             if (wanted.maxDeliveryCount !== undefined && failure instanceof PenstockError && failure.code === 'INVALID_REQUEST') {
                 this.#last.refused();
-                return this.#receiveBatch(signal);
+                return this.#receiveBatch(max, signal);
             }
             throw failure;
         }
     }
 
-    #wanted(): Wanted {
-        return {max: this.#batch, leaseMillis: this.#leaseMillis, maxDeliveryCount: this.#last.maxDeliveryCount};
+    #wanted(max: number): Wanted {
+        return {max, leaseMillis: this.#leaseMillis, maxDeliveryCount: this.#last.maxDeliveryCount};
     }
 
-    async #receiveOver(socket: RequestSocket, waitMillis: number): Promise<Lane<E>[] | undefined> {
+    async #receiveOver(socket: RequestSocket, max: number, waitMillis: number): Promise<Batch<E> | undefined> {
         const acks = this.#acks.take(MAX_SOCKET_RECEIPTS);
-        const received = await this.#requests.receiveOver<E>(socket, this.#wanted(), acks, waitMillis);
+        const received = await this.#requests.receiveOver<E>(socket, this.#wanted(max), acks, waitMillis);
         if (received === undefined) {
             acks.forEach((receipt) => { this.#acks.add(receipt); });
             return undefined;
         }
         acks.forEach((receipt) => this.#held.delete(receipt));
-        return this.#holdAll(received, false);
+        return this.#holdAll(received, max, false);
     }
 
-    #holdAll(received: Received<E>, alone: boolean): Lane<E>[] {
+    #holdAll(received: Received<E>, asked: number, alone: boolean): Batch<E> {
         this.#last.received(received, alone);
         const lanes: Leased<E>[][] = [];
         // An older leader names no lanes, so any message may depend on any other.
         received.messages.forEach((leased, i) => (lanes[this.#isOrdered ? received.lanes?.[i] ?? 0 : i] ??= []).push(leased));
-        const hasNoBacklog = this.#isOrdered && received.messages.length < this.#batch;
-        // A node sends no message that has less than half of its lease left.
-        const certainUntil = performance.now() + this.#leaseMillis / 2;
-        return Object.values(lanes).map((lane) => lane.map((leased) => this.#hold(leased, certainUntil, hasNoBacklog || lane.length > 1)));
+        const hasNoBacklog = this.#isOrdered && received.messages.length < asked;
+        const now = performance.now();
+        return {asked, lanes: Object.values(lanes).map((lane) => lane.map((leased) => this.#hold(leased, now, hasNoBacklog || lane.length > 1)))};
     }
 
-    #hold(leased: Leased<E>, certainUntil: number, isAwaited: boolean): Message<E> {
-        const lost = new AbortController();
-        this.#held.set(leased.receipt, {lost, certainUntil, isAwaited});
-        return {
+    #hold(leased: Leased<E>, receivedAt: number, isAwaited: boolean): Lease<E> {
+        const controller = new AbortController();
+        const message = {
             event: leased.event,
             receipt: leased.receipt,
             deliveryCount: leased.delivery_count,
             firstDeliveredAt: new Date(leased.first_delivered_at),
             // Node.js makes a signal when it is first read, which is costly, and few handlers read it.
-            get signal() { return lost.signal; },
+            get signal() { return controller.signal; },
         };
+        // A node sends no message that has less than half of its lease left.
+        const certainUntil = receivedAt + this.#leaseMillis / 2;
+        const lease = {message, controller, receivedAt, isAwaited, certainUntil, isWaiting: true, isBusy: true};
+        this.#held.set(leased.receipt, lease);
+        return lease;
     }
 
-    /** Returns false if the lease is lost. In an ordered group it does so too if no node has confirmed the extension in time. */
-    holds({receipt}: Message<E>): boolean {
-        const lease = this.#held.get(receipt);
-        return lease !== undefined && (!this.#isOrdered || performance.now() < lease.certainUntil);
+    /** What has to be awaited before a handler begins. Ask again afterwards, because another handler may have come first. */
+    pause(): Promise<unknown> | undefined {
+        return this.#turns.due(performance.now()) ?? this.#nacks.backlog;
     }
 
-    /** Releases messages that no handler has seen, uncounted. */
-    release(messages: readonly Message<E>[]): void {
-        const receipts = messages.map(({receipt}) => receipt).filter((receipt) => this.#held.delete(receipt));
-        this.#finishAfter(receipts.length > 0 ? this.#requests.release(receipts, this.#options) : Promise.resolve(), messages.length);
+    /**
+     * Takes a message for a handler. Returns false if it was released or its lease is lost. In an ordered group it does so too if no
+     * node has confirmed the extension in time.
+     */
+    begin(lease: Lease<E>): boolean {
+        const now = performance.now();
+        if (!lease.isWaiting || !this.#held.has(lease.message.receipt) || (this.#isOrdered && now >= lease.certainUntil)) {
+            return false;
+        }
+        lease.isWaiting = false;
+        this.#begun.set(lease, now);
+        return true;
     }
 
-    ack({receipt, deliveryCount}: Message<E>): void {
+    #end(lease: Lease<E>): void {
+        const now = performance.now();
+        this.#pace.handled(now - (this.#begun.get(lease) ?? now));
+        this.#begun.delete(lease);
+    }
+
+    #applyLimits(): void {
+        const now = performance.now();
+        this.#turns.ticked(now);
+        this.releaseWaiting(now - BEGIN_MILLIS);
+        this.#begun.forEach((begunAt, lease) => {
+            if (!this.#last.waitsFor(lease.message.deliveryCount, now - begunAt)) {
+                this.#finish(lease);
+            }
+        });
+    }
+
+    /** Releases the messages that have been waiting for a handler since this time. */
+    releaseWaiting(since = Infinity): void {
+        this.release([...this.#held.values()].filter(({receivedAt}) => receivedAt <= since));
+    }
+
+    /** Releases those of the messages that no handler has begun, uncounted. */
+    release(leases: readonly Lease<E>[]): void {
+        const waiting = leases.filter(({isWaiting}) => isWaiting);
+        if (waiting.length > 0) {
+            waiting.forEach((lease) => { lease.isWaiting = false; });
+            const receipts = waiting.map(({message}) => message.receipt).filter((receipt) => this.#held.delete(receipt));
+            this.#finishAfter(receipts.length > 0 ? this.#requests.release(receipts, this.#options) : Promise.resolve(), waiting);
+        }
+    }
+
+    /** Lets a lease run out, because its handler may still be working. */
+    forget({message}: Lease<E>): void {
+        this.#held.delete(message.receipt);
+    }
+
+    ack(lease: Lease<E>): void {
+        const {receipt, deliveryCount} = lease.message;
+        this.#end(lease);
         if (this.#last.isLast(deliveryCount)) {
             // The next handler may crash the process, so it has to wait for the response.
             this.#acksInOrder.add(receipt);
-            this.#finishAfter(this.#acksInOrder.finish());
+            this.#finishAfter(this.#acksInOrder.finish(), [lease]);
         } else {
-            (this.#held.get(receipt)?.isAwaited === true ? this.#acksInOrder : this.#acks).add(receipt);
-            this.#last.end();
+            (lease.isAwaited ? this.#acksInOrder : this.#acks).add(receipt);
+            this.#finish(lease);
         }
     }
 
@@ -201,17 +285,30 @@ export class Leases<E> {
     }
 
     /** Counts the delivery as failed. The message is delivered again after the delay. */
-    fail({receipt}: Message<E>, delayMillis: number, error?: string): void {
-        this.#held.delete(receipt);
-        this.#finishAfter(this.#requests.nack([receipt], delayMillis, this.#options, error));
+    fail(lease: Lease<E>, delayMillis: number, error?: string): void {
+        this.#end(lease);
+        this.forget(lease);
+        this.#finishAfter(this.#nacks.add(lease.message.receipt, delayMillis, error), [lease]);
     }
 
-    #finishAfter(request: Promise<unknown>, messages = 1): void {
+    #finishAfter(request: Promise<unknown>, leases: readonly Lease<E>[]): void {
         const settling = this.#attempt(request).finally(() => {
             this.#settling.delete(settling);
-            this.#last.end(messages);
+            leases.forEach((lease) => { this.#finish(lease); });
         });
         this.#settling.add(settling);
+    }
+
+    #finish(lease: Lease<E>): void {
+        if (lease.isBusy) {
+            lease.isBusy = false;
+            this.#last.end();
+        }
+    }
+
+    /** Resolves when all that is to be reported has its response. */
+    #flush(): Promise<unknown> {
+        return Promise.all([this.#acks.finish(), this.#acksInOrder.finish(), ...this.#settling]);
     }
 
     /** Three times within a lease, so that one attempt may fail. */
@@ -224,8 +321,10 @@ export class Leases<E> {
             const receipts = [...this.#held.keys()].slice(0, MAX_RECEIPTS);
             if (receipts.length > 0) {
                 const until = performance.now() + this.#leaseMillis;
-                const outcomes = await this.#attempt(this.#requests.extend(receipts, this.#leaseMillis, this.#options));
-                outcomes?.forEach(({ok}, i) => { this.#extended(receipts[i] ?? '', ok, until); });
+                this.#extending = this.#attempt(this.#requests.extend(receipts, this.#leaseMillis, this.#options)).then((outcomes) => {
+                    outcomes?.forEach(({ok}, i) => { this.#extended(receipts[i] ?? '', ok, until); });
+                });
+                await this.#extending;
             }
         }
     }
@@ -234,9 +333,10 @@ export class Leases<E> {
         const lease = this.#held.get(receipt);
         if (lease !== undefined && ok) {
             lease.certainUntil = until;
-        } else {
-            lease?.lost.abort(new Error('the lease of this message has ended'));
+        } else if (lease !== undefined) {
+            lease.controller.abort(new Error('the lease of this message has ended'));
             this.#held.delete(receipt);
+            this.release([lease]);
         }
     }
 
@@ -247,11 +347,12 @@ export class Leases<E> {
 
     /** Sends what is acknowledged, and releases the rest uncounted. */
     async close(): Promise<void> {
+        clearInterval(this.#watch);
         const timer = setTimeout(() => {
             this.#closed.abort();
         }, CLOSE_MILLIS);
         await this.#ahead.finish();
-        await Promise.all([this.#acks.finish(), this.#acksInOrder.finish(), ...this.#settling]);
+        await this.#flush();
         const left = [...this.#held.keys()];
         if (left.length > 0) {
             await this.#attempt(this.#requests.release(left, this.#options));

@@ -4,8 +4,8 @@ import {onAbort} from './watchdog.js';
 /** Receives that are in flight or wait for the handlers. */
 const CREDIT = 2;
 
-/** A consumer that takes longer for a batch gains little, and would keep messages from other consumers. */
-const QUICK_MILLIS = 100;
+/** Without a backlog, the socket is used while messages come less than this time apart. */
+const RECENT_MILLIS = 100;
 
 /** The wait of a receive without a backlog. It is short, because a consumer that stops awaits the response. */
 const WAIT_MILLIS = 50;
@@ -21,12 +21,12 @@ const FINISH_MILLIS = 3_000;
  * is asked for before this one is handled. When messages stop coming, the consumer makes an ordinary request, which waits for long,
  * finds the leader and reports faults.
  */
-export class ReadAhead<M> {
-    readonly #pending: Promise<M[] | undefined>[] = [];
+export class ReadAhead<B> {
+    readonly #pending: Promise<B | undefined>[] = [];
     #socket: RequestSocket | undefined;
     #hasFailed = false;
     #nextConnect = -Infinity;
-    #quickUntil = -Infinity;
+    #recentUntil = -Infinity;
     #hasBacklog = false;
     /** Whether the last messages have filled a batch, or have come soon after those before. */
     #isBusy = false;
@@ -34,18 +34,16 @@ export class ReadAhead<M> {
 
     /** @param receive resolves to undefined if it fails */
     constructor(
-        private readonly batch: number,
         private readonly connect: () => RequestSocket,
-        private readonly receive: (socket: RequestSocket, waitMillis: number) => Promise<M[] | undefined>,
+        private readonly receive: (socket: RequestSocket, size: number, waitMillis: number) => Promise<B | undefined>,
     ) {}
 
     /** Reports the batch that the handlers get next, wherever it came from. */
-    received(messages: number, now: number): void {
-        this.#hasBacklog = messages === this.batch;
-        // Whoever asks for single messages wants none to wait.
-        if (messages > 0 && this.batch > 1) {
-            this.#isBusy = this.#hasBacklog || now < this.#quickUntil;
-            this.#quickUntil = now + QUICK_MILLIS;
+    received(messages: number, asked: number, now: number): void {
+        this.#hasBacklog = messages === asked && asked > 1;
+        if (messages > 0) {
+            this.#isBusy = this.#hasBacklog || now < this.#recentUntil;
+            this.#recentUntil = now + RECENT_MILLIS;
         }
     }
 
@@ -53,10 +51,11 @@ export class ReadAhead<M> {
      * After a full batch, sends as many receives as the credit allows. One that waits goes alone, because a follower lets others pass it.
      * Returns whether the socket is in use.
      */
-    ask(now: number): boolean {
-        const socket = this.#isBusy && now < this.#quickUntil ? this.#openSocket(now) : undefined;
+    ask(size: number, now: number): boolean {
+        // Whoever asks for single messages wants none to wait.
+        const socket = size > 1 && this.#isBusy && (this.#hasBacklog || now < this.#recentUntil) ? this.#openSocket(now) : undefined;
         while (socket !== undefined && this.#pending.length < (this.#hasBacklog ? CREDIT : 1)) {
-            this.#pending.push(this.receive(socket, this.#hasBacklog ? 0 : WAIT_MILLIS));
+            this.#pending.push(this.receive(socket, size, this.#hasBacklog ? 0 : WAIT_MILLIS));
         }
         return socket !== undefined;
     }
@@ -79,8 +78,8 @@ export class ReadAhead<M> {
         return this.#pending.length > 0;
     }
 
-    /** Waits for the oldest receive, after an abort only briefly. Returns no messages if it has failed. */
-    async next(signal: AbortSignal | undefined): Promise<M[]> {
+    /** Waits for the oldest receive, after an abort only briefly. Undefined if it has failed. */
+    async next(signal: AbortSignal | undefined): Promise<B | undefined> {
         const leave = onAbort(signal, () => void this.finish());
         const messages = await this.#pending[0];
         void this.#pending.shift();
@@ -90,7 +89,7 @@ export class ReadAhead<M> {
         } else {
             this.#nextConnect = -Infinity;
         }
-        return messages ?? [];
+        return messages;
     }
 
     /** Closes the socket after the responses that are under way, because only who has their receipts can release the messages. */

@@ -69,3 +69,18 @@ export function sleep(millis: number, signal: AbortSignal | undefined): Promise<
         });
     });
 }
+
+/** Waits for a promise that never rejects. Returns false if the time is over or the signal is aborted first. */
+export function endsWithin(millis: number, promise: Promise<unknown>, signal?: AbortSignal): Promise<boolean> {
+    return new Promise((resolve) => {
+        let leave = (): void => undefined;
+        const end = (hasEnded: boolean): void => {
+            clearTimeout(timer);
+            leave();
+            resolve(hasEnded);
+        };
+        const timer = setTimeout(() => { end(false); }, millis);
+        leave = onAbort(signal, () => { end(false); });
+        void promise.then(() => { end(true); });
+    });
+}

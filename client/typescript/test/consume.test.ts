@@ -7,11 +7,18 @@ import {runInNewContext} from 'node:vm';
 import {PenstockClient, PenstockError, type Message} from '../src/index.js';
 import {json, problem, serve} from './server.js';
 
-/** A group with these messages; the receive after the last one waits. Emits what is asked of it. */
+/** So handlers are quick and no message waits too long, whatever the load is. */
+function stopClock(context: TestContext): void {
+    performance.now = () => 0;
+    context.after(() => Reflect.deleteProperty(performance, 'now'));
+}
+
+/** A group with these messages; the receive after the last one waits. Emits what is asked of it. The clock stands still. */
 async function group(context: TestContext, numbers: number[], visibility = '30s', ordering = 'none', lanes?: number[]): Promise<{client: PenstockClient; asked: EventEmitter; log: string[]}> {
     const asked = new EventEmitter();
     const log: string[] = [];
     const waiting = [...numbers];
+    stopClock(context);
     const url = await serve(context, ({url: {pathname}, body}, response: ServerResponse) => {
         const request = pathname.split('/')[4];
         if (request === undefined) {
@@ -55,21 +62,27 @@ test('acknowledges what succeeds, and releases what fails for longer each time',
     assert.deepEqual(failed, ['Error: no e1', 'e1', 'Error: no e3', 'e3']);
 });
 
-test('extends the leases of all messages at hand while a handler runs', async (context) => {
-    const {client, asked, log} = await group(context, [1, 2], '60ms');
+test('extends the leases of all messages at hand while a handler runs, and begins none after a stop', async (context) => {
+    const {client, asked, log} = await group(context, [1, 2, 3], '60ms');
     const stop = new AbortController();
 
     await client.consume('work', async (event) => {
-        if (event.id === 'e1') {
-            await once(asked, 'extend');
-            await once(asked, 'extend');
+        if (event.id === 'e2') {
+            while (log.filter((line) => line === 'extend r2 r3').length < 2) {
+                await once(asked, 'extend');
+            }
             stop.abort();
         }
     }, {signal: stop.signal});
 
-    assert.deepEqual(log.slice(0, 2), ['extend r1 r2', 'extend r1 r2']);
-    const others = log.filter((line) => !line.startsWith('extend'));
-    assert.deepEqual(others, others.length === 1 ? ['ack r1 r2'] : ['ack r1', 'ack r2']);
+    assert.deepEqual(log.filter((line) => !line.startsWith('extend')).sort(), ['ack r1', 'ack r2', 'release r3']);
+});
+
+test('refuses options beyond their limits', async (context) => {
+    const {client} = await group(context, []);
+
+    await assert.rejects(client.consume('work', () => undefined, {batch: 1_001}), /a batch of 1 to 1000/);
+    await assert.rejects(client.consume('work', () => undefined, {timeoutMillis: -1}), /a timeoutMillis of 0 to/);
 });
 
 test('handles as many messages at once as it may', async (context) => {
@@ -103,7 +116,7 @@ test('handles lanes at the same time, and releases the rest of one after a failu
         }
         handled.push(id);
         assert.notEqual(id, 'e3');
-    }, {signal: stop.signal, concurrency: 2, onError: () => undefined});
+    }, {signal: stop.signal, concurrency: 5, onError: () => undefined});
 
     assert.deepEqual(handled, ['e2', 'e5', 'e1', 'e3']);
     assert.deepEqual(log.filter((line) => /^(nack|release)/.test(line)).sort(), ['nack r3 4000ms', 'release r4']);
@@ -196,6 +209,7 @@ test('a loop acknowledges a message when it asks for the next, and fails only th
 for (const form of ['consume', 'messages']) {
     test(`${form} aborts the signal of a lost lease, also if it is first read afterwards, and begins no lost message`, async (context) => {
         const asked = new EventEmitter();
+        stopClock(context);
         const batches = [['lost1', 'lost2', 'kept']];
         const url = await serve(context, ({url: {pathname}, body: {receipts = []}}, response) => {
             const messages = pathname.endsWith('/receive') ? batches.shift()?.map((receipt) => ({receipt, event: {}})) : [];

@@ -60,3 +60,14 @@ test('takes no column for an id, and does not feed on its own table', async () =
     message.event.metadata.table = 'penstock_processed';
     await handler(message.event, message);
 });
+
+test('undoes the work of a handler that returns after its signal', async () => {
+    const {message, once} = await given('ts-signalled');
+    let calls = 0;
+    const handler = once.handler(() => calls++);
+
+    await assert.rejects(Promise.resolve(handler(message.event, {...message, signal: AbortSignal.abort()})));
+    await handler(message.event, message);
+
+    assert.equal(calls, 2);
+});

@@ -13,6 +13,8 @@ import {problem, serve} from './server.js';
 const {PENSTOCK_URL: NODE = '', PENSTOCK_TOKEN: TOKEN = '', PENSTOCK_FROM: FROM = ''} = process.env;
 const ALL = Array.from({length: Number(process.env.PENSTOCK_ROWS)}, (_, i) => Number(FROM) + i);
 const BATCH = 10;
+/** The first receive takes one message for each handler. */
+const FIRST = 1;
 const PATIENCE = {timeout: 60_000};
 
 /** A message that stays leased fails its test. The leader does not prefetch for leases this long, so batches are full. */
@@ -148,7 +150,7 @@ test('loses no message and no acknowledgement when the socket is cut, and connec
     backlog.socketsTo = url;
 
     await backlog.consume(ALL.length, async () => {
-        if (backlog.handled.length === 4 * BATCH) {
+        if (backlog.handled.length === FIRST + 4 * BATCH) {
             await backlog.responded;
             cut();
         }
@@ -187,7 +189,7 @@ test('stays on the socket while batches are not full', PATIENCE, async (context)
 
 test('sends the acknowledgements of a refused receive again', PATIENCE, async (context) => {
     const backlog = await Backlog.create(context);
-    backlog.alter = (request) => (backlog.handled.length === 5 * BATCH ? request.replace('"max":', '"max":-') : request);
+    backlog.alter = (request) => (backlog.handled.length === FIRST + 5 * BATCH ? request.replace('"max":', '"max":-') : request);
 
     await backlog.consume(ALL.length);
 
@@ -222,14 +224,11 @@ test('stays on HTTP if WebSockets take no header fields', PATIENCE, async (conte
     assert.equal(backlog.httpAcks.length, 3 * BATCH);
 });
 
-test('does not read ahead for slow handlers, or in an ordered group', PATIENCE, async (context) => {
+test('does not read ahead for slow handlers', PATIENCE, async (context) => {
     const slow = await Backlog.create(context);
-    await slow.consume(3 * BATCH, () => (slow.now += 10));
-    context.mock.reset();
-    const ordered = await Backlog.create(context, {ordering: 'key'});
-    await ordered.consume(3);
+    await slow.consume(3 * BATCH, () => (slow.now += 200));
 
-    assert.deepEqual([slow.handshakes.length, ordered.handshakes.length], [0, 0]);
+    assert.equal(slow.handshakes.length, 0);
 });
 
 test('acknowledges, and extends what it has read ahead, while a handler hangs', PATIENCE, async (context) => {
@@ -238,20 +237,20 @@ test('acknowledges, and extends what it has read ahead, while a handler hangs', 
         realSetTimeout(call, millis === LEASE_MILLIS / 3 ? 50 : millis, ...rest));
     let previous = '';
 
-    await backlog.consume(4 * BATCH, async ({receipt}) => {
+    await backlog.consume(FIRST + 4 * BATCH, async ({receipt}) => {
         let extended: string[] = [];
-        while (backlog.handled.length === 4 * BATCH && !(extended.length > BATCH && backlog.httpAcks.includes(previous))) {
+        while (backlog.handled.length === FIRST + 4 * BATCH && !(extended.length > BATCH && backlog.httpAcks.includes(previous))) {
             [extended] = (await once(backlog.requests, 'extend')) as [string[]];
         }
         previous = receipt;
     });
 });
 
-test('handles what it has read ahead when it is stopped, and leaves nothing leased', PATIENCE, async (context) => {
+test('releases what it has read ahead when it is stopped, and leaves nothing leased', PATIENCE, async (context) => {
     const backlog = await Backlog.create(context);
 
-    await backlog.consume(4 * BATCH + 1);
-    assert.equal(backlog.handled.length, 6 * BATCH);
+    await backlog.consume(FIRST + 4 * BATCH + 1);
+    assert.equal(backlog.handled.length, FIRST + 4 * BATCH + 1);
 
     await backlog.consume(ALL.length);
     await backlog.assertAllHandledOnce();
@@ -262,7 +261,7 @@ test('a loop that is left releases what it has read ahead', PATIENCE, async (con
     const released = once(backlog.requests, 'release') as Promise<[string[]]>;
 
     for await (const message of backlog.client.messages(backlog.group, {batch: BATCH})) {
-        if (backlog.handled.length === 4 * BATCH) {
+        if (backlog.handled.length === FIRST + 4 * BATCH) {
             break;
         }
         await backlog.handle(message);

@@ -1,5 +1,6 @@
 package dev.penstock.client;
 
+import java.time.Duration;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -8,29 +9,48 @@ import java.util.function.Consumer;
  *
  * @param concurrency number of messages that are handled at the same time. The last delivery that the group allows a
  *     message is handled alone
- * @param batch number of messages that one request leases, up to 1,000. A consumer that
- *     handles a full batch of several messages within 100 ms leases one batch ahead
+ * @param batch the most messages that one request leases, 1 to 1,000. Within that, a consumer asks for what it can begin soon
  * @param onError called when a handler fails; by default the error is logged
  * @param onRetry called for each temporary fault, such as a node that stops
  * @param onLost called when the lease of a message ends before it is acknowledged, for example by a seek: another
  *     consumer can have the message, so no handler starts for it. Must return soon, because other leases wait to be extended
+ * @param timeout a handler that takes longer is interrupted, and its delivery fails; 1 ms to 24 days, or zero for no limit
  */
 public record ConsumeOptions(
         int concurrency,
         int batch,
         BiConsumer<Throwable, Message> onError,
         Consumer<PenstockException> onRetry,
-        Consumer<Message> onLost) {
+        Consumer<Message> onLost,
+        Duration timeout) {
+
+    private static final int MAX_BATCH = 1_000;
+    private static final Duration MAX_TIMEOUT = Duration.ofDays(24);
 
     public ConsumeOptions {
         if (concurrency < 1) {
             throw new IllegalArgumentException("expected a concurrency of at least 1, but got " + concurrency);
         }
+        if (batch < 1 || batch > MAX_BATCH) {
+            throw new IllegalArgumentException("expected a batch of 1 to 1,000, but got " + batch);
+        }
+        if (!timeout.isZero() && (timeout.compareTo(Duration.ofMillis(1)) < 0 || timeout.compareTo(MAX_TIMEOUT) > 0)) {
+            throw new IllegalArgumentException("expected a timeout of 1 ms to 24 days, or zero, but got " + timeout);
+        }
     }
 
-    /** Handles one message at a time, and leases 10 with each request. */
+    public ConsumeOptions(
+            int concurrency,
+            int batch,
+            BiConsumer<Throwable, Message> onError,
+            Consumer<PenstockException> onRetry,
+            Consumer<Message> onLost) {
+        this(concurrency, batch, onError, onRetry, onLost, Duration.ZERO);
+    }
+
+    /** Handles one message at a time, without a time limit. */
     public static ConsumeOptions defaults() {
-        return new ConsumeOptions(1, 10, ConsumeOptions::log, failure -> {}, message -> {});
+        return new ConsumeOptions(1, MAX_BATCH, ConsumeOptions::log, failure -> {}, message -> {});
     }
 
     private static void log(Throwable error, Message message) {
@@ -42,22 +62,26 @@ public record ConsumeOptions(
     }
 
     public ConsumeOptions concurrency(int messages) {
-        return new ConsumeOptions(messages, batch, onError, onRetry, onLost);
+        return new ConsumeOptions(messages, batch, onError, onRetry, onLost, timeout);
     }
 
     public ConsumeOptions batch(int messages) {
-        return new ConsumeOptions(concurrency, messages, onError, onRetry, onLost);
+        return new ConsumeOptions(concurrency, messages, onError, onRetry, onLost, timeout);
     }
 
     public ConsumeOptions onError(BiConsumer<Throwable, Message> observer) {
-        return new ConsumeOptions(concurrency, batch, observer, onRetry, onLost);
+        return new ConsumeOptions(concurrency, batch, observer, onRetry, onLost, timeout);
     }
 
     public ConsumeOptions onRetry(Consumer<PenstockException> observer) {
-        return new ConsumeOptions(concurrency, batch, onError, observer, onLost);
+        return new ConsumeOptions(concurrency, batch, onError, observer, onLost, timeout);
     }
 
     public ConsumeOptions onLost(Consumer<Message> observer) {
-        return new ConsumeOptions(concurrency, batch, onError, onRetry, observer);
+        return new ConsumeOptions(concurrency, batch, onError, onRetry, observer, timeout);
+    }
+
+    public ConsumeOptions timeout(Duration limit) {
+        return new ConsumeOptions(concurrency, batch, onError, onRetry, onLost, limit);
     }
 }

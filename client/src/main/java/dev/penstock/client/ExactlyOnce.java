@@ -92,6 +92,9 @@ public final class ExactlyOnce {
             return false;
         }
         work.handle(message, transaction);
+        if (Thread.interrupted()) {
+            throw new InterruptedException("the handler was interrupted, so its work may be incomplete");
+        }
         // This also throws if the work has swallowed an error, after which a commit would roll back without one.
         if (!processed.contains(transaction, id)) {
             throw new IllegalStateException("the handler has rolled the transaction back; it must throw instead");

@@ -5,18 +5,15 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles the messages of a group until it is stopped, and extends their leases meanwhile. Then it finishes the
- * messages that it has, and releases those that take longer than 8 seconds. Can be run once.
+ * Handles the messages of a group until it is stopped. It holds only what it can begin soon, and extends these leases. After a stop
+ * it begins nothing, and interrupts the handlers that take longer than 8 seconds. Can be run once.
  */
 public final class GroupConsumer implements Runnable, AutoCloseable {
 
@@ -29,9 +26,10 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
     /** For groups with a visibility timeout of 0. */
     private static final Duration DEFAULT_LEASE = Duration.ofSeconds(30);
 
-    private static final long LAST_REDELIVERY_SECONDS = 300;
+    /** The precision of the time limits. */
+    private static final long WATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** A stop leaves a receive of a last delivery this time, because a response that nobody reads makes a dead letter. */
+    /** A stop leaves this time to a receive that is likely to get messages, because a response that nobody reads uses up their delivery. */
     private static final long GRACE_MILLIS = 1_000;
 
     private final PenstockClient client;
@@ -42,9 +40,9 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
     private final Retries retries;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
-    private volatile boolean running;
-    private volatile boolean late;
-    private final Set<Thread> workers = ConcurrentHashMap.newKeySet();
+    private final LongSupplier nanoTime;
+    private volatile @Nullable Thread runner;
+    private volatile @Nullable Workers started;
     private volatile @Nullable Throwable failure;
 
     GroupConsumer(
@@ -52,7 +50,9 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
             Supplier<ReceiveSocket> connect,
             String group,
             MessageHandler handler,
-            ConsumeOptions options) {
+            ConsumeOptions options,
+            LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.client = client;
         this.connect = connect;
         this.group = group;
@@ -67,12 +67,17 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
      */
     @Override
     public void run() {
-        running = true;
+        runner = Thread.currentThread();
         try {
             retries.answer(() -> client.groupAsync(group))
                     .ifPresent(found -> handleAll(
                             new Leases(
-                                    client, group, leaseOf(found.visibilityTimeout()), options.onRetry(), this::lost),
+                                    client,
+                                    group,
+                                    leaseOf(found.visibilityTimeout()),
+                                    options.onRetry(),
+                                    this::lost,
+                                    nanoTime),
                             found));
         } finally {
             ended.countDown();
@@ -90,29 +95,29 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
         // An older node does not say which messages of a response depend on each other.
         boolean receivesSingly = ordered
                 && (options.batch() == 1 || !settings.json().path("lanes").asBoolean());
-        ExecutorService handlers =
-                Executors.newFixedThreadPool(options.concurrency(), task -> thread("penstock-" + group, task));
         LastDeliveries lastDeliveries = new LastDeliveries(settings.maxDeliveries());
-        Inbox shared = new Inbox(options.batch(), ordered, leases, lastDeliveries);
+        Workers workers =
+                new Workers("penstock-" + group, handler, options, leases, lastDeliveries, nanoTime, this::fail);
+        started = workers;
+        Inbox shared = new Inbox(options.batch(), ordered, leases, lastDeliveries, workers);
         for (int i = 0; i < options.concurrency(); i++) {
-            Inbox inbox = receivesSingly ? new Inbox(1, ordered, leases, lastDeliveries) : shared;
-            handlers.execute(() -> work(inbox, leases));
+            workers.start(receivesSingly ? new Inbox(1, ordered, leases, lastDeliveries, workers) : shared);
         }
-        handlers.shutdown();
-        boolean interrupted = false;
-        try {
-            stopped.await();
-        } catch (InterruptedException e) {
-            interrupted = true;
-            stop();
-        }
-        try {
-            late = !handlers.awaitTermination(FINISH_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            interrupted = true;
-            late = true;
-        }
-        List<Runnable> unused = handlers.shutdownNow();
+        boolean interrupted = isInterruptedIn(() -> {
+            while (!stopped.await(WATCH_NANOS, TimeUnit.NANOSECONDS)) {
+                workers.watch();
+            }
+        });
+        stop();
+        lastDeliveries.close();
+        leases.releaseWaiting(0);
+        interrupted |= isInterruptedIn(() -> {
+            long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(FINISH_SECONDS);
+            while (!workers.awaitEnd(WATCH_NANOS) && endNanos - System.nanoTime() > 0) {
+                workers.watch();
+            }
+        });
+        interrupted |= isInterruptedIn(workers::cutOff);
         shared.ahead.close();
         leases.close();
         if (interrupted) {
@@ -120,20 +125,16 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
         }
     }
 
-    private void work(Inbox inbox, Leases leases) {
-        workers.add(Thread.currentThread());
+    private interface Wait {
+        void run() throws InterruptedException;
+    }
+
+    private static boolean isInterruptedIn(Wait wait) {
         try {
-            for (Lane lane = inbox.next(); lane != null; lane = inbox.next()) {
-                try {
-                    handle(lane, inbox, leases);
-                } finally {
-                    inbox.lastDeliveries.end(lane.messages().size());
-                }
-            }
+            wait.run();
+            return false;
         } catch (InterruptedException e) {
-            stop();
-        } catch (RuntimeException | Error e) {
-            fail(e);
+            return true;
         }
     }
 
@@ -151,40 +152,54 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
     }
 
     /** Received messages that wait for a worker thread. */
-    private final class Inbox {
+    final class Inbox {
         private final Queue<Lane> ready = new ArrayDeque<>();
         private final boolean ordered;
         private final Leases leases;
-        private final ReceiveOptions wanted;
+        private final int batch;
+        private final Workers workers;
         private final ReadAhead ahead;
         private final LastDeliveries lastDeliveries;
+        private boolean wasFull;
 
-        Inbox(int batch, boolean ordered, Leases leases, LastDeliveries lastDeliveries) {
+        Inbox(int batch, boolean ordered, Leases leases, LastDeliveries lastDeliveries, Workers workers) {
             this.ordered = ordered;
             this.lastDeliveries = lastDeliveries;
             this.leases = leases;
-            this.ahead = new ReadAhead(connect, leases, batch, lastDeliveries);
-            this.wanted = ReceiveOptions.upTo(batch).waiting(WAIT).visibleAfter(leases.length());
+            this.ahead = new ReadAhead(connect, leases, lastDeliveries);
+            this.batch = batch;
+            this.workers = workers;
         }
 
         /** Next lane; null at the end. When none is left one thread receives, and the others wait. */
         synchronized @Nullable Lane next() throws InterruptedException {
             while (ready.isEmpty() && (!retries.isOver() || ahead.hasNext())) {
+                int demand = workers.demand(batch);
                 if (!retries.isOver()) {
-                    ahead.ask(System.nanoTime());
+                    ahead.ask(demand, workers.areQuick(), nanoTime.getAsLong());
                 }
-                Received received = ahead.hasNext() ? ahead.next() : receive();
-                ready.addAll(Lane.of(received, ordered, wanted.max()));
-                ahead.received(received.messages().size(), System.nanoTime());
+                int asked = ahead.hasNext() ? ahead.nextSize() : demand;
+                Received received = ahead.hasNext() ? ahead.next() : receive(demand);
+                wasFull = received.messages().size() == asked;
+                ready.addAll(Lane.of(received, ordered, asked));
+                ahead.received(received.messages().size(), asked, nanoTime.getAsLong());
             }
-            return late ? null : ready.poll();
+            if (!ready.isEmpty()) {
+                workers.occupy();
+            }
+            return ready.poll();
         }
 
-        private Received receive() throws InterruptedException {
+        /** Returns whether a handler may have the message. If so, it is no longer released for having waited. */
+        boolean begin(Message message) {
+            return !retries.isOver() && leases.begin(message, ordered);
+        }
+
+        private Received receive(int max) throws InterruptedException {
             boolean alone = lastDeliveries.beginReceive();
             try {
                 return leases.poll(acks -> {
-                    Optional<Received> received = alone ? receiveOne(acks) : receiveBatch(acks);
+                    Optional<Received> received = alone ? receiveOne(acks) : receiveBatch(max, acks);
                     received.ifPresent(response -> lastDeliveries.received(response, alone));
                     return received;
                 });
@@ -198,69 +213,18 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
             return retries.answer(() -> client.receiveAsync(group, one), GRACE_MILLIS);
         }
 
-        private Optional<Received> receiveBatch(List<String> acks) {
-            ReceiveOptions batch = lastDeliveries.withholding(wanted.acking(acks));
+        private Optional<Received> receiveBatch(int max, List<String> acks) {
+            ReceiveOptions wanted = lastDeliveries.withholding(new ReceiveOptions(max, WAIT, leases.length(), acks));
             try {
-                return retries.answer(() -> client.receiveAsync(group, batch));
+                return retries.answer(() -> client.receiveAsync(group, wanted), wasFull ? GRACE_MILLIS : 0);
             } catch (PenstockException e) {
-                if (batch.maxDeliveryCount() == 0 || !e.code().equals("INVALID_REQUEST")) {
+                if (wanted.maxDeliveryCount() == 0 || !e.code().equals("INVALID_REQUEST")) {
                     throw e;
                 }
                 lastDeliveries.refused();
-                return receiveBatch(acks);
+                return receiveBatch(max, acks);
             }
         }
-    }
-
-    /** Ends at a message that fails or whose lease is lost, and releases those after it. */
-    private void handle(Lane lane, Inbox inbox, Leases leases) {
-        List<Message> messages = lane.messages();
-        int done = 0;
-        for (Message message : messages) {
-            boolean isHeld = inbox.ordered ? leases.certainlyHolds(message.receipt()) : leases.holds(message.receipt());
-            if (late || !isHeld || !succeeds(message, leases)) {
-                break;
-            }
-            if (done++ == 0 && inbox.lastDeliveries.isLast(message)) {
-                // The next handler may crash the process before a later request is sent.
-                leases.ackNow(message.receipt());
-            } else if (lane.isAwaited()) {
-                leases.ackInOrder(message.receipt());
-            } else {
-                leases.ack(message.receipt());
-            }
-        }
-        if (done < messages.size() && !late) {
-            leases.release(messages.subList(done, messages.size()));
-        }
-    }
-
-    private boolean succeeds(Message message, Leases leases) {
-        try {
-            callHandler(message);
-            return true;
-        } catch (Throwable e) {
-            // A stop that has interrupted the handler releases the message uncounted.
-            if (!late) {
-                leases.fail(message.receipt(), redeliveryDelay(message.deliveryCount()), e.toString());
-                options.onError().accept(e, message);
-            }
-            return false;
-        }
-    }
-
-    /** Clears the interrupt status, which handlers often leave set: it would end the next request. */
-    private void callHandler(Message message) throws Exception {
-        try {
-            handler.handle(message);
-        } finally {
-            boolean unused = Thread.interrupted();
-        }
-    }
-
-    /** Delay before the next delivery: doubles with each delivery, up to five minutes. */
-    static Duration redeliveryDelay(int deliveryCount) {
-        return Duration.ofSeconds(Math.min(LAST_REDELIVERY_SECONDS, 1L << Math.min(deliveryCount - 1, 10)));
     }
 
     /** Makes {@link #run} end soon. Returns at once. */
@@ -273,8 +237,10 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
     @Override
     public void close() {
         stop();
+        Thread caller = Thread.currentThread();
+        Workers workers = started;
         try {
-            if (running && !workers.contains(Thread.currentThread())) {
+            if (runner != null && !caller.equals(runner) && (workers == null || !workers.includes(caller))) {
                 ended.await();
             }
         } catch (InterruptedException e) {

@@ -4,8 +4,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Has a consumer take the last delivery of a message alone, so that a crash makes a dead letter only of the message that caused
- * it. Ordinary receives ask the leader to withhold last deliveries. When it does, the consumer finishes its work, and then
- * receives and handles one message at a time. Thread-safe.
+ * it. Ordinary receives ask the leader to withhold last deliveries. When it does, the consumer finishes its work except for long
+ * jobs, and then receives and handles one message at a time. Thread-safe.
  */
 final class LastDeliveries {
 
@@ -15,6 +15,10 @@ final class LastDeliveries {
     /** Time after which a leader that could not withhold may have been upgraded. */
     private static final long REFUSED_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+    /** The other handlers are idle while a last delivery waits, so it does not wait for one that has run for this long. */
+    private static final long LONG_JOB_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private boolean isClosed;
     private final int maxDeliveries;
 
     /** Receives in flight, and messages that are not finished. */
@@ -34,6 +38,17 @@ final class LastDeliveries {
         return maxDeliveries > 0 && message.deliveryCount() >= maxDeliveries;
     }
 
+    /** Returns whether a last delivery has to wait for a handler that has had this message for this time. */
+    boolean waitsFor(Message message, long nanos) {
+        return nanos < LONG_JOB_NANOS || isLast(message);
+    }
+
+    /** Ends all waiting. */
+    synchronized void close() {
+        isClosed = true;
+        notifyAll();
+    }
+
     /** Returns the options for a receive that is not made alone. */
     ReceiveOptions withholding(ReceiveOptions wanted) {
         return maxDeliveries > 1 && System.nanoTime() - refusedUntilNanos >= 0
@@ -48,7 +63,7 @@ final class LastDeliveries {
 
     /** Waits until a receive may begin, and returns whether it is made alone. The caller reports its end to {@link #end}. */
     synchronized boolean beginReceive() throws InterruptedException {
-        while (isAlone() && busy > 0) {
+        while (isAlone() && busy > 0 && !isClosed) {
             wait();
         }
         busy++;

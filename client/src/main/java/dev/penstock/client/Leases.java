@@ -2,6 +2,7 @@ package dev.penstock.client;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,8 +16,10 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -37,6 +40,9 @@ final class Leases {
     /** A long poll that takes longer may be stuck, so its acknowledgements are repeated in a request of their own. */
     private static final long UNCONFIRMED_MILLIS = 1_000;
 
+    /** A message that no handler has begun by then goes to other consumers. It is twice the work of two receives. */
+    private static final long BEGIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private static final Received NOTHING = new Received(List.of(), List.of(), 0);
 
     private final PenstockClient client;
@@ -44,13 +50,23 @@ final class Leases {
     private final Duration length;
     private final Retries retries;
     private final Consumer<Message> onLost;
+    private final LongSupplier nanoTime;
+    private final Nacks nacks;
+    private final BlockingQueue<String> unwanted = new LinkedBlockingQueue<>();
     private final Map<String, Held> held = new ConcurrentHashMap<>();
 
     /** Receipts whose acknowledgements neither wait for a receive nor overtake each other. */
     private final BlockingQueue<String> finishedInOrder = new LinkedBlockingQueue<>();
 
-    /** @param certainUntilNanos the lease does not run out before this time */
-    private record Held(Message message, long certainUntilNanos) {}
+    /**
+     * @param certainUntilNanos the lease does not run out before this time
+     * @param isTaken set by the first that begins or releases the message
+     */
+    private record Held(Message message, long receivedNanos, long certainUntilNanos, AtomicBoolean isTaken) {
+        boolean take() {
+            return isTaken.compareAndSet(false, true);
+        }
+    }
 
     /** Acknowledgements that other threads are sending. Their leases are extended too, because the connection may be dead. */
     private final Queue<List<String>> carried = new ConcurrentLinkedQueue<>();
@@ -72,12 +88,15 @@ final class Leases {
             String group,
             Duration length,
             Consumer<PenstockException> onRetry,
-            Consumer<Message> onLost) {
+            Consumer<Message> onLost,
+            LongSupplier nanoTime) {
         this.client = client;
         this.group = group;
         this.length = length;
         this.retries = new Retries(onRetry);
         this.onLost = onLost;
+        this.nanoTime = nanoTime;
+        this.nacks = new Nacks(requests, this::nack);
         requests.setRemoveOnCancelPolicy(true);
         requests.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         // Three times within a lease, so that one attempt may fail.
@@ -92,18 +111,24 @@ final class Leases {
     private void hold(List<Message> messages) {
         // A node sends no message that has less than half of its lease left.
         long untilNanos = System.nanoTime() + length.toNanos() / 2;
-        messages.forEach(message -> held.put(message.receipt(), new Held(message, untilNanos)));
+        long nowNanos = nanoTime.getAsLong();
+        messages.forEach(
+                message -> held.put(message.receipt(), new Held(message, nowNanos, untilNanos, new AtomicBoolean())));
     }
 
-    /** Returns false if the lease is known to be lost. */
-    boolean holds(String receipt) {
-        return held.containsKey(receipt);
+    /**
+     * Takes a message for a handler. Returns false if it was released, or its lease is known to be lost.
+     *
+     * @param certainly also refuses a lease that may have run out unnoticed, because no node has confirmed its extension
+     */
+    boolean begin(Message message, boolean certainly) {
+        Held lease = held.get(message.receipt());
+        return lease != null && (!certainly || lease.certainUntilNanos - System.nanoTime() > 0) && lease.take();
     }
 
-    /** Also returns false if the lease may have run out unnoticed, because no node has confirmed its extension. */
-    boolean certainlyHolds(String receipt) {
-        Held lease = held.get(receipt);
-        return lease != null && lease.certainUntilNanos - System.nanoTime() > 0;
+    /** Lets a lease run out, because its handler may still be working. */
+    void forget(Message message) {
+        held.remove(message.receipt());
     }
 
     /** If a later change of a row were acknowledged and an earlier one not, that one would come again and be the last. */
@@ -118,15 +143,39 @@ final class Leases {
         });
     }
 
-    /** Releases messages that no handler has seen, uncounted. */
+    /** Releases those of the messages that no handler has begun, uncounted. */
     void release(List<Message> messages) {
-        List<String> receipts = messages.stream()
-                .map(Message::receipt)
-                .filter(receipt -> held.remove(receipt) != null)
-                .toList();
-        if (!receipts.isEmpty()) {
+        List<String> receipts = new ArrayList<>();
+        for (Message message : messages) {
+            Held lease = held.get(message.receipt());
+            if (lease != null && lease.take()) {
+                held.remove(message.receipt());
+                receipts.add(message.receipt());
+            }
+        }
+        if (unwanted.addAll(receipts)) {
+            requests.execute(this::sendReleases);
+        }
+    }
+
+    private void sendReleases() {
+        List<String> receipts = new ArrayList<>();
+        if (unwanted.drainTo(receipts, MAX_RECEIPTS) > 0) {
             attempt(() -> client.releaseAsync(group, receipts));
         }
+    }
+
+    void releaseOverdue() {
+        releaseWaiting(BEGIN_NANOS);
+    }
+
+    /** Releases the messages that have waited for a handler for at least this time. */
+    void releaseWaiting(long nanos) {
+        long nowNanos = nanoTime.getAsLong();
+        release(held.values().stream()
+                .filter(lease -> nowNanos - lease.receivedNanos >= nanos)
+                .map(Held::message)
+                .toList());
     }
 
     /** Acknowledges a message, and waits for the response. */
@@ -241,14 +290,31 @@ final class Leases {
         return taken;
     }
 
-    /** Releases a message with its error, or without it if the cluster is too old to store one. */
+    /** Counts the delivery as failed. Does not wait for the response. */
     void fail(String receipt, Duration delay, String error) {
         held.remove(receipt);
         String beginning = error.substring(0, Math.min(error.length(), MAX_ERROR_CHARACTERS));
-        if (attempt(() -> client.nackAsync(group, List.of(receipt), delay, beginning))
-                .isEmpty()) {
-            attempt(() -> client.nackAsync(group, List.of(receipt), delay));
-        }
+        nacks.add(receipt, new Nacks.Reason(delay, beginning));
+    }
+
+    /** Waits until no more than this many failures are unreported. */
+    void awaitFailures(int count) throws InterruptedException {
+        nacks.awaitAtMost(count);
+    }
+
+    /** Makes all first attempts at once. Leaves the error out if the cluster is too old to store one. */
+    private void nack(Map<Nacks.Reason, List<String>> failed) {
+        Map<Nacks.Reason, CompletableFuture<Settled>> sent = new LinkedHashMap<>();
+        failed.forEach((reason, receipts) -> {
+            sent.put(reason, client.nackAsync(group, receipts, reason.delay(), reason.error()));
+        });
+        failed.forEach((reason, receipts) -> {
+            Supplier<CompletableFuture<Settled>> request = () -> Optional.ofNullable(sent.remove(reason))
+                    .orElseGet(() -> client.nackAsync(group, receipts, reason.delay(), reason.error()));
+            if (attempt(request).isEmpty()) {
+                attempt(() -> client.nackAsync(group, receipts, reason.delay()));
+            }
+        });
     }
 
     private void extend() {
@@ -266,7 +332,9 @@ final class Leases {
         List<Message> lost = new ArrayList<>();
         for (int i = 0; i < results.size(); i++) {
             if (results.get(i).ok()) {
-                held.computeIfPresent(receipts.get(i), (receipt, lease) -> new Held(lease.message, untilNanos));
+                held.computeIfPresent(
+                        receipts.get(i),
+                        (receipt, lease) -> new Held(lease.message, lease.receivedNanos, untilNanos, lease.isTaken));
             } else {
                 Optional.ofNullable(held.remove(receipts.get(i))).ifPresent(lease -> lost.add(lease.message));
             }
@@ -300,6 +368,7 @@ final class Leases {
             Thread.currentThread().interrupt();
         } finally {
             retries.end();
+            nacks.close();
         }
     }
 }

@@ -4,6 +4,6 @@ package dev.penstock.client;
 @FunctionalInterface
 public interface MessageHandler {
 
-    /** If it throws, the message is delivered again. Interrupted if it takes too long after a stop. */
+    /** If it throws, the message is delivered again. Interrupted if it outlasts its timeout or a stop. */
     void handle(Message message) throws Exception;
 }

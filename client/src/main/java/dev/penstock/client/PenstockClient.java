@@ -255,7 +255,8 @@ public final class PenstockClient {
      * @param handler called for each message, which is acknowledged when it returns, and delivered again if it throws
      */
     public GroupConsumer consumer(String group, MessageHandler handler, ConsumeOptions options) {
-        return new GroupConsumer(this, () -> transport.connect(groupPath(group, "/receive")), group, handler, options);
+        return new GroupConsumer(
+                this, () -> transport.connect(groupPath(group, "/receive")), group, handler, options, System::nanoTime);
     }
 
     // ---- Streams

@@ -2,6 +2,7 @@ package dev.penstock.client;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -19,8 +20,8 @@ final class ReadAhead {
     /** Receives that are in flight or wait for the handlers. */
     private static final int CREDIT = 2;
 
-    /** A consumer that takes longer for a batch gains little, and would keep messages from other consumers. */
-    private static final long QUICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** Without a backlog, the socket is used while messages come less than this time apart. */
+    private static final long RECENT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** The wait of a receive without a backlog. It is short, because a consumer that stops awaits the response. */
     private static final Duration WAIT = Duration.ofMillis(50);
@@ -31,15 +32,15 @@ final class ReadAhead {
     /** Shortest time between two connections. A group at its in-flight limit would end one after the other. */
     private static final long RECONNECT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    private record Pending(int size, CompletableFuture<Received> response) {}
+
     private final Supplier<ReceiveSocket> connect;
     private final Leases leases;
-    private final boolean isAllowed;
-    private final ReceiveOptions wanted;
     private final LastDeliveries lastDeliveries;
-    private final Queue<CompletableFuture<Received>> pending = new ArrayDeque<>();
+    private final Queue<Pending> pending = new ArrayDeque<>();
     private volatile @Nullable ReceiveSocket socket;
     private long connectedNanos;
-    private int lastBatch;
+    private boolean hasBacklog;
     private boolean isQuick;
 
     /** Whether the last messages have filled a batch, or have come soon after those before. */
@@ -48,20 +49,17 @@ final class ReadAhead {
     /** When the last messages have come. */
     private OptionalLong receivedNanos = OptionalLong.empty();
 
-    ReadAhead(Supplier<ReceiveSocket> connect, Leases leases, int batch, LastDeliveries lastDeliveries) {
-        // Whoever asks for single messages wants none to wait.
-        this.isAllowed = batch > 1;
+    ReadAhead(Supplier<ReceiveSocket> connect, Leases leases, LastDeliveries lastDeliveries) {
         this.lastDeliveries = lastDeliveries;
         this.connect = connect;
         this.leases = leases;
-        this.wanted = ReceiveOptions.upTo(batch).visibleAfter(leases.length());
     }
 
     /** Reports the batch that the handlers get next, wherever it came from. */
-    void received(int messages, long nowNanos) {
-        lastBatch = messages;
+    void received(int messages, int asked, long nowNanos) {
+        hasBacklog = messages == asked && asked > 1;
         if (messages > 0) {
-            isBusy = messages == wanted.max() || isRecent(nowNanos);
+            isBusy = hasBacklog || isRecent(nowNanos);
             receivedNanos = OptionalLong.of(nowNanos);
         }
         if (isQuick) {
@@ -70,17 +68,18 @@ final class ReadAhead {
     }
 
     /** After a full batch, sends as many receives as the credit allows. One that waits goes alone, because a follower lets others pass it. */
-    void ask(long nowNanos) {
-        isQuick = isAllowed && isRecent(nowNanos);
+    void ask(int size, boolean areHandlersQuick, long nowNanos) {
+        // Whoever asks for single messages wants none to wait.
+        isQuick = size > 1 && areHandlersQuick && (hasBacklog || isRecent(nowNanos));
         ReceiveSocket open = isQuick && isBusy && !lastDeliveries.isAlone() ? openSocket(nowNanos) : null;
-        boolean hasBacklog = lastBatch == wanted.max();
+        ReceiveOptions wanted = new ReceiveOptions(size, hasBacklog ? Duration.ZERO : WAIT, leases.length(), List.of());
         while (open != null && pending.size() < (hasBacklog ? CREDIT : 1)) {
-            pending.add(leases.carry(open, lastDeliveries.withholding(hasBacklog ? wanted : wanted.waiting(WAIT))));
+            pending.add(new Pending(size, leases.carry(open, lastDeliveries.withholding(wanted))));
         }
     }
 
     private boolean isRecent(long nowNanos) {
-        return receivedNanos.isPresent() && nowNanos - receivedNanos.getAsLong() < QUICK_NANOS;
+        return receivedNanos.isPresent() && nowNanos - receivedNanos.getAsLong() < RECENT_NANOS;
     }
 
     /** Returns null while there is none, and connects in the background. */
@@ -103,9 +102,14 @@ final class ReadAhead {
         return !pending.isEmpty();
     }
 
+    /** Returns how many messages the oldest receive has asked for. */
+    int nextSize() {
+        return pending.element().size;
+    }
+
     /** Waits for the oldest receive. Returns no messages if it has failed. */
     Received next() {
-        Received received = pending.remove().join();
+        Received received = pending.remove().response.join();
         lastDeliveries.received(received, false);
         return received;
     }

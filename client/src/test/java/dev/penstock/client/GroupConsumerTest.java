@@ -3,6 +3,7 @@ package dev.penstock.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -39,6 +40,17 @@ class GroupConsumerTest {
     @AfterEach
     void close() {
         node.close();
+    }
+
+    /** Its clock stands still, so no message waits too long. Its socket never opens. */
+    private GroupConsumer consumer(MessageHandler handler, ConsumeOptions options) {
+        return new GroupConsumer(
+                client,
+                () -> new ReceiveSocket(Duration.ZERO, () -> true, () -> {}),
+                "work",
+                handler,
+                options,
+                () -> 0);
     }
 
     /** The first receive gets this many messages, and the next one waits. */
@@ -81,8 +93,7 @@ class GroupConsumerTest {
         // given
         group(3, "30s");
         List<String> failed = Collections.synchronizedList(new ArrayList<>());
-        GroupConsumer consumer = client.consumer(
-                "work",
+        GroupConsumer consumer = consumer(
                 message -> {
                     if (!message.receipt().equals("r2")) {
                         throw new IllegalStateException("no");
@@ -99,23 +110,28 @@ class GroupConsumerTest {
         // then
         assertThat(asked("ack")).containsExactly("POST /v1/groups/work/ack {\"receipts\":[\"r2\"]}");
         assertThat(asked("nack")).hasSize(2);
-        assertThat(asked("nack").get(0))
-                .contains("[\"r1\"]")
+        assertThat(asked("nack"))
+                .filteredOn(nack -> nack.contains("[\"r1\"]"))
+                .singleElement()
+                .asString()
                 .contains("\"1s\"", "\"error\":\"java.lang.IllegalStateException: no\"");
-        assertThat(asked("nack").get(1)).contains("[\"r3\"]").contains("\"4s\"");
+        assertThat(asked("nack"))
+                .filteredOn(nack -> nack.contains("[\"r3\"]"))
+                .singleElement()
+                .asString()
+                .contains("\"4s\"");
         assertThat(failed).containsExactly("r1", "r3");
     }
 
     @Test
     void shouldReleaseWithoutTheErrorWhereThatIsRefused() throws Exception {
         group(0, "30s");
-        GroupConsumer consumer = client.consumer(
-                "work",
+        GroupConsumer consumer = consumer(
                 message -> {
                     throw new IllegalStateException("no");
                 },
                 ConsumeOptions.defaults().onError((error, message) -> drained.countDown()));
-        node.responses(200, "{\"visibility_timeout\":\"30s\"}")
+        node.responses(200, "{\"visibility_timeout\":\"30s\",\"max_deliveries\":1}")
                 .responses(200, "{\"messages\":[" + message(1) + "]}")
                 .responses(409, "{\"code\":\"UPGRADE_UNFINISHED\"}");
 
@@ -129,13 +145,12 @@ class GroupConsumerTest {
     }
 
     @Test
-    void shouldExtendAllLeasesWhileHandlersRunAndFinishThemAfterAStop() {
+    void shouldExtendAllLeasesWhileHandlersRunAndFinishOnlyThoseAfterAStop() {
         // given
         group(3, "90ms");
         CyclicBarrier bothRun = new CyclicBarrier(2);
         GroupConsumer[] consumer = new GroupConsumer[1];
-        consumer[0] = client.consumer(
-                "work",
+        consumer[0] = consumer(
                 message -> {
                     if (!message.receipt().equals("r3")) {
                         bothRun.await();
@@ -150,7 +165,8 @@ class GroupConsumerTest {
 
         // then
         assertThat(asked("extend").get(0)).contains("r1", "r2", "r3");
-        assertThat(String.join("", asked("ack"))).contains("r1", "r2", "r3");
+        assertThat(String.join("", asked("ack"))).contains("r1", "r2").doesNotContain("r3");
+        assertThat(asked("release")).singleElement().asString().contains("r3");
         assertThat(asked("nack")).isEmpty();
     }
 
@@ -175,8 +191,7 @@ class GroupConsumerTest {
             return new FakeNode.Response(200, body, List.of());
         });
         GroupConsumer[] consumer = new GroupConsumer[1];
-        consumer[0] = client.consumer(
-                "work",
+        consumer[0] = consumer(
                 message -> {
                     begun.release();
                     if (message.receipt().equals("r1")) {
@@ -207,8 +222,7 @@ class GroupConsumerTest {
         group(1, "90ms");
         CompletableFuture<Message> lost = new CompletableFuture<>();
         GroupConsumer[] consumer = new GroupConsumer[1];
-        consumer[0] = client.consumer(
-                "work",
+        consumer[0] = consumer(
                 message -> {
                     extended = "{\"ok\":false,\"error\":\"LEASE_LOST\"}";
                     assertThat(lost.join()).isEqualTo(message);
@@ -229,8 +243,7 @@ class GroupConsumerTest {
         extended = String.join(",", Collections.nCopies(3, "{\"ok\":false,\"error\":\"LEASE_LOST\"}"));
         CompletableFuture<Message> lost = new CompletableFuture<>();
         List<String> begun = Collections.synchronizedList(new ArrayList<>());
-        GroupConsumer consumer = client.consumer(
-                "work",
+        GroupConsumer consumer = consumer(
                 message -> {
                     begun.add(message.receipt());
                     lost.join();
@@ -249,7 +262,7 @@ class GroupConsumerTest {
         group(1, "30s");
         node.responses(200, "{\"visibility_timeout\":\"30s\",\"max_deliveries\":3}")
                 .responses(400, "{\"code\":\"INVALID_REQUEST\"}");
-        GroupConsumer consumer = client.consumer("work", message -> {}, ConsumeOptions.defaults());
+        GroupConsumer consumer = consumer(message -> {}, ConsumeOptions.defaults());
 
         new Thread(consumer).start();
         drained.await();
@@ -274,8 +287,7 @@ class GroupConsumerTest {
         // given
         group(2, "30s");
         CountDownLatch working = new CountDownLatch(1);
-        Thread thread = new Thread(client.consumer(
-                "work",
+        Thread thread = new Thread(consumer(
                 message -> {
                     working.countDown();
                     new CountDownLatch(1).await();
@@ -286,7 +298,7 @@ class GroupConsumerTest {
 
         // when
         thread.interrupt();
-        while (thread.getState() != Thread.State.TIMED_WAITING) {
+        while (asked("release").isEmpty()) {
             Thread.onSpinWait();
         }
         thread.interrupt();
@@ -302,8 +314,7 @@ class GroupConsumerTest {
     void shouldGoOnAfterAHandlerThatLeavesItsThreadInterrupted() throws Exception {
         // given
         group(1, "30s");
-        GroupConsumer consumer =
-                client.consumer("work", message -> Thread.currentThread().interrupt(), ConsumeOptions.defaults());
+        GroupConsumer consumer = consumer(message -> Thread.currentThread().interrupt(), ConsumeOptions.defaults());
 
         // when
         CompletableFuture<Void> run = CompletableFuture.runAsync(consumer);
@@ -321,7 +332,7 @@ class GroupConsumerTest {
         // given
         group(1, "30s");
         GroupConsumer[] consumer = new GroupConsumer[1];
-        consumer[0] = client.consumer("work", message -> consumer[0].close(), ConsumeOptions.defaults());
+        consumer[0] = consumer(message -> consumer[0].close(), ConsumeOptions.defaults());
 
         // when
         consumer[0].run();
@@ -333,8 +344,7 @@ class GroupConsumerTest {
     @Test
     void shouldEndWithAnErrorOfAnObserver() {
         group(1, "30s");
-        GroupConsumer consumer = client.consumer(
-                "work",
+        GroupConsumer consumer = consumer(
                 message -> {
                     throw new IllegalStateException("no");
                 },
@@ -346,9 +356,16 @@ class GroupConsumerTest {
     }
 
     @Test
+    void shouldRefuseOptionsBeyondTheirLimits() {
+        assertThatThrownBy(() -> ConsumeOptions.defaults().batch(1_001)).hasMessageContaining("1 to 1,000");
+        assertThatThrownBy(() -> ConsumeOptions.defaults().timeout(Duration.ofSeconds(-1)))
+                .hasMessageContaining("1 ms to 24 days");
+    }
+
+    @Test
     void shouldThrowWhatDoesNotPass() {
         node.responses(404, "{\"code\":\"UNKNOWN_GROUP\"}");
-        GroupConsumer consumer = client.consumer("work", message -> {}, ConsumeOptions.defaults());
+        GroupConsumer consumer = consumer(message -> {}, ConsumeOptions.defaults());
 
         assertThatThrownBy(consumer::run)
                 .isInstanceOfSatisfying(
@@ -362,8 +379,7 @@ class GroupConsumerTest {
         ofResponse = lanes.isEmpty() ? "" : ",\"lanes\":" + lanes;
         group(5, visibilityTimeout);
         List<String> handled = new CopyOnWriteArrayList<>();
-        try (GroupConsumer consumer = client.consumer(
-                "work",
+        try (GroupConsumer consumer = consumer(
                 message -> {
                     handled.add(message.receipt());
                     handler.handle(message);

@@ -24,7 +24,7 @@ class ReadAheadTest {
 
     private final FakeNode node = new FakeNode();
     private final Leases leases =
-            new Leases(new PenstockClient(node.url(), "id.secret"), "work", LEASE, fault -> {}, lost -> {});
+            new Leases(new PenstockClient(node.url(), "id.secret"), "work", LEASE, fault -> {}, lost -> {}, () -> 0);
     private final List<ReceiveSocket> sockets = new ArrayList<>();
 
     @AfterEach
@@ -34,13 +34,13 @@ class ReadAheadTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10, 10, 99, 1", "10, 10, 100, 0", "10, 9, 1, 0", "1, 1, 1, 0"})
+    @CsvSource({"10, 10, true, 1", "10, 10, false, 0", "10, 9, true, 0", "1, 1, true, 0"})
     void shouldConnectAfterTheFirstBatchOnlyIfItIsFullAndWasHandledQuickly(
-            int batch, int received, long millis, int connections) {
-        ReadAhead ahead = new ReadAhead(this::connect, leases, batch, new LastDeliveries(0));
+            int batch, int received, boolean isQuick, int connections) {
+        ReadAhead ahead = new ReadAhead(this::connect, leases, new LastDeliveries(0));
 
-        ahead.received(received, 0);
-        ahead.ask(Duration.ofMillis(millis).toNanos());
+        ahead.received(received, batch, 0);
+        ahead.ask(batch, isQuick, 0);
 
         assertThat(sockets).hasSize(connections);
     }
@@ -49,21 +49,21 @@ class ReadAheadTest {
     @CsvSource({"0, 99, true", "0, 100, false", "1, 1, false"})
     void shouldKeepOneReceiveWaitingUntilMessagesStopOrOneIsWithheld(int withheld, long millis, boolean goesOn) {
         // given
-        ReadAhead ahead = new ReadAhead(this::connect, leases, 10, new LastDeliveries(5));
+        ReadAhead ahead = new ReadAhead(this::connect, leases, new LastDeliveries(5));
         InMemorySocket connection = new InMemorySocket();
-        ahead.received(3, 0);
-        ahead.received(3, 0);
-        ahead.ask(0);
+        ahead.received(3, 10, 0);
+        ahead.received(3, 10, 0);
+        ahead.ask(10, true, 0);
         sockets.get(0).onOpen(connection);
-        ahead.ask(0);
+        ahead.ask(10, true, 0);
         assertThat(connection.sent).singleElement().asString().contains("\"wait\":\"PT0.05S\"");
 
         // when
         String response = "{\"messages\":[],\"withheld\":" + withheld + "}";
         var unused = sockets.get(0).onBinary(connection, StandardCharsets.UTF_8.encode(response), true);
         long nowNanos = Duration.ofMillis(millis).toNanos();
-        ahead.received(ahead.next().messages().size(), nowNanos);
-        ahead.ask(nowNanos);
+        ahead.received(ahead.next().messages().size(), 10, nowNanos);
+        ahead.ask(10, true, nowNanos);
 
         // then
         assertThat(ahead.hasNext()).isEqualTo(goesOn);
@@ -71,12 +71,12 @@ class ReadAheadTest {
 
     @Test
     void shouldLeaveReceivesToHttpAndSeldomTryAgainWhileHandshakesFail() {
-        ReadAhead ahead = new ReadAhead(this::connect, leases, 10, new LastDeliveries(0));
+        ReadAhead ahead = new ReadAhead(this::connect, leases, new LastDeliveries(0));
 
         for (int second = 0; second < 30; second++) {
             long now = Duration.ofSeconds(second).toNanos();
-            ahead.received(10, now);
-            ahead.ask(now);
+            ahead.received(10, 10, now);
+            ahead.ask(10, true, now);
             assertThat(ahead.hasNext()).isFalse();
             sockets.forEach(ReceiveSocket::close);
         }
@@ -93,7 +93,12 @@ class ReadAheadTest {
             return new FakeNode.Response(200, "{\"results\":[]}", List.of());
         });
         Leases brief = new Leases(
-                new PenstockClient(node.url(), "id.secret"), "work", Duration.ofMillis(90), fault -> {}, lost -> {});
+                new PenstockClient(node.url(), "id.secret"),
+                "work",
+                Duration.ofMillis(90),
+                fault -> {},
+                lost -> {},
+                () -> 0);
         ReceiveSocket silent = connect();
         CompletableFuture<Received> received;
         // The lock keeps the acknowledgement from leaving in a request of its own.

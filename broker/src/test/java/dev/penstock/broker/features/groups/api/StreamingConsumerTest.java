@@ -54,15 +54,15 @@ class StreamingConsumerTest {
         stuck.get();
     }
 
-    /** Keeps up the backlog until more than the handler's own batch is leased. */
+    /** Keeps up the backlog until more than the handler's own batch is leased. The first receive takes one message. */
     private void handle(String offset) throws Exception {
-        if (!stuck.isDone() && handled.size() % BATCH == 0) {
+        if (!stuck.isDone() && handled.size() % BATCH == 1) {
             if (groups.state("orders").readPosition() > handled.size() + BATCH) {
                 stuck.complete(null);
                 freed.get();
             } else {
                 groups.insert(BATCH);
-                inserted = (long) BACKLOG + handled.size() + BATCH;
+                inserted = (long) BACKLOG + handled.size() - 1 + BATCH;
             }
         }
         handled.add(offset);
@@ -76,8 +76,9 @@ class StreamingConsumerTest {
     }
 
     @Test
-    void shouldHoldOneBatchAheadAndHandleEachMessageOnce() {
-        await().until(() -> groups.leased("orders") == 2 * BATCH);
+    void shouldReleaseTheBatchAheadAndHandleEachMessageOnce() {
+        await().until(() -> groups.leased("orders") == 1);
+        assertThat(groups.state("orders").readPosition()).isLessThanOrEqualTo(handled.size() + 2L * BATCH);
 
         freed.complete(null);
 
@@ -85,14 +86,14 @@ class StreamingConsumerTest {
     }
 
     @Test
-    void shouldFinishTheBatchAheadWhenItIsStopped() {
+    void shouldReleaseTheBatchAheadWhenItIsStopped() {
         int before = handled.size();
 
         consumer.stop();
         freed.complete(null);
         consumer.close();
 
-        assertThat(handled).hasSize(before + 2 * BATCH);
+        assertThat(handled).hasSize(before + 1);
         assertThat(groups.leased("orders")).isZero();
         assertThat(groups.unsettled("orders")).isEqualTo(inserted - handled.size());
     }

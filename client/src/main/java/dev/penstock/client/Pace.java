@@ -1,0 +1,49 @@
+package dev.penstock.client;
+
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+
+/** Sizes a consumer's receives by the time that its handlers have taken of late. Thread-safe. */
+final class Pace {
+
+    /** A receive asks for the work of this time, which is ten round trips to a distant cluster. */
+    private static final long WORK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    private static final int SAMPLES = 32;
+
+    /** The slowest of this many samples is left out, so that a rare slow message does not shrink the receives. */
+    private static final int SAMPLES_PER_OUTLIER = 16;
+
+    /** Each handled message vouches for this many, because the first few say little about the rest. */
+    private static final int GROWTH = 10;
+
+    private final long[] samples = new long[SAMPLES];
+    private long count;
+
+    synchronized void handled(long nanos) {
+        samples[(int) (count++ % SAMPLES)] = nanos;
+    }
+
+    /**
+     * @param free handlers without a message
+     * @param working handlers that are free or will be soon
+     */
+    synchronized int size(int free, int working, int batch) {
+        return (int) Math.min(batch, Math.max(Math.max(1, free), Math.min(working * rounds(), GROWTH * count)));
+    }
+
+    /** Returns whether messages may wait for a handler. */
+    synchronized boolean isQuick() {
+        return rounds() > 1;
+    }
+
+    /** The number of messages that one handler finishes in the time of a receive. */
+    private long rounds() {
+        long[] sorted = Arrays.copyOf(samples, (int) Math.min(count, SAMPLES));
+        Arrays.sort(sorted);
+        int kept = sorted.length == 1 ? 1 : sorted.length * (SAMPLES_PER_OUTLIER - 1) / SAMPLES_PER_OUTLIER;
+        return kept == 0
+                ? 0
+                : WORK_NANOS / Math.max(1, Arrays.stream(sorted, 0, kept).sum() / kept);
+    }
+}
