@@ -1,5 +1,5 @@
 import type {Received} from './groups.js';
-import {isAborted, onAbort} from './watchdog.js';
+import {isAborted, onAbort, sleep} from './watchdog.js';
 
 /** More than one, because the receive of another consumer can be holding the withheld message for a moment. */
 const ATTEMPTS = 3;
@@ -7,13 +7,22 @@ const ATTEMPTS = 3;
 /** The time after which a leader that could not withhold may have been upgraded. */
 const REFUSED_MILLIS = 60_000;
 
-/** The other handlers are idle while a last delivery waits, so it does not wait for one that has run for this long. */
+/** The other handlers are idle while a last delivery waits, so it is put off while one has run for this long. */
 const LONG_JOB_MILLIS = 5_000;
+
+/** A long job that has not been reported for this time is over. */
+const REPORT_MILLIS = 1_000;
+
+/** In the last tenth of this time the consumer waits for long jobs too, because it may never be without one. */
+const PUT_OFF_MILLIS = 300_000;
+
+/** A receive that finds only withheld messages returns at once, so the next one follows after this time. */
+const POLL_MILLIS = 250;
 
 /**
  * Has a consumer take the last delivery of a message alone, so that a crash makes a dead letter only of the message that caused it.
- * Ordinary receives ask the leader to withhold last deliveries. When it does, the consumer finishes its work except for long jobs,
- * and then receives and handles one message at a time.
+ * Ordinary receives ask the leader to withhold last deliveries. When it does, the consumer finishes its work,
+ * and then receives and handles one message at a time. While it has a long job it puts that off.
  */
 export class LastDeliveries {
     /** Receives in flight, and messages that are not finished. */
@@ -21,6 +30,9 @@ export class LastDeliveries {
     /** Receives that are yet to be made alone. */
     #attempts = 0;
     #refusedUntil = -Infinity;
+    #longJobUntil = 0;
+    #withheldAt = 0;
+    #foundOnlyWithheld = false;
     readonly #waiting: (() => void)[] = [];
 
     /** @param maxDeliveries of the group; 0 if it has no limit */
@@ -30,14 +42,19 @@ export class LastDeliveries {
         return this.maxDeliveries > 0 && deliveryCount >= this.maxDeliveries;
     }
 
-    /** Whether a last delivery has to wait for a handler that has had such a message for this time. */
-    waitsFor(deliveryCount: number, millis: number): boolean {
-        return millis < LONG_JOB_MILLIS || this.isLast(deliveryCount);
+    /** Reports a handler that has had such a message for this time. */
+    running(deliveryCount: number, millis: number): void {
+        if (millis >= LONG_JOB_MILLIS && !this.isLast(deliveryCount)) {
+            this.#longJobUntil = performance.now() + REPORT_MILLIS;
+            this.#wake();
+        }
     }
 
     /** Whether the next receive has to be made alone. */
     get isAlone(): boolean {
-        return this.#attempts > 0 || this.maxDeliveries === 1;
+        const now = performance.now();
+        const isPutOff = now < this.#longJobUntil && (now - this.#withheldAt) % PUT_OFF_MILLIS < PUT_OFF_MILLIS * 0.9;
+        return (this.#attempts > 0 && !isPutOff) || this.maxDeliveries === 1;
     }
 
     /** The limit for a receive that is not made alone. */
@@ -52,18 +69,26 @@ export class LastDeliveries {
 
     /** Waits until a receive may begin or the signal is aborted, and returns whether it is made alone. The caller reports its `end`. */
     async beginReceive(signal: AbortSignal | undefined): Promise<boolean> {
+        if (this.#foundOnlyWithheld && !this.isAlone) {
+            await sleep(POLL_MILLIS, signal);
+        }
         const leave = onAbort(signal, () => { this.#wake(); });
-        while (this.isAlone && this.#busy > 0 && !isAborted(signal)) {
+        let alone = this.isAlone;
+        while (alone && this.#busy > 0 && !isAborted(signal)) {
             await new Promise<void>((resolve) => { this.#waiting.push(resolve); });
+            alone = this.isAlone;
         }
         leave();
         this.#busy++;
-        return this.isAlone;
+        this.#longJobUntil = alone ? 0 : this.#longJobUntil;
+        return alone;
     }
 
     received({messages, withheld = 0}: Received<unknown>, alone: boolean): void {
         this.#busy += messages.length;
+        this.#foundOnlyWithheld = withheld > 0 && messages.length === 0;
         if (withheld > 0) {
+            this.#withheldAt = this.#attempts === 0 ? performance.now() : this.#withheldAt;
             this.#attempts = ATTEMPTS;
         } else if (alone) {
             this.#attempts = messages.some((message) => this.isLast(message.delivery_count)) ? 1 : Math.max(0, this.#attempts - 1);

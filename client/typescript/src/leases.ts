@@ -239,11 +239,7 @@ export class Leases<E> {
         const now = performance.now();
         this.#turns.ticked(now);
         this.releaseWaiting(now - BEGIN_MILLIS);
-        this.#begun.forEach((begunAt, lease) => {
-            if (!this.#last.waitsFor(lease.message.deliveryCount, now - begunAt)) {
-                this.#finish(lease);
-            }
-        });
+        this.#begun.forEach((begunAt, {message}) => { this.#last.running(message.deliveryCount, now - begunAt); });
     }
 
     /** Releases the messages that have been waiting for a handler since this time. */

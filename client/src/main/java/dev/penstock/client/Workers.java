@@ -230,8 +230,8 @@ final class Workers {
         private void watch(Call running, long nowNanos) {
             long ageNanos = running.ageNanos(nowNanos);
             synchronized (this) {
-                if (running.equals(call) && !lastDeliveries.waitsFor(running.message(), ageNanos)) {
-                    setAwaited(0);
+                if (running.equals(call)) {
+                    lastDeliveries.running(running.message(), ageNanos);
                 }
             }
             if (!options.timeout().isZero() && ageNanos >= options.timeout().toNanos()) {

@@ -166,11 +166,16 @@ class HealthyMessagesClusterIT {
     private static void goesOnBesideALongJob(LoopTrial trial) throws Exception {
         trial.add("wait fail");
         trial.start(10, 0);
-        trial.await("a dead letter", () -> trial.group().deadLetters() == 1);
+        trial.await(
+                "a withheld delivery",
+                () -> trial.group().json().at("/activity/redelivered").asLong() > 0);
 
         trial.add("ok ".repeat(50));
 
         trial.awaitSaid("end", 50);
+        assertThat(trial.said("begin")).doesNotContain("begin 2 2");
+        trial.open(1);
+        trial.await("a dead letter", () -> trial.group().deadLetters() == 1);
     }
 
     private static void holdsOnlyTheRowsThatFail(LoopTrial trial) throws Exception {

@@ -78,11 +78,12 @@ final class ReadyMessages {
         boolean more = retriesFirst && takeInTurn(picks, allowed);
         more |= takeUntried(picks);
         more |= picks.takeNew();
-        if (picks.count() == 0 && picks.room() > 0 && !more) {
+        if (picks.room() > 0 && !more && (picks.count() == 0 || cursor.share.owesNothing())) {
             cursor.share.uncontested();
+            int before = picks.count();
             more = !retriesFirst && takeInTurn(picks, allowed);
             // In an ordered group, the events that wait for a retry can follow it in its response.
-            more |= picks.count() > 0 && picks.takeNew();
+            more |= picks.count() > before && picks.takeNew();
         }
         if (picks.count() == 0) {
             cursor.pass = pass;

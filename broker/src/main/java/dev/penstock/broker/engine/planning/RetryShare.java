@@ -62,7 +62,11 @@ final class RetryShare {
     }
 
     boolean isTurnOfRetries() {
-        return debtMillis <= 0 && excess() <= 0 && (debtMessages <= 0 || limits.maxRate() == 0);
+        return owesNothing() && excess() <= 0;
+    }
+
+    boolean owesNothing() {
+        return debtMillis <= 0 && (debtMessages <= 0 || limits.maxRate() == 0);
     }
 
     /** Returns how many more retries may be leased. They leave half of a limit of messages in flight to new messages. */
