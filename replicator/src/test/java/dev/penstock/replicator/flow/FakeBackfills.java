@@ -56,6 +56,7 @@ final class FakeBackfills {
                         0,
                         0,
                         "",
-                        was.groupId()));
+                        was.groupId(),
+                        was.paced()));
     }
 }

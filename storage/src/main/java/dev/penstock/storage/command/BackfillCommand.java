@@ -46,6 +46,12 @@ public sealed interface BackfillCommand extends Command {
     }
 
     /**
+     * Like its {@code start}, but the leader adds chunks only as quickly as the group takes them.
+     * Repeated: returns the group's unfinished backfills of these tables, which are paced from then on unless {@code once} is set.
+     */
+    record PacedBackfill(BackfillForGroup start) implements BackfillCommand {}
+
+    /**
      * Pauses, resumes, cancels or fails an unfinished backfill.
      * Repeated: changes nothing.
      *

@@ -88,7 +88,7 @@ public enum CommandType {
                     out.zigzag(c.streamId()).zigzag(c.id()).u8(c.to().code()).text(c.reason()),
             in -> new BackfillCommand.ChangeBackfill(
                     in.integer(), in.zigzag(), in.coded("backfill phase", BackfillState.Phase.values()), in.text())),
-    BACKFILL_CHUNK(10, BackfillCommand.BackfillChunk.class, ChunkCodec::write, ChunkCodec::read),
+    BACKFILL_CHUNK(10, BackfillCommand.BackfillChunk.class, BackfillCodec::writeChunk, BackfillCodec::readChunk),
     PUT_SOURCE(
             11,
             Command.PutSource.class,
@@ -144,15 +144,13 @@ public enum CommandType {
                     ModelCodec.writeTexts(out.zigzag(c.streamId()), c.tables()).zigzag(c.sinceWallMillis()),
             in -> new BackfillCommand.BackfillTables(in.integer(), ModelCodec.readTexts(in), in.zigzag())),
     BACKFILL_FOR_GROUP(
-            65,
-            5,
-            BackfillCommand.BackfillForGroup.class,
-            (out, c) -> ModelCodec.writeTexts(out.zigzag(c.groupId()), c.tables())
-                    .text(c.where())
-                    .zigzag(c.rowsPerSecond())
-                    .flag(c.once()),
-            in -> new BackfillCommand.BackfillForGroup(
-                    in.integer(), ModelCodec.readTexts(in), in.text(), in.integer(), in.flag("once"))),
+            65, 5, BackfillCommand.BackfillForGroup.class, BackfillCodec::writeStart, BackfillCodec::readStart),
+    PACED_BACKFILL(
+            89,
+            8,
+            BackfillCommand.PacedBackfill.class,
+            (out, c) -> BackfillCodec.writeStart(out, c.start()),
+            in -> new BackfillCommand.PacedBackfill(BackfillCodec.readStart(in))),
     CREATE_QUEUE(
             23,
             3,

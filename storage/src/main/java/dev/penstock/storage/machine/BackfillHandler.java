@@ -229,7 +229,8 @@ final class BackfillHandler {
                 backfill.startedWallMillis(),
                 wallMillis,
                 backfill.reason(),
-                backfill.groupId());
+                backfill.groupId(),
+                backfill.paced());
     }
 
     private static Rejected unknown(int streamId, long id) {

@@ -24,7 +24,7 @@ final class ExclusiveBackfillHandler {
         this.state = state;
     }
 
-    Reply start(ApplyContext entry, BackfillCommand.BackfillForGroup c) {
+    Reply start(ApplyContext entry, BackfillCommand.BackfillForGroup c, boolean paced) {
         Group group = state.group(c.groupId());
         if (group == null) {
             return Refusal.unknownGroup(c.groupId());
@@ -41,11 +41,15 @@ final class ExclusiveBackfillHandler {
         } catch (IllegalArgumentException e) {
             return Refusal.malformed(String.valueOf(e.getMessage()));
         }
-        return start(entry, c, group.streamId, tables);
+        return start(entry, c, paced, group.streamId, tables);
     }
 
     private static Reply start(
-            ApplyContext entry, BackfillCommand.BackfillForGroup c, int streamId, List<TableName> tables) {
+            ApplyContext entry,
+            BackfillCommand.BackfillForGroup c,
+            boolean paced,
+            int streamId,
+            List<TableName> tables) {
         List<BackfillState> all = BackfillTable.all(entry.tx, streamId);
         Set<TableName> fresh = new LinkedHashSet<>(tables);
         List<BackfillState> known = all.stream()
@@ -66,8 +70,9 @@ final class ExclusiveBackfillHandler {
             return BackfillHandler.tooManyQueued();
         }
         known.stream()
-                .filter(one -> !c.once() && one.rowsPerSecond() != c.rowsPerSecond())
-                .forEach(one -> BackfillTable.update(entry.tx, one.atRate(c.rowsPerSecond())));
+                .filter(one -> !c.once() && (one.rowsPerSecond() != c.rowsPerSecond() || one.paced() != paced))
+                .forEach(one -> BackfillTable.update(
+                        entry.tx, one.atRate(c.rowsPerSecond()).forGroup(c.groupId(), paced)));
         BackfillHandler.forgetOldest(entry, all, fresh.size());
         long id = all.isEmpty() ? 0 : all.get(all.size() - 1).id();
         for (TableName table : fresh) {
@@ -75,7 +80,7 @@ final class ExclusiveBackfillHandler {
             ids.put(table, id);
             BackfillState begun = BackfillState.begun(
                     streamId, id, table.schema(), table.table(), c.where(), c.rowsPerSecond(), entry.wallMillis);
-            BackfillTable.insert(entry.tx, begun.forGroup(c.groupId()));
+            BackfillTable.insert(entry.tx, begun.forGroup(c.groupId(), paced));
         }
         return new Reply.BackfillsStarted(tables.stream().map(ids::get).toList());
     }

@@ -242,7 +242,10 @@ public final class Machine {
             case PAUSE_SOURCE -> addedSources.pause(entry, (Command.PauseSource) command);
             case REMOVE_SOURCE -> addedSources.remove(entry, (Command.RemoveSource) command);
             case DELETE_STREAM -> streams.delete(entry, (Command.DeleteStream) command);
-            case BACKFILL_FOR_GROUP -> exclusiveBackfills.start(entry, (BackfillCommand.BackfillForGroup) command);
+            case BACKFILL_FOR_GROUP ->
+                exclusiveBackfills.start(entry, (BackfillCommand.BackfillForGroup) command, false);
+            case PACED_BACKFILL ->
+                exclusiveBackfills.start(entry, ((BackfillCommand.PacedBackfill) command).start(), true);
             case BACKFILL_TABLES -> backfills.startAll(entry, (BackfillCommand.BackfillTables) command);
             case RECORD_OMISSION -> sources.omission(entry, (Command.RecordOmission) command);
             case SOURCE_TABLES -> sources.tables(entry, (Command.SourceTables) command);

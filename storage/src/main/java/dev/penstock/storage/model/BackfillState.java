@@ -17,6 +17,7 @@ import java.util.Arrays;
  * @param changedWallMillis wall-clock time of the last chunk or change, for people
  * @param reason cause of the failure; empty unless {@code phase} is FAILED
  * @param groupId the only group that gets the rows; 0 = all groups
+ * @param paced whether the leader adds chunks only as quickly as that group takes them
  */
 public record BackfillState(
         int streamId,
@@ -33,7 +34,8 @@ public record BackfillState(
         long startedWallMillis,
         long changedWallMillis,
         String reason,
-        int groupId) {
+        int groupId,
+        boolean paced) {
 
     /** Precedes the error in the reason that is shown for a running backfill whose last attempt has failed. */
     public static final String RETRYING = "is tried again: ";
@@ -69,7 +71,8 @@ public record BackfillState(
                 startedWallMillis,
                 changedWallMillis,
                 reason,
-                0);
+                0,
+                false);
     }
 
     public enum Phase implements Coded {
@@ -119,6 +122,10 @@ public record BackfillState(
     }
 
     public BackfillState forGroup(int group) {
+        return forGroup(group, false);
+    }
+
+    public BackfillState forGroup(int group, boolean atItsPace) {
         return new BackfillState(
                 streamId,
                 id,
@@ -134,7 +141,8 @@ public record BackfillState(
                 startedWallMillis,
                 changedWallMillis,
                 reason,
-                group);
+                group,
+                atItsPace);
     }
 
     public BackfillState atRate(int rate) {
@@ -153,7 +161,8 @@ public record BackfillState(
                 startedWallMillis,
                 changedWallMillis,
                 reason,
-                groupId);
+                groupId,
+                paced);
     }
 
     public BackfillState with(Phase next, String why, long wallMillis) {
@@ -172,7 +181,8 @@ public record BackfillState(
                 startedWallMillis,
                 wallMillis,
                 why,
-                groupId);
+                groupId,
+                paced);
     }
 
     @Override
@@ -192,7 +202,8 @@ public record BackfillState(
                 && startedWallMillis == that.startedWallMillis
                 && changedWallMillis == that.changedWallMillis
                 && reason.equals(that.reason)
-                && groupId == that.groupId;
+                && groupId == that.groupId
+                && paced == that.paced;
     }
 
     @Override
@@ -217,6 +228,7 @@ public record BackfillState(
                 startedWallMillis,
                 changedWallMillis,
                 reason,
-                groupId);
+                groupId,
+                paced);
     }
 }

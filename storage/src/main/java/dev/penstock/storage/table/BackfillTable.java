@@ -65,6 +65,9 @@ public final class BackfillTable {
                 .i64(backfill.changedWallMillis())
                 .text(backfill.reason());
         ModelCodec.writeOnlyGroup(out, backfill.groupId());
+        if (backfill.paced()) {
+            out.flag(true);
+        }
         return out.toBytes();
     }
 
@@ -83,6 +86,7 @@ public final class BackfillTable {
         long changed = in.i64();
         String reason = in.text();
         int groupId = ModelCodec.readOnlyGroup(in);
+        boolean paced = in.remaining() > 0 && in.flag("pace of a backfill");
         in.finish();
         return new BackfillState(
                 streamId,
@@ -99,6 +103,7 @@ public final class BackfillTable {
                 started,
                 changed,
                 reason,
-                groupId);
+                groupId,
+                paced);
     }
 }

@@ -348,10 +348,11 @@ public final class GoldenCommands {
                 new DeadLetterCommand.Reject(-1, Long.MIN_VALUE, List.of(), "", ""));
     }
 
-    /** Commands of feature level 5 that start backfills. */
+    /** Commands that start backfills for one group. */
     public static List<Command> ofExclusiveBackfills() {
         return List.of(
                 new BackfillCommand.BackfillForGroup(1, List.of("public.orders", "ä.日本"), "id > 5", 100, false),
+                new BackfillCommand.PacedBackfill(new BackfillCommand.BackfillForGroup(1, List.of("a.b"), "", 0, true)),
                 new BackfillCommand.BackfillForGroup(-1, List.of(), "", Integer.MIN_VALUE, true));
     }
 

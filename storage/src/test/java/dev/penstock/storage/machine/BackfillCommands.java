@@ -32,12 +32,13 @@ final class BackfillCommands {
             if (dice % 4 == 0) {
                 List<Integer> groups = model.groups.keySet().stream().sorted().toList();
                 int pick = random.nextInt(groups.size() + 1);
-                return new BackfillCommand.BackfillForGroup(
+                var start = new BackfillCommand.BackfillForGroup(
                         pick < groups.size() ? groups.get(pick) : 0,
                         List.of("public.t" + random.nextInt(2)),
                         random.nextInt(4) == 0 ? "a > 1" : "",
                         random.nextInt(2) * 100,
                         random.nextBoolean());
+                return dice % 8 == 0 ? start : new BackfillCommand.PacedBackfill(start);
             }
             if (random.nextInt(3) == 0) {
                 long since =

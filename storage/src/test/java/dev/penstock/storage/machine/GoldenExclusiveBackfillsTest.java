@@ -16,6 +16,7 @@ import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StartPosition;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -61,5 +62,22 @@ class GoldenExclusiveBackfillsTest {
                 .map(line -> line.endsWith("00000001"))
                 .containsExactly(true, true, false);
         assertThat(BatchCodec.header(rowOfGroup()).groupId()).isEqualTo(1);
+    }
+
+    @Test
+    void shouldKeepThePaceOfABackfillUntilItIsStartedWithoutOne() {
+        List<Command> commands = new ArrayList<>(RUN.commands().subList(0, 3));
+        commands.add(new BackfillCommand.PacedBackfill(
+                new BackfillCommand.BackfillForGroup(1, List.of("ä.日本", "public.orders"), "", 100, false)));
+        commands.add(new BackfillCommand.BackfillChunk(1, 1, 0, new byte[] {1}, 1, 9, false, rowOfGroup()));
+        commands.add(new BackfillCommand.BackfillForGroup(1, ORDERS, "", 100, false));
+        GoldenRun run = new GoldenRun("paced-backfills-v1.txt", RUN.rows(), commands);
+
+        run.checkWriting();
+
+        assertThat(run.checkReading())
+                .filteredOn(line -> line.startsWith("ROW "))
+                .map(line -> line.endsWith("0000000101"))
+                .containsExactly(true, false);
     }
 }

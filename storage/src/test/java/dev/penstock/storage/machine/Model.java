@@ -157,7 +157,11 @@ final class Model {
             case BACKFILL_CHUNK ->
                 sources.chunk((BackfillCommand.BackfillChunk) command, groups.keySet(), clock, envelope.wallMillis());
             case BACKFILL_FOR_GROUP ->
-                sources.backfillForGroup((BackfillCommand.BackfillForGroup) command, groups, envelope.wallMillis());
+                sources.backfillForGroup(
+                        (BackfillCommand.BackfillForGroup) command, false, groups, envelope.wallMillis());
+            case PACED_BACKFILL ->
+                sources.backfillForGroup(
+                        ((BackfillCommand.PacedBackfill) command).start(), true, groups, envelope.wallMillis());
             case PUT_SOURCE -> sources.put((Command.PutSource) command, index);
             case PUT_SOURCE_WITH_SETTINGS -> sources.put((Command.PutSourceWithSettings) command, index);
             case PAUSE_CLUSTER -> new Reply.SourcesChanged(true);

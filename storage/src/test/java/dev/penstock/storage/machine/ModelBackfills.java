@@ -77,7 +77,7 @@ final class ModelBackfills {
     }
 
     /** The simulation names one table at a time, and stays below both limits. */
-    Reply startForGroup(int streamId, BackfillCommand.BackfillForGroup c, long wall) {
+    Reply startForGroup(int streamId, BackfillCommand.BackfillForGroup c, boolean paced, long wall) {
         String table = c.tables().get(0).substring("public.".length());
         for (BackfillState one : all.values()) {
             if (one.groupId() != c.groupId() || !one.table().equals(table)) {
@@ -90,12 +90,12 @@ final class ModelBackfills {
                 if (!one.where().equals(c.where())) {
                     return Model.no(Rejection.BACKFILL_EXISTS);
                 }
-                all.put(one.id(), one.atRate(c.rowsPerSecond()));
+                all.put(one.id(), one.atRate(c.rowsPerSecond()).forGroup(c.groupId(), paced));
                 return new Reply.BackfillsStarted(List.of(one.id()));
             }
         }
         long id = begin(streamId, "public", table, c.where(), c.rowsPerSecond(), wall);
-        all.computeIfPresent(id, (key, begun) -> begun.forGroup(c.groupId()));
+        all.computeIfPresent(id, (key, begun) -> begun.forGroup(c.groupId(), paced));
         return new Reply.BackfillsStarted(List.of(id));
     }
 
@@ -162,7 +162,8 @@ final class ModelBackfills {
                             one.startedWallMillis(),
                             wall,
                             one.reason(),
-                            one.groupId()));
+                            one.groupId(),
+                            one.paced()));
         }
         return reply;
     }

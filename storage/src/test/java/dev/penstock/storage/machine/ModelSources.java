@@ -247,13 +247,14 @@ final class ModelSources {
         return s == null ? Model.no(Rejection.UNKNOWN_SOURCE) : s.backfills.startAll(c, wall);
     }
 
-    Reply backfillForGroup(BackfillCommand.BackfillForGroup c, Map<Integer, Model.GroupModel> groups, long wall) {
+    Reply backfillForGroup(
+            BackfillCommand.BackfillForGroup c, boolean paced, Map<Integer, Model.GroupModel> groups, long wall) {
         Model.GroupModel group = groups.get(c.groupId());
         if (group == null) {
             return Model.no(Rejection.UNKNOWN_GROUP);
         }
         Source s = all.get(group.stream);
-        return s == null ? Model.no(Rejection.UNKNOWN_SOURCE) : s.backfills.startForGroup(group.stream, c, wall);
+        return s == null ? Model.no(Rejection.UNKNOWN_SOURCE) : s.backfills.startForGroup(group.stream, c, paced, wall);
     }
 
     Reply chunk(BackfillCommand.BackfillChunk c, Set<Integer> groups, long clock, long wall) {
