@@ -3443,7 +3443,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem.UNKNOWN_GROUP.UNKNOWN_STREAM"
         "409":
-          $ref: "#/components/responses/Problem.SOURCE_CONFLICT.BACKFILL_EXISTS"
+          $ref: "#/components/responses/Problem.SOURCE_CONFLICT.BACKFILL_EXISTS.UPGRADE_UNFINISHED"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
     get:
@@ -6605,6 +6605,12 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
+    Problem.SOURCE_CONFLICT.BACKFILL_EXISTS.UPGRADE_UNFINISHED:
+      description: The state of the source does not allow this (`SOURCE_CONFLICT`). Another backfill prevents this (`BACKFILL_EXISTS`). The cluster's upgrade is not finished (`UPGRADE_UNFINISHED`).
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
     Problem.UNKNOWN_STREAM.UNKNOWN_BACKFILL:
       description: No such stream (`UNKNOWN_STREAM`). No such backfill (`UNKNOWN_BACKFILL`).
       content:
@@ -7154,6 +7160,9 @@ components:
           - integer
           - "null"
           format: int32
+        paced:
+          type: boolean
+          description: Present and true if it adds rows only as quickly as its group takes them.
         state:
           type: string
           enum:
@@ -9663,6 +9672,9 @@ components:
         exclusive_backfill:
           type: boolean
           description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+        paced_backfill:
+          type: boolean
+          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         endpoint:
           type: string
           description: The URL of the server.
@@ -9780,6 +9792,9 @@ components:
         exclusive_backfill:
           type: boolean
           description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+        paced_backfill:
+          type: boolean
+          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         visibility_timeout:
           $ref: "#/components/schemas/DurationInput"
           description: "Time for which a received message is leased, at most 12h. Default: 30s."
@@ -9875,6 +9890,9 @@ components:
         exclusive_backfill:
           type: boolean
           description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+        paced_backfill:
+          type: boolean
+          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         brokers:
           type: array
           items:
@@ -10048,6 +10066,9 @@ components:
         exclusive_backfill:
           type: boolean
           description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+        paced_backfill:
+          type: boolean
+          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         endpoint:
           type: string
           description: The URL of the server.
@@ -10166,6 +10187,9 @@ components:
         exclusive_backfill:
           type: boolean
           description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+        paced_backfill:
+          type: boolean
+          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         endpoint:
           type: string
           description: "The server as nats://HOST:PORT, or tls:// for TLS. Several hosts have commas between them."
@@ -10291,6 +10315,9 @@ components:
         exclusive_backfill:
           type: boolean
           description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+        paced_backfill:
+          type: boolean
+          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         endpoint:
           type: string
           description: The URL of the server.
@@ -10415,6 +10442,9 @@ components:
         exclusive_backfill:
           type: boolean
           description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+        paced_backfill:
+          type: boolean
+          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         database:
           type: string
           description: "The connection string, as the provider shows it. A password in it is moved to `password`."
@@ -10545,6 +10575,9 @@ components:
         exclusive_backfill:
           type: boolean
           description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+        paced_backfill:
+          type: boolean
+          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         endpoint:
           type: string
           description: "The server as amqp://HOST:PORT/VHOST, or amqps:// for TLS. Several hosts have commas between them."
@@ -10667,6 +10700,9 @@ components:
         exclusive_backfill:
           type: boolean
           description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+        paced_backfill:
+          type: boolean
+          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         endpoint:
           type: string
           description: "The server as redis://HOST:PORT/DATABASE, or rediss:// for TLS. Of several hosts with commas between them, the primary is used."
@@ -10833,6 +10869,9 @@ components:
         exclusive_backfill:
           type: boolean
           description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+        paced_backfill:
+          type: boolean
+          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         topic_arn:
           type: string
           description: The ARN of the topic. That of a FIFO topic ends with .fifo.
@@ -10937,6 +10976,9 @@ components:
         exclusive_backfill:
           type: boolean
           description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+        paced_backfill:
+          type: boolean
+          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         queue_url:
           type: string
           description: The URL of the queue. That of a FIFO queue ends with .fifo.
@@ -11041,6 +11083,9 @@ components:
         exclusive_backfill:
           type: boolean
           description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+        paced_backfill:
+          type: boolean
+          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         endpoint:
           type: string
           description: The URL of the server.
@@ -11154,6 +11199,9 @@ components:
         exclusive_backfill:
           type: boolean
           description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+        paced_backfill:
+          type: boolean
+          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         url:
           type: string
           description: "URL of the endpoint, with http or https."
@@ -11311,6 +11359,9 @@ components:
         exclusive_backfill:
           type: boolean
           description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+        paced_backfill:
+          type: boolean
+          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         url:
           type: string
           description: "URL of the endpoint, with http or https."
@@ -13351,6 +13402,9 @@ components:
           minimum: 1
           maximum: 1000000
           description: The most rows in a second.
+        paced:
+          type: boolean
+          description: "Adds rows only as quickly as `group` takes them, so that new changes do not wait behind them. It has no effect for a sink. The default is `false`."
       required:
       - table
       additionalProperties: false

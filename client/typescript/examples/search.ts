@@ -1,5 +1,5 @@
 // Keeps an index of Elasticsearch or OpenSearch up to date with a table. Create the group first; it also sends the existing rows:
-//   ./penstock groups create search --table public.orders --backfill
+//   ./penstock groups create search --table public.orders --paced-backfill
 // Environment: PENSTOCK_URL, PENSTOCK_TOKEN; SEARCH_URL of the index, such as http://localhost:9200/orders
 import {PenstockClient} from 'penstock-client';
 

@@ -50,9 +50,11 @@ export interface GroupSettings {
     mode?: 'changes' | 'rows';
     retention?: 'trim' | 'hold';
     backfill?: boolean;
+    /** Gives the existing rows to this group alone, as quickly as it takes them, so that new changes do not wait behind them. */
+    paced_backfill?: boolean;
 }
 
-export interface Group extends Omit<GroupSettings, 'backfill'> {
+export interface Group extends Omit<GroupSettings, 'backfill' | 'paced_backfill'> {
     stream: string;
     visibility_timeout: string;
     created_at: string;

@@ -11,7 +11,7 @@ const database = {url: `postgresql://me:${SECRET}@db/shop`, name: 'crm', slot: '
 const role = {user: 'owner', password: SECRET};
 const endpoint = {url: 'https://app.example/hook', timeout: '5s', headers: {'X-Token': SECRET}};
 const filter = {tables: ['public.a'], actions: ['insert', 'read'], where: 'record.n > 1'};
-const consumer = {name: 'billing', stream: 'crm', filter, mode: 'rows', ordering: 'key', max_deliveries: 5, exclusive_backfill: true};
+const consumer = {name: 'billing', stream: 'crm', filter, mode: 'rows', ordering: 'key', max_deliveries: 5, paced_backfill: true};
 const ofHook = /** @type {Api.SinkSetting[]} */ ([{name: 'headers', kind: 'json', secret: true}]);
 const groups = /** @type {Api.Group[]} */ ([{name: 'billing', delivery: 'pull'}, {name: 'hook', delivery: 'webhook'}]);
 const transform = {exclude: {'public.a': ['secret']}, format: 'row'};
@@ -30,7 +30,7 @@ const EXAMPLES = [
     actions.addSource(database), actions.checkSource('crm'), actions.addTable('crm', 'public.c', role),
     actions.fixSource('crm', ['GRANT SELECT ON "public"."c" TO "me"'], role), actions.setFullIdentity('crm', ['public.a'], role),
     actions.excludeColumn('crm', 'public.c', 'pin', role),
-    actions.createGroup({...consumer, exclusive_backfill: false, start: 'earliest', visibility_timeout: '1m'}),
+    actions.createGroup({...consumer, paced_backfill: false, start: 'earliest', visibility_timeout: '1m'}),
     actions.controlSource('crm', 'pause'), actions.startBackfill('crm', 'public.a', 'billing'),
     .../** @type {const} */ (['pause', 'resume', 'cancel']).map((verb) => actions.controlBackfill(backfill, verb)),
     .../** @type {const} */ (['resume', 'accept-gap', 'resync']).map((verb) => actions.controlSource('crm', verb)),

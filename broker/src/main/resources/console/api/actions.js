@@ -26,7 +26,8 @@ const settingOptions = (settings) => ({
 /** @param {Api.NewConsumer} consumer */
 const consumerOptions = (consumer) => ({
     'stream': consumer.stream, ...settingOptions(consumer), 'start': consumer.start, 'ordering': consumer.ordering,
-    'backfill': consumer.backfill, 'exclusive-backfill': consumer.exclusive_backfill, 'pulse': consumer.delivery === 'pulse',
+    'backfill': consumer.backfill, 'exclusive-backfill': consumer.exclusive_backfill, 'paced-backfill': consumer.paced_backfill,
+    'pulse': consumer.delivery === 'pulse',
 });
 
 /** @param {Api.Database} database */
@@ -120,7 +121,8 @@ export const previewBackfill = (stream, table) => post(['backfills', 'preview'],
 
 /** @type {(source: string, table: string, group?: string) => Api.Action<unknown>} */
 export const startBackfill = (source, table, group) =>
-    post(['sources', source, 'backfills'], words('backfill start', [table], {source, group}), {table, group});
+    post(['sources', source, 'backfills'], words('backfill start', [table], {source, group, paced: Boolean(group)}),
+        {table, group, paced: group ? true : undefined});
 
 /** @type {(backfill: Api.Backfill, verb: 'pause' | 'resume' | 'cancel') => Api.Action<unknown>} */
 export const controlBackfill = ({source, id}, verb) =>

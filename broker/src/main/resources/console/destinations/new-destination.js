@@ -48,7 +48,8 @@ const NewSink = component(({stream, choice, table, all, purpose}) => {
     const definitions = definitionsOf(all, type);
     const shown = definitions.filter(({name}) => applies(purpose, isMirror, name));
     const settings = {...purpose.types[type], ...changesOf(shown, sink)};
-    const action = actions.createSink(consumerOf(stream, fields, 'key'), type, settings, definitions);
+    const {paced_backfill: copiesRows, ...consumer} = consumerOf(stream, fields, 'key');
+    const action = actions.createSink({...consumer, exclusive_backfill: copiesRows}, type, settings, definitions);
     return GroupForm({
         stream, choice, fields, set, action, getsEvents: !isMirror, label: LABEL, next: purpose.keepsRows ? 'destinations' : 'try',
         more: !isMirror && [removalField(fields, true, (removes) => set({removes})), startChoice(fields, set)],

@@ -74,7 +74,8 @@ const Backfill = component(({source, name}) => {
     const preview = useQuery(actions.previewBackfill(source.stream, name));
     const action = actions.startBackfill(source.name, name, group || undefined);
     return actionForm({action, label: 'Start the backfill', done: () => 'The backfill has started.', next: () => amend({tab: 'backfills'})},
-        h('p', 'Each existing row becomes an event with the action read, between the live changes.'),
+        h('p', 'Each existing row becomes an event with the action read, between the live changes. '
+            + 'If only one group or webhook gets the rows, they come at its pace, so that new changes do not wait behind them.'),
         loaded(preview, ({recipients: {groups, webhooks}}) => {
             const all = [...groups, ...webhooks];
             return all.length === 0 ? notice('info', 'No group selects these rows, so they are only stored.') : Select({

@@ -40,7 +40,7 @@ export function consumerOf(stream, fields, usualOrdering = 'none') {
     return {
         name: name || 'NAME', stream, filter: filterOf(fields), mode: mode === 'rows' ? mode : undefined,
         ordering: ordering === usualOrdering && mode !== 'rows' ? undefined : ordering, transform: transformOf(fields.shape),
-        start: start === 'earliest' ? start : undefined, exclusive_backfill: start === 'rows' || undefined,
+        start: start === 'earliest' ? start : undefined, paced_backfill: start === 'rows' || undefined,
         max_deliveries: Number(most) || undefined, remove_unmatched: removes === '' ? undefined : removes === 'true',
     };
 }
@@ -48,7 +48,7 @@ export function consumerOf(stream, fields, usualOrdering = 'none') {
 /** @param {Fields} fields @param {Setter} set */
 export const startChoice = ({start}, set) => Choice({label: 'Begin with', value: start, onChange: (value) => set({start: value}), options: [
     ['latest', 'New changes', 'Only what happens from now on.'],
-    ['rows', 'Existing rows', 'Each row of its tables, and then new changes.'],
+    ['rows', 'Existing rows', 'Each row of its tables, and new changes.'],
     ['earliest', 'Stored events', 'All that the stream has kept.'],
 ]});
 

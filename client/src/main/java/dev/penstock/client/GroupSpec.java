@@ -105,6 +105,11 @@ public final class GroupSpec {
         return with("exclusive_backfill", true);
     }
 
+    /** Like {@link #withExistingRowsExclusively}, but the rows come only as quickly as the group takes them, so new changes do not wait. */
+    public GroupSpec withExistingRowsPaced() {
+        return with("paced_backfill", true);
+    }
+
     /** @param names {@code schema.table} or a pattern such as {@code tenant_*.orders}; empty = all */
     public GroupSpec ofTables(List<String> names) {
         return withFilter("tables", List.copyOf(names));

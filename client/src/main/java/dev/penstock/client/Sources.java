@@ -221,6 +221,12 @@ public final class Sources {
         return start(source, Map.of("group", group), table, where, rowsPerSecond);
     }
 
+    /** Like {@link #backfillForGroup}, but the rows come only as quickly as the group takes them, so it ends only if consumers run. */
+    public List<Backfill> backfillPaced(
+            String source, String group, String table, @Nullable String where, @Nullable Integer rowsPerSecond) {
+        return start(source, Map.of("group", group, "paced", true), table, where, rowsPerSecond);
+    }
+
     private List<Backfill> start(
             String source,
             Map<String, Object> members,

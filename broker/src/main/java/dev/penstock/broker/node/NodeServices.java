@@ -17,6 +17,8 @@ import dev.penstock.broker.features.destinations.SinkTypes;
 import dev.penstock.broker.features.documents.DocumentService;
 import dev.penstock.broker.features.groups.GroupLimits;
 import dev.penstock.broker.features.groups.GroupService;
+import dev.penstock.broker.features.groups.GroupStalls;
+import dev.penstock.broker.features.groups.PacedBackfills;
 import dev.penstock.broker.features.groups.stats.DeadLetterCounter;
 import dev.penstock.broker.features.groups.stats.Sampler;
 import dev.penstock.broker.features.groups.waits.GroupWaits;
@@ -125,7 +127,13 @@ final class NodeServices {
                 NodeSettings.sources(config, logins), ports, added -> NodeSettings.source(config, added, logins));
         groups = openGroups(config, submitter, batches, network, open);
         backups = new NodeBackups(config, ports, this::sourceStatus, aws, open);
-        readers = new SourceReaders(groups.delivery().sourceLog(), ports, sources, backups.guard());
+        PacedBackfills paced = new PacedBackfills(
+                ports,
+                groups.activities(),
+                batches,
+                network.counters().responseMemory().turn(),
+                System::nanoTime);
+        readers = new SourceReaders(groups.delivery().sourceLog(), ports, sources, backups.guard(), paced::rowsAllowed);
         waits = open.add(
                 "waits",
                 new GroupWaits(
@@ -219,7 +227,8 @@ final class NodeServices {
                 backfills.filterCheck().migrations()::withheld,
                 groups::filterFailures,
                 sinks.stored()::seen,
-                backfills::wait);
+                backfills::wait,
+                new GroupStalls(groups, network.counters().responseMemory().turn(), OwnStatus::nowMillis)::of);
 
         StateSurveyor surveyor = new StateSurveyor(ports, leader, Clock.systemUTC(), OwnStatus::nowMillis);
         return new OwnStatus(

@@ -65,7 +65,11 @@ class LeaderTasksTest {
             throw new AssertionError("there is no source");
         });
         LeaderTasks tasks = new LeaderTasks(
-                log, log, state, new SourceReaders(log, state, sources, SlotGuard.NONE), new LargeEventTurn());
+                log,
+                log,
+                state,
+                new SourceReaders(log, state, sources, SlotGuard.NONE, any -> 1),
+                new LargeEventTurn());
         tasks.start("shop", DiskShareInputs.NONE);
         await().until(() -> reads.get() >= READS_UNTIL_ALL_REST);
 

@@ -105,7 +105,7 @@ public final class Backfills implements AutoCloseable {
     /** Time until which no chunk starts, after a fault of the server. */
     private long faultUntilNanos;
 
-    private final BackfillScheduler turns = new BackfillScheduler();
+    private final BackfillScheduler turns;
     private final BackfillWaits waits = new BackfillWaits();
     /** Number of rows that fit into a chunk, by backfill. */
     private final Map<Long, Integer> rowsWanted = new HashMap<>();
@@ -134,6 +134,7 @@ public final class Backfills implements AutoCloseable {
         this.forms = forms;
         this.limit = limit;
         this.wake = wake;
+        this.turns = new BackfillScheduler(log::rowsAllowed);
         this.keyless = new KeylessRuns(log);
         this.notBeforeNanos = nowNanos;
         this.faultUntilNanos = nowNanos;
@@ -332,8 +333,7 @@ public final class Backfills implements AutoCloseable {
     }
 
     private void begin(BackfillState of, long nowNanos) {
-        int wanted = rowsWanted.getOrDefault(of.id(), FIRST_ROWS);
-        int most = of.rowsPerSecond() == 0 ? wanted : Math.min(wanted, of.rowsPerSecond());
+        int most = Math.min(rowsWanted.getOrDefault(of.id(), FIRST_ROWS), turns.mostRows(of));
         RowReader.Request request = new RowReader.Request(
                 of.schema(), of.table(), of.where(), new String(of.cursor(), StandardCharsets.UTF_8), most);
         ChunkWork begun = new ChunkWork(of, request, delivered.untilNow(), nowNanos);

@@ -60,9 +60,9 @@ final class ChunkWork {
         return of.chunks() > 0;
     }
 
-    /** Lets the next chunk begin after these rows, unless the backfill has a rate or may be that of a table without a key. */
+    /** Lets the next chunk begin after these rows, unless the backfill has a rate, is paced, or may be that of a table without a key. */
     void continueAfter(ReadRows read) {
-        if (!read.complete() && of.rowsPerSecond() == 0 && keyless.isEmpty()) {
+        if (!read.complete() && of.rowsPerSecond() == 0 && !of.paced() && keyless.isEmpty()) {
             next = Optional.of(of.afterChunk(chunk(read).cursor()));
         }
     }

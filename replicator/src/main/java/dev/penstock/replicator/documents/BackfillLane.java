@@ -26,6 +26,7 @@ final class BackfillLane implements Lane {
         private long chunks;
         private byte[] cursor;
         private boolean isOver;
+        private int rowsAllowed;
 
         Run(BackfillState stored) {
             chunks = stored.chunks();
@@ -61,10 +62,14 @@ final class BackfillLane implements Lane {
                     .filter(one -> one.phase() == BackfillState.Phase.RUNNING && !runOf(one).isOver)
                     .toList();
         }
-        return running.stream()
-                .mapToLong(one -> runOf(one).pace.restNanos(nowNanos))
-                .min()
-                .orElse(IDLE);
+        return running.stream().mapToLong(one -> restNanos(one, nowNanos)).min().orElse(IDLE);
+    }
+
+    private long restNanos(BackfillState stored, long nowNanos) {
+        Run run = runOf(stored);
+        boolean awaitsLog = stored.paced() && run.chunks > stored.chunks();
+        run.rowsAllowed = awaitsLog ? 0 : ports.log().rowsAllowed(stored);
+        return run.rowsAllowed == 0 ? ReplicatedLog.PACE_CHECK_NANOS : run.pace.restNanos(nowNanos);
     }
 
     private Run runOf(BackfillState stored) {
@@ -76,14 +81,14 @@ final class BackfillLane implements Lane {
     @Override
     public void work(DocumentSource.Look look, long nowNanos) throws SourceFault, BackfillRefused {
         List<BackfillState> due = running.stream()
-                .filter(one -> runOf(one).pace.restNanos(nowNanos) <= 0)
+                .filter(one -> runOf(one).rowsAllowed > 0 && runOf(one).pace.restNanos(nowNanos) <= 0)
                 .toList();
         BackfillState backfill =
                 due.stream().filter(one -> one.id() > lastId).findFirst().orElse(due.get(0));
         lastId = backfill.id();
         Run run = runOf(backfill);
         JoinedTable root = look.plan().root();
-        int limit = writer.mostAtOnce(run.pace);
+        int limit = Math.min(run.rowsAllowed, writer.mostAtOnce(run.pace));
         List<List<String>> keys;
         try {
             keys = ports.source()

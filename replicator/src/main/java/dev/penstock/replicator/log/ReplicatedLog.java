@@ -119,6 +119,17 @@ public interface ReplicatedLog {
         return OptionalInt.empty();
     }
 
+    /** Interval at which a backfill that waits for its group calls {@link #rowsAllowed}. */
+    long PACE_CHECK_NANOS = 50_000_000;
+
+    /**
+     * Returns how many rows the next chunk of a backfill may have, or 0 while it has to wait for its group. Once a chunk is allowed, it
+     * stays so until it is stored. From any thread.
+     */
+    default int rowsAllowed(BackfillState backfill) {
+        return Integer.MAX_VALUE;
+    }
+
     /**
      * Part of a backfill.
      *

@@ -174,7 +174,7 @@ class FlowPartsTest {
         BackfillState careful = backfill(1, 100);
         BackfillState fast = backfill(2, 0);
         List<BackfillState> both = List.of(careful, fast);
-        BackfillScheduler turns = new BackfillScheduler();
+        BackfillScheduler turns = new BackfillScheduler(any -> Integer.MAX_VALUE);
         assertThat(turns.next(both, 0)).contains(careful);
 
         // when

@@ -68,7 +68,7 @@ public record StateSurvey(
      * @param lostWallMillis time of the last loss
      * @param missing tables and columns that the group needs and its source does not publish
      * @param filterFailures events on which its filter failed within the last seconds
-     * @param waits whether it has not got past an event that is older than {@link #WAITING_MILLIS}
+     * @param waits whether it has not got past an event that has been due for {@link #WAITING_MILLIS}
      * @param sink empty unless the group is a sink's
      */
     public record Group(
@@ -81,6 +81,7 @@ public record StateSurvey(
             List<WithheldColumn> withheld,
             long filterFailures,
             boolean waits,
+            Optional<Stall> stall,
 
             Optional<Sink> sink) {
 
@@ -96,6 +97,7 @@ public record StateSurvey(
                     || !withheld.isEmpty()
                     || filterFailures > 0
                     || waits
+                    || stall.isPresent()
                     || sink.filter(Sink::hasSomethingToReport).isPresent();
         }
 

@@ -21,8 +21,17 @@ public final class NewBackfillOptions {
             description = "Like --backfill, but no other group, webhook or live stream gets the rows.")
     private boolean exclusive;
 
+    @Option(
+            names = "--paced-backfill",
+            description = "Like --exclusive-backfill, but a group or webhook gets rows only as quickly as it takes"
+                    + " them, so that new changes do not wait behind them.")
+    private boolean paced;
+
     /** Returns the group with its backfill, after it has said who else gets the rows. */
     public GroupSpec applyTo(GroupSpec group, Session session, ConfirmOption consent) {
+        if (paced) {
+            return group.withExistingRowsPaced();
+        }
         if (exclusive) {
             return group.withExistingRowsExclusively();
         }

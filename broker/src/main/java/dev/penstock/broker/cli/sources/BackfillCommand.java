@@ -1,6 +1,7 @@
 package dev.penstock.broker.cli.sources;
 
 import dev.penstock.broker.cli.common.ClientCommand;
+import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ConfirmOption;
 import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.Names;
@@ -110,6 +111,12 @@ public final class BackfillCommand extends ParentCommand {
                 description = "Deliver the rows to this group or webhook only. Default: to all that select the table.")
         private @Nullable String group;
 
+        @Option(
+                names = "--paced",
+                description = "With --group: add rows only as quickly as its consumers take them, so that new changes"
+                        + " do not wait behind them. It has no effect for a sink.")
+        private boolean paced;
+
         @Option(names = "--wait", description = "Show the progress, and return when the backfill has ended.")
         private boolean waits;
 
@@ -118,6 +125,10 @@ public final class BackfillCommand extends ParentCommand {
 
         @Override
         public Integer call() {
+            if (paced && group == null) {
+                throw new CommandFailed(
+                        ExitCode.USAGE, "--paced needs the group whose pace the backfill follows", "add --group NAME");
+            }
             String name = source();
             List<Backfill> started = start(name);
             if (!waits) {
@@ -132,7 +143,9 @@ public final class BackfillCommand extends ParentCommand {
 
         private List<Backfill> start(String source) {
             if (group != null) {
-                return client().backfillForGroup(source, group, table, where, rate);
+                return paced
+                        ? client().backfillPaced(source, group, table, where, rate)
+                        : client().backfillForGroup(source, group, table, where, rate);
             }
             BackfillNotice.ofTable(session, consent, source, table);
             return client().backfillAll(source, table, where, rate);
@@ -161,7 +174,8 @@ public final class BackfillCommand extends ParentCommand {
             return "backfill " + now.id() + " of " + now.table() + ": " + now.rows() + of + " rows, "
                     + (now.state().equals("paused")
                             ? "paused: it waits for penstock backfill resume " + now.id()
-                            : now.averageRowsPerSecond() + " rows/s");
+                            : now.averageRowsPerSecond() + " rows/s"
+                                    + (now.reason() == null ? "" : "; it " + now.reason()));
         }
     }
 

@@ -48,9 +48,10 @@ public final class Activities {
     }
 
     /** Returns the future itself, so that a cancellation reaches it. */
-    CompletableFuture<ReceiveResult> observe(String group, CompletableFuture<ReceiveResult> receive) {
+    CompletableFuture<ReceiveResult> observe(ReceiveRequest request, CompletableFuture<ReceiveResult> receive) {
+        String group = request.group();
         GroupActivity activity = counted(group);
-        activity.receiveBegan(wallClock.millis());
+        activity.receiveBegan(wallClock.millis(), request.max());
         CompletableFuture<?> unused = receive.whenComplete((result, failure) -> {
             activity.receiveEnded(result == null ? List.of() : result.deliveries());
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
@@ -85,6 +86,14 @@ public final class Activities {
     /** Returns the limit that has made a receive wait within the last half minute, which is longer than a receive waits. */
     public Optional<GroupLimit> limitOf(String group) {
         return of(group).limitSince(wallClock.millis() - 30_000);
+    }
+
+    void failed(String group, int messages) {
+        counted(group).failed(messages);
+    }
+
+    void extended(String group) {
+        counted(group).extended();
     }
 
     public void deadLettered(String group, int messages) {

@@ -17,6 +17,10 @@ public final class GroupActivity {
     private long dead;
     private @Nullable GroupLimit limit;
     private long limitedWallMillis;
+    private long receives;
+    private long failed;
+    private long extensions;
+    private int receiveSize;
     private long lastReceiveWallMillis;
     private int waitingReceives;
 
@@ -27,7 +31,9 @@ public final class GroupActivity {
         this.commitTimes = new CommitTimes(weightOfCommitTimes);
     }
 
-    synchronized void receiveBegan(long wallMillis) {
+    synchronized void receiveBegan(long wallMillis, int max) {
+        receives++;
+        receiveSize = max;
         lastReceiveWallMillis = wallMillis;
         waitingReceives++;
     }
@@ -79,6 +85,19 @@ public final class GroupActivity {
 
     synchronized Optional<GroupLimit> limitSince(long wallMillis) {
         return Optional.ofNullable(limitedWallMillis >= wallMillis ? limit : null);
+    }
+
+    synchronized void failed(int messages) {
+        failed += messages;
+    }
+
+    synchronized void extended() {
+        extensions++;
+    }
+
+    public synchronized ConsumerWork work() {
+        return new ConsumerWork(
+                receives, waitingReceives, receiveSize, delivered, redelivered, acknowledged, failed, extensions);
     }
 
     synchronized void forgetLeases() {

@@ -129,7 +129,7 @@ public final class MessageDelivery implements AutoCloseable {
      */
     public CompletableFuture<ReceiveResult> receive(ReceiveRequest request) {
         return activities.observe(
-                request.group(), request.attempt().isPresent() ? attempts.receive(request) : receives.receive(request));
+                request, request.attempt().isPresent() ? attempts.receive(request) : receives.receive(request));
     }
 
     /**
@@ -140,8 +140,7 @@ public final class MessageDelivery implements AutoCloseable {
         HeldCommands held = HeldCommands.ofReceive(submitter);
         CompletableFuture<ReceiptResults> acks =
                 acknowledgementsBy.apply(held).ackWithRanges(request.group(), receipts);
-        CompletableFuture<ReceiveResult> received =
-                activities.observe(request.group(), receives.receive(request, held));
+        CompletableFuture<ReceiveResult> received = activities.observe(request, receives.receive(request, held));
         CompletableFuture<?> unused = acks.whenComplete((decided, failure) -> {
             if (failure != null) {
                 received.cancel(false);
@@ -202,6 +201,7 @@ public final class MessageDelivery implements AutoCloseable {
     /** @param error why the deliveries have failed; empty if unknown. A long text is cut */
     public CompletableFuture<ReceiptResults> nack(String group, List<String> receipts, long delayMillis, String error) {
         return acknowledgements.nack(group, receipts, (state, leases) -> {
+            activities.failed(group, leases.size());
             Command.Nack nack = new Command.Nack(state.id(), state.generation(), leases, delayMillis);
             return error.isEmpty() ? nack : new Command.NackWithError(nack, ErrorText.cut(error));
         });
@@ -235,12 +235,15 @@ public final class MessageDelivery implements AutoCloseable {
                 rule == ExtensionRule.GROUP
                         ? Optional.empty()
                         : Optional.of(message -> isTooLong(message, visibilityMillis)),
-                (state, leases) -> new Command.Extend(
-                        state.id(),
-                        state.generation(),
-                        leases,
-                        visibilityMillis,
-                        rule == ExtensionRule.STANDARD_QUEUE));
+                (state, leases) -> {
+                    activities.extended(group);
+                    return new Command.Extend(
+                            state.id(),
+                            state.generation(),
+                            leases,
+                            visibilityMillis,
+                            rule == ExtensionRule.STANDARD_QUEUE);
+                });
     }
 
     /**

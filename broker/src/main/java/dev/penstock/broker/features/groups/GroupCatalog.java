@@ -4,6 +4,7 @@ import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.LeaderView;
 import dev.penstock.broker.base.ports.Streams;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -190,5 +191,9 @@ public final class GroupCatalog {
             summaries = new Summaries(byId, endNanos, endNanos - beginNanos);
             return byId;
         }
+    }
+
+    long dueBacklog(MachineView view, GroupState group) {
+        return descriptions.dueBacklog(view, group);
     }
 }

@@ -92,6 +92,13 @@ final class GroupDescriptions {
                 .toList();
     }
 
+    /** Returns the due events that were never delivered. It counts for a millisecond, and estimates the rest. */
+    long dueBacklog(MachineView view, GroupState group) {
+        GroupBacklogs.Backlog backlog = backlogs.of(
+                view, group, nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(1), state.logTimeMillis());
+        return backlog.events() - backlog.delayed();
+    }
+
     private static boolean isFarBehind(MachineView view, GroupState group) {
         return view.stream(group.streamId()).orElseThrow().end() - group.readPosition() > FAR_BEHIND_EVENTS;
     }

@@ -4,6 +4,7 @@ import dev.penstock.broker.base.alerts.AlertCode;
 import dev.penstock.broker.base.alerts.ClusterView;
 import dev.penstock.broker.base.alerts.Finding;
 import dev.penstock.broker.base.alerts.GroupRule;
+import dev.penstock.broker.base.alerts.Stall;
 import dev.penstock.broker.base.alerts.StateSurvey.Group;
 import dev.penstock.broker.base.alerts.WithheldColumn;
 import dev.penstock.broker.base.alerts.Words;
@@ -29,6 +30,7 @@ public final class GroupRules {
                 new GroupRule(
                         AlertCode.VALUES_WITHHELD, group -> !group.withheld().isEmpty(), GroupRules::withheld),
                 new GroupRule(AlertCode.FILTER_FAILING, group -> group.filterFailures() > 0, GroupRules::filter),
+                new GroupRule(AlertCode.GROUP_STALLED, group -> group.stall().isPresent(), GroupRules::stalled),
                 new GroupRule(AlertCode.MESSAGES_WAITING, Group::waits, GroupRules::waiting));
     }
 
@@ -77,6 +79,39 @@ public final class GroupRules {
                 "The filter of " + Words.called(group) + " fails on events, which are then delivered unfiltered.",
                 "Find the cause with `penstock filters test EXPRESSION`, then run `penstock groups update "
                         + group.name() + " --where EXPRESSION`.");
+    }
+
+    private static Finding stalled(Group group) {
+        Stall stall = group.stall().orElseThrow();
+        String messages = Words.count(stall.count(), "message");
+        String cause = switch (stall.cause()) {
+            case HANDLERS_FAIL -> "its handlers have failed " + Words.count(stall.count(), "time");
+            case LEASES_EXPIRE -> Words.count(stall.count(), "lease") + " expired without an acknowledgement";
+            case LEASES_EXTENDED ->
+                "its handlers hang or are slow, and keep extending " + Words.count(stall.count(), "lease");
+            case LEASES_HELD -> "its consumers hold " + messages + " and do not respond";
+            case RETRIES_DELAYED -> "it waits for the retry of " + messages;
+            case MESSAGES_RETURNED -> "its consumers have received " + messages + " and acknowledged none";
+        };
+        String fix = switch (stall.cause()) {
+            case HANDLERS_FAIL, RETRIES_DELAYED ->
+                "Correct the handlers, or set max_deliveries to make dead letters of such messages";
+            case LEASES_EXPIRE, MESSAGES_RETURNED ->
+                "Look for errors and crashes of the consumers, or raise the visibility timeout";
+            case LEASES_EXTENDED, LEASES_HELD ->
+                "Restart the consumers, or raise the visibility timeout if a job takes this long";
+        };
+        return new Finding(
+                AlertCode.GROUP_STALLED,
+                group.subject(),
+                "The " + Words.called(group) + " has finished no message for " + Words.duration(stall.millis())
+                        + ", because " + cause + "."
+                        + (stall.blocked() ? " Its order holds back the later messages." : "")
+                        + (stall.usedLimit() == 0
+                                ? ""
+                                : " Its limit of " + Words.count(stall.usedLimit(), "message")
+                                        + " in flight is used up."),
+                fix + "; `penstock groups messages " + group.name() + "` shows the messages and their errors.");
     }
 
     private static Finding waiting(Group group) {

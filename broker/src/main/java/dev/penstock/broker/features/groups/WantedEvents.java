@@ -88,6 +88,11 @@ final class WantedEvents {
         return to >= end || seen == 0 ? events : events + Math.round((double) seenWanted / seen * (end - to));
     }
 
+    /** Up to {@code end}, if the filter wants all that is not counted yet. */
+    long atMost(long end) {
+        return events + Math.max(0, end - to);
+    }
+
     /** The offset of the first one, or of one before it in the same batch. */
     OptionalLong first() {
         return events == 0 ? OptionalLong.empty() : OptionalLong.of(from);

@@ -71,6 +71,7 @@ public final class SafeSummary {
                     NAMES_UNPUBLISHED,
                     VALUES_WITHHELD,
                     FILTER_FAILING,
+                    GROUP_STALLED,
                     MESSAGES_WAITING,
                     WEBHOOK_DISABLED,
                     WEBHOOK_FAILING,

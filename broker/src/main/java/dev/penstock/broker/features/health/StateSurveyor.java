@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.health;
 
+import dev.penstock.broker.base.alerts.Stall;
 import dev.penstock.broker.base.alerts.StateSurvey;
 import dev.penstock.broker.base.alerts.WithheldColumn;
 import dev.penstock.broker.base.ports.AppliedState;
@@ -48,13 +49,15 @@ public final class StateSurveyor {
      *
      * @param missing tables and columns that a group needs and the source of this name does not publish
      * @param filterFailures by group id, since this node's start
+     * @param stalls by group id
      */
     public record LeaderKnowledge(
             BiFunction<GroupState, String, GroupNeeds> missing,
             Function<GroupState, List<WithheldColumn>> withheld,
             IntToLongFunction filterFailures,
             Function<StoredSink, SinkStatus> sinks,
-            BiFunction<String, BackfillState, Optional<String>> backfillWaits) {}
+            BiFunction<String, BackfillState, Optional<String>> backfillWaits,
+            BiFunction<MachineView, List<GroupState>, Map<Integer, Stall>> stalls) {}
 
     private final AppliedState state;
     private final LeaderKnowledge leader;
@@ -130,7 +133,8 @@ public final class StateSurveyor {
                 view.streams().stream().collect(Collectors.toMap(StreamState::id, StreamState::name));
         Map<String, StateSurvey.Sink> sinks =
                 StoredSink.all(view).stream().collect(Collectors.toMap(StoredSink::name, sink -> sink(view, sink)));
-        Set<Integer> waiting = StalledGroups.of(view, all, wallClock.millis() - StateSurvey.WAITING_MILLIS);
+        Set<Integer> waiting = LateGroups.of(view, all, wallClock.millis() - StateSurvey.WAITING_MILLIS);
+        Map<Integer, Stall> stalls = leader.stalls.apply(view, all);
         Map<Integer, Long> failures = recentFilterFailures(all, now);
         return all.stream()
                 .map(group -> {
@@ -145,6 +149,7 @@ public final class StateSurveyor {
                             leader.withheld.apply(group),
                             failures.getOrDefault(group.id(), 0L),
                             waiting.contains(group.id()),
+                            Optional.ofNullable(stalls.get(group.id())),
                             Optional.ofNullable(sinks.get(group.name())));
                 })
                 .filter(StateSurvey.Group::hasSomethingToReport)

@@ -25,7 +25,7 @@ public final class Planner {
     private static final Set<String> FIXED = Set.of("stream", "ordering", "key_columns", "type");
 
     /** These members say how a group begins, and mean nothing once it exists. */
-    private static final Set<String> INITIAL = Set.of("start", "backfill", "exclusive_backfill");
+    private static final Set<String> INITIAL = Set.of("start", "backfill", "exclusive_backfill", "paced_backfill");
 
     /** A key or a webhook always has one, so a file that leaves it out keeps it. */
     private static final String SECRET = "secret";

@@ -224,7 +224,13 @@ public final class BackfillService {
 
     /** The reason why a running backfill waits; empty if it makes progress, or does not run. */
     public Optional<String> wait(String source, BackfillState backfill) {
-        return backfill.phase() == Phase.RUNNING ? sources.backfillWait(source, backfill.id()) : Optional.empty();
+        if (backfill.phase() != Phase.RUNNING) {
+            return Optional.empty();
+        }
+        return sources.backfillWait(source, backfill.id())
+                .or(() -> backfill.paced()
+                        ? Optional.of("waits for the consumers of its group before each chunk")
+                        : Optional.empty());
     }
 
     /**

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 public final class ExclusiveBackfills {
 
     private static final int FEATURE_LEVEL = 5;
+    private static final int PACED_FEATURE_LEVEL = 8;
 
     /** @param tables those of the request that the group's filter selects; not empty */
     public record Target(GroupState group, List<String> tables, BackfillRecipients recipients) {}
@@ -37,18 +38,19 @@ public final class ExclusiveBackfills {
         this.state = state;
     }
 
-    /** Throws {@link Refused} while a node of the cluster could deliver such rows to every group. */
-    public void checkAvailable() {
-        if (!state.hasFeatureLevel(FEATURE_LEVEL)) {
+    /** Throws {@link Refused} while a node of the cluster could deliver such rows to every group, or ignore the pace. */
+    public void checkAvailable(boolean paced) {
+        if (!state.hasFeatureLevel(paced ? PACED_FEATURE_LEVEL : FEATURE_LEVEL)) {
             throw new Refused(
                     ErrorCode.UPGRADE_UNFINISHED,
-                    "a backfill can be for one group only when the upgrade of the cluster is finished");
+                    "a backfill can be " + (paced ? "paced" : "for one group")
+                            + " only when the upgrade of the cluster is finished");
         }
     }
 
     /** Throws {@link Refused} unless the group reads the stream of this source and selects one of the tables. */
-    public Target target(String source, String name, List<String> tables) {
-        checkAvailable();
+    public Target target(String source, String name, List<String> tables, boolean paced) {
+        checkAvailable(paced);
         try (MachineView view = state.openView()) {
             GroupState group = named(view, name);
             if (view.source(source)
@@ -84,11 +86,14 @@ public final class ExclusiveBackfills {
      * @param known backfills of the source before this call
      */
     public CompletableFuture<List<BackfillService.Started>> start(
-            Target target, String where, int rate, List<BackfillState> known) {
+            Target target, String where, int rate, boolean paced, List<BackfillState> known) {
         Set<Long> existed = known.stream().map(BackfillState::id).collect(Collectors.toSet());
         GroupState group = target.group();
         return commands.execute(
-                new BackfillCommand.BackfillForGroup(group.id(), target.tables(), where, rate, false),
+                command(
+                        group,
+                        paced,
+                        new BackfillCommand.BackfillForGroup(group.id(), target.tables(), where, rate, false)),
                 (index, reply) -> {
                     try (MachineView view = state.openView()) {
                         return ids(reply).stream()
@@ -104,15 +109,21 @@ public final class ExclusiveBackfills {
      *
      * @return numbers of the backfills
      */
-    public CompletableFuture<List<Long>> startOnce(String name, List<String> tables) {
-        int groupId;
+    public CompletableFuture<List<Long>> startOnce(String name, List<String> tables, boolean paced) {
+        GroupState group;
         try (MachineView view = state.openView()) {
-            groupId = named(view, name).id();
+            group = named(view, name);
         } catch (Refused deleted) {
             return CompletableFuture.failedFuture(deleted);
         }
         return commands.execute(
-                new BackfillCommand.BackfillForGroup(groupId, tables, "", 0, true), (index, reply) -> ids(reply));
+                command(group, paced, new BackfillCommand.BackfillForGroup(group.id(), tables, "", 0, true)),
+                (index, reply) -> ids(reply));
+    }
+
+    /** A sink is never paced, because it needs large batches, and may make Postgres hold a table's rows until it has them all. */
+    private static BackfillCommand command(GroupState group, boolean paced, BackfillCommand.BackfillForGroup start) {
+        return paced && !group.config().isSink() ? new BackfillCommand.PacedBackfill(start) : start;
     }
 
     /** Starts a backfill of all rows. One that the group has in progress has passed some rows, so it is canceled, and its rate is kept. */

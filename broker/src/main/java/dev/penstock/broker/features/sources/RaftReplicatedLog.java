@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,14 +52,22 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     private final AppliedState state;
     private final long term;
     private final SlotGuard guard;
+    private final ToIntFunction<BackfillState> pace;
     private final ReadWhenApplied<List<BackfillState>> backfills;
     private int streamId = UNKNOWN;
 
     public RaftReplicatedLog(String source, CommandSubmitter submitter, AppliedState state, long term) {
-        this(source, submitter, state, term, SlotGuard.NONE);
+        this(source, submitter, state, term, SlotGuard.NONE, any -> Integer.MAX_VALUE);
     }
 
-    RaftReplicatedLog(String source, CommandSubmitter submitter, AppliedState state, long term, SlotGuard guard) {
+    RaftReplicatedLog(
+            String source,
+            CommandSubmitter submitter,
+            AppliedState state,
+            long term,
+            SlotGuard guard,
+            ToIntFunction<BackfillState> pace) {
+        this.pace = pace;
         this.guard = guard;
         this.source = source;
         this.submitter = submitter;
@@ -226,6 +235,11 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     @Override
     public List<BackfillState> backfills() {
         return backfills.get();
+    }
+
+    @Override
+    public int rowsAllowed(BackfillState backfill) {
+        return backfill.paced() ? pace.applyAsInt(backfill) : Integer.MAX_VALUE;
     }
 
     @Override

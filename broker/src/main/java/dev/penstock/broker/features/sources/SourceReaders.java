@@ -11,6 +11,7 @@ import dev.penstock.replicator.flow.PausedSlot;
 import dev.penstock.replicator.flow.Replicator;
 import dev.penstock.replicator.flow.SourceEmitter;
 import dev.penstock.replicator.flow.SourceStatus;
+import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.Takeover;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.ToIntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +37,7 @@ public final class SourceReaders implements SourceView {
     private final AppliedState state;
     private final ClusterSources sources;
     private final SlotGuard guard;
+    private final ToIntFunction<BackfillState> pace;
     private volatile List<Reading> readings = List.of();
 
     /**
@@ -64,7 +67,14 @@ public final class SourceReaders implements SourceView {
         }
     }
 
-    public SourceReaders(CommandSubmitter submitter, AppliedState state, ClusterSources sources, SlotGuard guard) {
+    /** @param pace returns how many rows a paced backfill may add now */
+    public SourceReaders(
+            CommandSubmitter submitter,
+            AppliedState state,
+            ClusterSources sources,
+            SlotGuard guard,
+            ToIntFunction<BackfillState> pace) {
+        this.pace = pace;
         this.guard = guard;
         this.submitter = submitter;
         this.state = state;
@@ -184,7 +194,7 @@ public final class SourceReaders implements SourceView {
         if (source.paused()) {
             paused = Optional.of(new PausedSlot(source.config(), source.bound(), term, state.history()));
         } else {
-            RaftReplicatedLog log = new RaftReplicatedLog(source.name(), submitter, state, term, guard);
+            RaftReplicatedLog log = new RaftReplicatedLog(source.name(), submitter, state, term, guard, pace);
             replicator = Optional.of(new Replicator(source.config(), log, term));
             replicator.get().start();
         }

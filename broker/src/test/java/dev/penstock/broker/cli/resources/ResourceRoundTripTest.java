@@ -76,6 +76,7 @@ class ResourceRoundTripTest {
             "remove_unmatched",
             "backfill",
             "exclusive_backfill",
+            "paced_backfill",
             "content_based_deduplication",
             "sasl",
             "iam",

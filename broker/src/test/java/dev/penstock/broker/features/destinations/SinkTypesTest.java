@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 class SinkTypesTest {
 
     private static final List<String> MEMBERS =
-            List.of("name type stream start ordering key_columns filter backfill exclusive_backfill".split(" ", -1));
+            List.of("name type stream start ordering key_columns filter backfill exclusive_backfill paced_backfill"
+                    .split(" ", -1));
 
     @Test
     void shouldGiveEachSettingItsOwnNameAndTagAndAKnownLevel() {

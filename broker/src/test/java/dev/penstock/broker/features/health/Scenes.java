@@ -8,6 +8,7 @@ import static dev.penstock.broker.base.status.Statuses.leader;
 
 import dev.penstock.broker.base.alerts.AlertCode;
 import dev.penstock.broker.base.alerts.Finding;
+import dev.penstock.broker.base.alerts.Stall;
 import dev.penstock.broker.base.alerts.StateSurvey;
 import dev.penstock.broker.base.alerts.StateSurvey.Group;
 import dev.penstock.broker.base.alerts.WithheldColumn;
@@ -115,6 +116,7 @@ public final class Scenes {
                 withheld(new WithheldColumn(
                         "public.users", "hash", "it may be the hidden column pw", Optional.of("hash"), false));
             case FILTER_FAILING -> group(0, List.of(), 2, false, Optional.empty());
+            case GROUP_STALLED -> stalled(new Stall(180_000, Stall.Cause.HANDLERS_FAIL, 12, true, 0));
             case MESSAGES_WAITING -> group(0, List.of(), 0, true, Optional.empty());
             case WEBHOOK_DISABLED ->
                 group(
@@ -215,7 +217,18 @@ public final class Scenes {
     }
 
     static Group lost(String name, long atWallMillis) {
-        return new Group(name, "shop", 291_222, atWallMillis, 0, List.of(), List.of(), 0, false, Optional.empty());
+        return new Group(
+                name,
+                "shop",
+                291_222,
+                atWallMillis,
+                0,
+                List.of(),
+                List.of(),
+                0,
+                false,
+                Optional.empty(),
+                Optional.empty());
     }
 
     private static Scene group(
@@ -225,14 +238,40 @@ public final class Scenes {
             boolean waits,
             Optional<StateSurvey.Sink> sink) {
         return new Scene()
-                .groups(List.of(
-                        new Group("g", "shop", 0, 0, deadLetters, missing, List.of(), filterFailures, waits, sink)));
+                .groups(List.of(new Group(
+                        "g",
+                        "shop",
+                        0,
+                        0,
+                        deadLetters,
+                        missing,
+                        List.of(),
+                        filterFailures,
+                        waits,
+                        Optional.empty(),
+                        sink)));
+    }
+
+    private static Scene stalled(Stall stall) {
+        return new Scene()
+                .groups(List.of(new Group(
+                        "g", "shop", 0, 0, 0, List.of(), List.of(), 0, false, Optional.of(stall), Optional.empty())));
     }
 
     private static Scene withheld(WithheldColumn column) {
         return new Scene()
-                .groups(List.of(
-                        new Group("g", "shop", 0, 0, 0, List.of(), List.of(column), 0, false, Optional.empty())));
+                .groups(List.of(new Group(
+                        "g",
+                        "shop",
+                        0,
+                        0,
+                        0,
+                        List.of(),
+                        List.of(column),
+                        0,
+                        false,
+                        Optional.empty(),
+                        Optional.empty())));
     }
 
     private static Scene sink(String disabled, String failure, boolean hangs, OptionalLong gap) {
@@ -242,7 +281,9 @@ public final class Scenes {
 
     private static Scene sink(StateSurvey.Sink state) {
         Optional<StateSurvey.Sink> sink = Optional.of(state);
-        return new Scene().groups(List.of(new Group("g", "shop", 0, 0, 0, List.of(), List.of(), 0, false, sink)));
+        return new Scene()
+                .groups(List.of(
+                        new Group("g", "shop", 0, 0, 0, List.of(), List.of(), 0, false, Optional.empty(), sink)));
     }
 
     private static Scene backups(Scene well, long ageMillis, String failure, boolean covered) {

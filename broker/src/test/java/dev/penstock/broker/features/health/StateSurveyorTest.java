@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.penstock.broker.base.alerts.StateSurvey;
+import dev.penstock.broker.engine.delivery.ReceiveRequest;
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.engine.settings.SinkFields;
 import dev.penstock.broker.features.destinations.SinkStatus;
 import dev.penstock.broker.features.destinations.webhook.ServedWebhooks;
 import dev.penstock.broker.features.groups.LossService;
+import dev.penstock.broker.features.groups.ServedGroups;
 import dev.penstock.broker.features.sources.warnings.GroupNeeds;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.RetentionCommand;
@@ -51,7 +53,8 @@ class StateSurveyorTest {
                 sink -> sink.isWebhook()
                         ? served.sinks.seen(sink)
                         : new SinkStatus("", "", "it is down", Optional.empty(), false, 0),
-                (source, backfill) -> Optional.empty());
+                (source, backfill) -> Optional.empty(),
+                (view, groups) -> Map.of());
         return new StateSurveyor(served.log, leader, clock, () -> 0).survey();
     }
 
@@ -208,5 +211,30 @@ class StateSurveyorTest {
                         OptionalLong.of(7),
                         "",
                         StateSurvey.Verified.NOTHING));
+    }
+
+    @Test
+    void shouldNotReportOldMessagesBeforeTheyAreDue() {
+        group("retries", new StartPosition.Earliest());
+        served.groups
+                .create(
+                        "delays",
+                        "main",
+                        new StartPosition.Earliest(),
+                        new GroupConfig.Builder().delayMillis(7_200_000).build())
+                .join();
+        served.events.insert(Events.ORDERS, 1);
+        var received = served.groups
+                .receive(new ReceiveRequest("retries", 1, 0, OptionalLong.empty(), 1_000))
+                .join();
+        served.groups
+                .nack("retries", ServedGroups.receipts(received), 36_000_000)
+                .join();
+        Clock then = Clock.fixed(Instant.ofEpochMilli(served.log.logTimeMillis()), ZoneOffset.UTC);
+
+        assertThat(survey(Clock.offset(then, Duration.ofMinutes(179))).groups()).isEmpty();
+        assertThat(survey(Clock.offset(then, Duration.ofMinutes(181))).groups())
+                .map(StateSurvey.Group::name)
+                .containsExactly("delays");
     }
 }

@@ -37,8 +37,8 @@ class SourceReadersTest {
                     "c1",
                     "n1",
                     SourceConfig.Limits.defaults());
-            SourceReaders readers =
-                    new SourceReaders(log, log, new ClusterSources(List.of(shop), log, added -> shop), SlotGuard.NONE);
+            SourceReaders readers = new SourceReaders(
+                    log, log, new ClusterSources(List.of(shop), log, added -> shop), SlotGuard.NONE, any -> 1);
             readers.follow(1);
             try {
                 assertThat(readers.emitter("shop")).isPresent();

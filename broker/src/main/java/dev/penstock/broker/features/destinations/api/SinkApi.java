@@ -223,8 +223,7 @@ public record SinkApi(
                             .thenCompose(
                                     stored -> created(at, created, List.of(), BackfillRecipients.NONE, List.of())));
         }
-        GroupBackfill backfill = new GroupBackfill(
-                backfills, sink.name(), sink.stream(), tables, wanted == GroupBackfill.Wanted.EXCLUSIVE);
+        GroupBackfill backfill = new GroupBackfill(backfills, sink.name(), sink.stream(), tables, wanted);
         return backfill.others(readers)
                 .thenCompose(others -> service.create(sink, request.group().start())
                         .thenCompose(created -> withBackfill(at, created, backfill, others)));

@@ -38,7 +38,8 @@ public record ConsumerDefinition(List<Setting<?>> members) implements ResourceDe
                     .byDefault(Member.object()),
             SettingMembers.of(NewConsumer.class, "start"),
             SettingMembers.of(NewConsumer.class, "backfill"),
-            SettingMembers.of(NewConsumer.class, "exclusive_backfill"));
+            SettingMembers.of(NewConsumer.class, "exclusive_backfill"),
+            SettingMembers.of(NewConsumer.class, "paced_backfill"));
 
     @Override
     public List<Setting<?>> members(JsonNode resource) {

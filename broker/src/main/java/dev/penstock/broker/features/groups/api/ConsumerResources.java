@@ -185,7 +185,8 @@ public record ConsumerResources(
                         default -> "It begins at " + members.path("start") + ".";
                     });
         }
-        if (members.path("exclusive_backfill").asBoolean()) {
+        if (members.path("exclusive_backfill").asBoolean()
+                || members.path("paced_backfill").asBoolean()) {
             effects.add("It alone gets the existing rows of its tables.");
         } else if (members.path("backfill").asBoolean()) {
             effects.add("It gets the existing rows of its tables, and so does every other group that selects them.");
@@ -218,8 +219,7 @@ public record ConsumerResources(
         change.before().ifPresent(run.delete());
         create.apply(declared(group).start()).join();
         if (copiesRows) {
-            startBackfill(new GroupBackfill(
-                    backfills, group.name(), stream, tables, backfill == GroupBackfill.Wanted.EXCLUSIVE));
+            startBackfill(new GroupBackfill(backfills, group.name(), stream, tables, backfill));
         }
     }
 
@@ -282,6 +282,9 @@ public record ConsumerResources(
                     stream.filter(of -> of.numbering().isAbandoned(at.offset())).isEmpty(),
                     "start",
                     "the offset is of a history that a restore has abandoned");
+        }
+        if (declared(group).pacedBackfill()) {
+            checks.attempt("paced_backfill", () -> backfills.exclusive().checkAvailable(true));
         }
         checks.require(
                 declared(group).wantedBackfill() == GroupBackfill.Wanted.NONE

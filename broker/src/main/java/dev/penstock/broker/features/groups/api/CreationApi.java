@@ -133,8 +133,7 @@ record CreationApi(
                     .thenApply(created -> reply(created, stream, Optional.empty()));
         }
         List<String> tables = GroupBackfill.tables(backfills, stream, config.filter(), "group");
-        GroupBackfill backfill =
-                new GroupBackfill(backfills, name, stream, tables, wanted == GroupBackfill.Wanted.EXCLUSIVE);
+        GroupBackfill backfill = new GroupBackfill(backfills, name, stream, tables, wanted);
         // A repeated request starts the backfills that the earlier one has not started.
         return backfill.others(readers)
                 .thenCompose(others -> store(name, stream, start, config, isPulse)

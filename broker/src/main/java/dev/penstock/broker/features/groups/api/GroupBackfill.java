@@ -15,25 +15,21 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/**
- * The backfills that a request asks for with a new group or webhook.
- *
- * @param exclusive true if no other group gets the rows
- */
-public record GroupBackfill(
-        BackfillService backfills, String name, String stream, List<String> tables, boolean exclusive) {
+/** The backfills that a request asks for with a new group or webhook. */
+public record GroupBackfill(BackfillService backfills, String name, String stream, List<String> tables, Wanted wanted) {
 
-    /** What the members {@code backfill} and {@code exclusive_backfill} ask for. */
+    /** What the members {@code backfill}, {@code exclusive_backfill} and {@code paced_backfill} ask for. */
     public enum Wanted {
         NONE,
         SHARED,
-        EXCLUSIVE
+        EXCLUSIVE,
+        PACED
     }
 
     /** Returns the other groups and webhooks that get the rows. Refuses a backfill that the cluster cannot make. */
     public CompletableFuture<BackfillRecipients> others(ReaderPool readers) {
-        if (exclusive) {
-            backfills.exclusive().checkAvailable();
+        if (wanted != Wanted.SHARED) {
+            backfills.exclusive().checkAvailable(wanted == Wanted.PACED);
             return CompletableFuture.completedFuture(BackfillRecipients.NONE);
         }
         return readers.read(() -> backfills.recipients(stream, tables, name));
@@ -41,8 +37,8 @@ public record GroupBackfill(
 
     /** @param sinceWallMillis as for {@link BackfillService#startAll} */
     public CompletableFuture<List<Long>> start(long sinceWallMillis) {
-        if (exclusive) {
-            return backfills.exclusive().startOnce(name, tables);
+        if (wanted != Wanted.SHARED) {
+            return backfills.exclusive().startOnce(name, tables, wanted == Wanted.PACED);
         }
         List<String> keyless = backfills.keylessFor(name, stream, tables);
         CompletableFuture<List<Long>> shared = backfills.startAll(
@@ -52,7 +48,7 @@ public record GroupBackfill(
         return keyless.isEmpty()
                 ? shared
                 : shared.thenCombine(
-                        backfills.exclusive().startOnce(name, keyless),
+                        backfills.exclusive().startOnce(name, keyless, false),
                         (some, others) ->
                                 Stream.concat(some.stream(), others.stream()).toList());
     }

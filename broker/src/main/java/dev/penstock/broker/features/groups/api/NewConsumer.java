@@ -41,9 +41,17 @@ public record NewConsumer(
         boolean backfill,
 
         @Doc("Like `backfill`, but no other group or live stream gets the rows.") @Default("false")
-        boolean exclusiveBackfill) {
+        boolean exclusiveBackfill,
+
+        @Doc(
+                "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them.")
+        @Default("false")
+        boolean pacedBackfill) {
 
     public GroupBackfill.Wanted wantedBackfill() {
+        if (pacedBackfill) {
+            return GroupBackfill.Wanted.PACED;
+        }
         if (exclusiveBackfill) {
             return GroupBackfill.Wanted.EXCLUSIVE;
         }

@@ -21,6 +21,7 @@ final class PulseGroup {
             "mode",
             "backfill",
             "exclusive_backfill",
+            "paced_backfill",
             "delay",
             "visibility_timeout",
             "max_deliveries",

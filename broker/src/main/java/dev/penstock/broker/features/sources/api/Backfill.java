@@ -31,6 +31,10 @@ record Backfill(
 
         @Nullable String where,
         @Safe @Nullable Integer rowsPerSecond,
+
+        @Safe @Doc("Present and true if it adds rows only as quickly as its group takes them.")
+        Optional<Boolean> paced,
+
         @Safe BackfillState.Phase state,
 
         @Safe @Doc("Rows that were read, including those left out because they changed meanwhile.")
@@ -79,6 +83,7 @@ record Backfill(
                 state.isExclusive() ? new Patch<>(true, service.exclusive().groupOf(state)) : Patch.missing(),
                 state.where().isEmpty() ? null : state.where(),
                 state.rowsPerSecond() == 0 ? null : state.rowsPerSecond(),
+                state.paced() ? Optional.of(true) : Optional.empty(),
                 state.phase(),
                 state.rows(),
                 state.estimate(),

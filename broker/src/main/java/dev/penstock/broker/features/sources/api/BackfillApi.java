@@ -48,7 +48,12 @@ public final class BackfillApi {
             String where,
 
             @Doc("The most rows in a second.") @Range(min = 1, max = 1_000_000)
-            Optional<Integer> rowsPerSecond) {}
+            Optional<Integer> rowsPerSecond,
+
+            @Doc(
+                    "Adds rows only as quickly as `group` takes them, so that new changes do not wait behind them. It has no effect for a sink.")
+            @Default("false")
+            boolean paced) {}
 
     record BackfillPath(@As(SourceRequests.Name.class) String source, long backfill) {}
 
@@ -70,7 +75,7 @@ public final class BackfillApi {
                         .body(StartBackfillRequest.class)
                         .returns(200, Backfill.class, "The same backfill already runs.")
                         .returns(201, Backfill.class, "The backfill is queued.")
-                        .fails(ErrorCode.BACKFILL_EXISTS, ErrorCode.UNKNOWN_GROUP)
+                        .fails(ErrorCode.BACKFILL_EXISTS, ErrorCode.UNKNOWN_GROUP, ErrorCode.UPGRADE_UNFINISHED)
                         .handle(call -> start(call.parameters().source(), call.body())),
                 ofSource("GET", "/backfills", Access.monitor())
                         .named("listBackfills", "List the backfills of a source, sorted by number.")
@@ -106,7 +111,11 @@ public final class BackfillApi {
         String where = request.where();
         int rate = request.rowsPerSecond().orElse(0);
         if (request.group().isPresent()) {
-            return startForGroup(source, request.group().get(), table, where, rate);
+            return startForGroup(source, request.group().get(), table, where, rate, request.paced());
+        }
+        if (request.paced()) {
+            throw HttpFailure.invalid(
+                    "expected 'group' with 'paced', because a backfill follows the pace of one group");
         }
         return readers.read(() -> {
                     List<String> tables = tables(backfills, source, table);
@@ -118,13 +127,13 @@ public final class BackfillApi {
     }
 
     private CompletableFuture<Reply<Backfill>> startForGroup(
-            String source, String group, String table, String where, int rate) {
+            String source, String group, String table, String where, int rate, boolean paced) {
         return readers.read(() -> backfills.list(source))
-                .thenCompose(known -> readers.read(
-                                () -> backfills.exclusive().target(source, group, tables(backfills, source, table)))
+                .thenCompose(known -> readers.read(() ->
+                                backfills.exclusive().target(source, group, tables(backfills, source, table), paced))
                         .thenCompose(target -> backfills
                                 .exclusive()
-                                .start(target, where, rate, known)
+                                .start(target, where, rate, paced, known)
                                 .thenApply(
                                         started -> started(source, started, isPattern(table), target.recipients()))));
     }

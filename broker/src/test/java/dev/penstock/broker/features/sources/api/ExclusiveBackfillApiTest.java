@@ -165,4 +165,18 @@ class ExclusiveBackfillApiTest extends OnTestNode {
                         .findValuesAsText("table"))
                 .containsExactly("audit.log");
     }
+
+    @Test
+    void shouldPaceOnlyABackfillThatAsksForItAndHasAGroup() throws IOException {
+        post(400, BACKFILLS, "{'table':'orders','paced':true}");
+        post(201, "/v1/groups", "{'name':'mine','paced_backfill':true,'filter':{'tables':['public.orders']}}");
+
+        assertThat(call(200, "GET", BACKFILLS + "/1", "").get("reason").asText())
+                .startsWith("waits for the consumers of its group");
+        assertThat(post(200, BACKFILLS, FOR_MINE).has("paced")).isFalse();
+        assertThat(post(200, BACKFILLS, "{'table':'orders','group':'mine','paced':true}")
+                        .get("paced")
+                        .asBoolean())
+                .isTrue();
+    }
 }
