@@ -18,7 +18,8 @@ const filterOptions = (filter) => ({table: filter?.tables, action: filter?.actio
 const settingOptions = (settings) => ({
     ...filterOptions(settings.filter), 'mode': settings.mode, 'visibility-timeout': settings.visibility_timeout,
     'max-deliveries': settings.max_deliveries, 'retention': settings.retention,
-    'backoff': settings.backoff, 'max-rate': settings.max_rate, 'max-in-flight': settings.max_in_flight,
+    'backoff': settings.backoff ?? undefined, 'max-rate': settings.max_rate ?? undefined,
+    'max-in-flight': settings.max_in_flight ?? undefined,
     'remove-unmatched': settings.remove_unmatched?.toString(),
     'transform': settings.transform === undefined ? undefined : JSON.stringify(settings.transform ?? {}),
 });
