@@ -2,6 +2,7 @@ package dev.penstock.broker.engine.sinks;
 
 import dev.penstock.broker.engine.delivery.DeliveredMessage;
 import dev.penstock.broker.engine.delivery.ReceiveResult;
+import dev.penstock.broker.engine.settings.DeliveryLimits;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Outcome.Fault;
 import dev.penstock.storage.model.GroupState;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.DoubleSupplier;
 
 /**
  * Makes all decisions for one webhook: what to lease, what to send and when, and what becomes of each message. It does no IO
@@ -31,14 +33,18 @@ final class Dispatcher {
     private final ConnectionLimit connections;
     private final Intake intake;
     private final Health health;
-    private final LastDeliveries lastDeliveries = new LastDeliveries();
+    private final Suspects suspects = new Suspects();
     private final List<String> unacknowledged = new ArrayList<>();
     private final List<Leases> awaitingAcks = new ArrayList<>();
     private long ackDueMillis;
     private SinkSpec spec;
-    private Pace pace = Pace.full(1);
+    private Diagnosis diagnosis = new Diagnosis(1);
+    private long shownPauseMillis = Long.MIN_VALUE;
     private BatchLimit limit = BatchLimit.full(1);
+    private DeliveryLimits limits = new DeliveryLimits(false, 0, 0);
     private int inFlight;
+    private int retriesInFlight;
+    private int probesInFlight;
     private long receiveAgainMillis = Long.MIN_VALUE;
     private boolean open;
 
@@ -46,15 +52,15 @@ final class Dispatcher {
         this.spec = spec;
         this.memory = memory;
         this.connections = connections;
-        this.intake = new Intake(memory, effects);
+        this.intake = new Intake(memory, suspects, effects);
         this.health = new Health(disableAfterMillis, effects);
     }
 
     /** Begins, or goes on with changed settings. Any change but a record of its health may have repaired the sink. */
     void open(SinkSpec changed, Now now) {
-        if (!open || !changed.onlyRecordsHealth(spec, pace.isPaused(now.millis()))) {
+        if (!open || !changed.onlyRecordsHealth(spec, diagnosis.pause().isPaused(now.millis()))) {
             health.reset(changed);
-            setPace(Pace.full(changed.limits().concurrency()), now);
+            diagnosis = new Diagnosis(changed.limits().concurrency());
             limit = BatchLimit.full(changed.limits().bytes());
         }
         // The leases that wait were made for the timeout of the earlier settings.
@@ -78,12 +84,13 @@ final class Dispatcher {
         return inFlight == 0;
     }
 
-    void endPause(Now now) {
-        setPace(pace.unpaused(), now);
+    void endPause() {
+        diagnosis.endPause();
     }
 
-    void received(Effect.Receive receive, ReceiveResult result) {
-        intake.received(receive, result, isCurrent(receive.spec()));
+    void received(Effect.Receive receive, ReceiveResult result, DoubleSupplier random) {
+        boolean wanted = isCurrent(receive.spec()) && receive.forProbe() == diagnosis.isInDoubt();
+        intake.received(receive, result, wanted, candidates -> diagnosis.chooseProbe(candidates, random.getAsDouble()));
     }
 
     void receiveFailed(Effect.Receive receive, boolean cancelled, Now now) {
@@ -94,8 +101,7 @@ final class Dispatcher {
 
     /** @param random a number from 0 to 1, for the jitter of retries */
     void sent(Leases batch, List<Outcome> outcomes, long sentMillis, Now now, double random) {
-        inFlight--;
-        connections.add(-1);
+        count(batch, -1);
         boolean tooLargeAlone = batch.messages.size() == 1 && outcomes.get(0).fault() == Fault.BATCH_SIZE;
         List<Outcome> all =
                 tooLargeAlone ? List.of(Outcome.invalid(outcomes.get(0).reason())) : outcomes;
@@ -103,7 +109,7 @@ final class Dispatcher {
         settle(batch, all, random);
         // An outcome for an earlier revision says nothing about the present destination.
         if (isCurrent(batch.spec)) {
-            judge(batch, Collections.max(all, Comparator.comparing(Outcome::fault)), now.millis() - sentMillis, now);
+            judge(batch, Collections.max(all, Comparator.comparing(Outcome::fault)), sentMillis, now);
         }
     }
 
@@ -130,7 +136,7 @@ final class Dispatcher {
         int i = 0;
         for (DeliveredMessage message : batch.messages) {
             Outcome outcome = i < outcomes.size() ? outcomes.get(i) : Outcome.unavailable("");
-            if (lastDeliveries.spares(message, outcome, batch.messages.size())) {
+            if (suspects.spares(message, outcome, batch.messages.size())) {
                 uncounted.add(message);
             } else if (outcome.fault() == Fault.INVALID_EVENT && current) {
                 // After a change of the settings it only counts as a delivery, because the change may have been the
@@ -140,7 +146,7 @@ final class Dispatcher {
             } else if (outcome.counts()) {
                 // The failed messages of an ordered batch come again together, so the first one decides when.
                 deliveries = ordered && deliveries > 0 ? deliveries : message.deliveryCount();
-                long delay = moved ? 0 : Pace.retryDelayMillis(deliveries, outcome.retryAfterMillis(), random);
+                long delay = moved ? 0 : retryDelayMillis(deliveries, outcome.retryAfterMillis(), random);
                 failed.computeIfAbsent(new Retry(delay, outcome.reason()), retry -> new ArrayList<>())
                         .add(message.receipt());
             } else if (outcome.isAccepted() && (!ordered || accepted.size() == i)) {
@@ -158,20 +164,34 @@ final class Dispatcher {
         effects.add(new Effect.Release(batch.end(uncounted)));
     }
 
-    private void judge(Leases batch, Outcome gravest, long tookMillis, Now now) {
+    /** A backoff of the group replaces the webhook's own schedule. It is applied when the failure is stored. */
+    private long retryDelayMillis(int deliveries, long retryAfterMillis, double random) {
+        return limits.hasBackoff()
+                ? Math.min(Pace.MAX_RETRY_AFTER_MILLIS, retryAfterMillis)
+                : Pace.retryDelayMillis(deliveries, retryAfterMillis, random);
+    }
+
+    private void judge(Leases batch, Outcome gravest, long sentMillis, Now now) {
         if (gravest.fault() == Fault.BATCH_SIZE) {
             limit = limit.refused(batch.batchBytes, now.millis());
-        } else if (gravest.fault().compareTo(Fault.INVALID_EVENT) <= 0) {
-            intake.batchTook(tookMillis);
-            limit = limit.accepted(now.millis());
-            setPace(pace.succeeded(spec.limits().concurrency()), now);
-            health.works(spec);
-        } else {
-            setPace(pace.failed(gravest.fault() == Fault.DESTINATION, gravest.retryAfterMillis(), now.millis()), now);
+            return;
+        }
+        boolean wasInDoubt = diagnosis.isInDoubt();
+        if (diagnosis.note(batch, gravest, sentMillis, now.millis())) {
             if (health.failed(spec, gravest, now.wallMillis())) {
                 backOff(now);
                 intake.release();
             }
+        } else if (!gravest.isAccepted()) {
+            effects.add(new Effect.BlameEvents());
+        }
+        if (gravest.fault().compareTo(Fault.INVALID_EVENT) <= 0) {
+            intake.batchTook(now.millis() - sentMillis);
+            limit = limit.accepted(now.millis());
+            health.works(spec);
+        }
+        if (wasInDoubt != diagnosis.isInDoubt()) {
+            intake.release();
         }
     }
 
@@ -181,9 +201,15 @@ final class Dispatcher {
      * @param lostLeasesCount whether the leases of a leader that fails count as deliveries, as they do during an upgrade
      */
     List<Effect> step(Now now, Optional<GroupState> group, boolean lostLeasesCount) {
-        group.ifPresent(lastDeliveries::follow);
+        group.ifPresent(suspects::follow);
+        group.ifPresent(found -> limits = DeliveryLimits.of(found.config()));
         if (open) {
             health.look(spec, now.wallMillis());
+            Pace pace = diagnosis.pause();
+            if (shownPauseMillis != pace.pausedUntilMillis()) {
+                shownPauseMillis = pace.pausedUntilMillis();
+                effects.add(new Effect.ShowPause(pace.pausedUntilWallMillis(now)));
+            }
             if (pace.isPaused(now.millis())) {
                 intake.release();
                 effects.add(new Effect.StepAt(pace.pausedUntilMillis()));
@@ -191,7 +217,7 @@ final class Dispatcher {
                 intake.releaseStale(group, now.millis());
                 boolean hasNoLimit = group.filter(found -> found.config().maxDeliveries() == 0)
                         .isPresent();
-                sendAndReceive(now, pace.failures() == 0 && (hasNoLimit || !lostLeasesCount));
+                sendAndReceive(now, hasNoLimit || !lostLeasesCount);
             }
         }
         if (!unacknowledged.isEmpty()) {
@@ -213,27 +239,49 @@ final class Dispatcher {
     }
 
     private void sendAndReceive(Now now, boolean mayLeaseAhead) {
-        int window = Math.min(pace.window(), inFlight + connections.free(inFlight));
-        while (inFlight < window && intake.sendNext(limit.bytes(), lastDeliveries)) {
-            inFlight++;
-            connections.add(1);
+        int window = Math.min(diagnosis.window(), inFlight + connections.free(inFlight));
+        int retryWindow = diagnosis.retryWindow(window, now.millis());
+        while (inFlight < window) {
+            Optional<Leases> batch = intake.sendNext(limit.bytes(), retriesInFlight < retryWindow);
+            if (batch.isEmpty()) {
+                break;
+            }
+            count(batch.get(), 1);
+        }
+        if (retryWindow == 0) {
+            effects.add(new Effect.StepAt(diagnosis.retriesFromMillis()));
         }
         if (now.millis() < receiveAgainMillis) {
             effects.add(new Effect.StepAt(receiveAgainMillis));
+        } else if (diagnosis.isInDoubt()) {
+            int probes = inFlight < window ? 1 : 0;
+            int retries = Math.min(1, retryWindow) - retriesInFlight;
+            intake.receive(
+                    spec,
+                    new Intake.Demand(probes, probesInFlight, retries, true, mayLeaseAhead, false),
+                    limit.bytes());
         } else {
-            intake.receive(spec, window, inFlight, limit.bytes(), mayLeaseAhead);
+            boolean ahead = mayLeaseAhead && !limits.limitsGrants() && !diagnosis.hasFailures();
+            boolean retriesAhead = ahead && !diagnosis.retriesAreCostly();
+            int retries = retryWindow - retriesInFlight;
+            intake.receive(
+                    spec, new Intake.Demand(window, inFlight, retries, false, ahead, retriesAhead), limit.bytes());
+        }
+    }
+
+    /** @param change is 1 when the batch begins, and -1 when it ends */
+    private void count(Leases batch, int change) {
+        inFlight += change;
+        connections.add(change);
+        if (batch.isRetry()) {
+            retriesInFlight += change;
+        } else if (batch.isProbe) {
+            probesInFlight += change;
         }
     }
 
     private void backOff(Now now) {
         receiveAgainMillis = now.millis() + BACK_OFF_MILLIS;
         memory.stopWaiting();
-    }
-
-    private void setPace(Pace changed, Now now) {
-        if (changed.pausedUntilMillis() != pace.pausedUntilMillis()) {
-            effects.add(new Effect.ShowPause(changed.pausedUntilWallMillis(now)));
-        }
-        pace = changed;
     }
 }

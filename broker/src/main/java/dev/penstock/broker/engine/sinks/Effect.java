@@ -22,7 +22,16 @@ sealed interface Effect {
 
     record ShowCaughtUp() implements Effect {}
 
-    record Receive(SinkSpec spec, PushMemory.Claim memory, int events, long bytes, long waitMillis) implements Effect {}
+    /** @param retries how many of the events may have failed before */
+    record Receive(
+            SinkSpec spec,
+            PushMemory.Claim memory,
+            int events,
+            int retries,
+            long bytes,
+            long waitMillis,
+            boolean forProbe)
+            implements Effect {}
 
     record CancelReceives() implements Effect {}
 
@@ -43,6 +52,9 @@ sealed interface Effect {
     record StepAt(long millis) implements Effect {}
 
     record ShowPause(long untilWallMillis) implements Effect {}
+
+    /** Shows that the last failure is not that of the destination. */
+    record BlameEvents() implements Effect {}
 
     record RecordFailingSince(SinkSpec spec, long wallMillis) implements Effect {}
 

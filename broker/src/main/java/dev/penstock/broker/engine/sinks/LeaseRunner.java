@@ -55,7 +55,7 @@ final class LeaseRunner implements SinkRunner {
 
     @Override
     public void endPause() {
-        dispatcher.endPause(parts.now());
+        dispatcher.endPause();
     }
 
     @Override
@@ -91,6 +91,8 @@ final class LeaseRunner implements SinkRunner {
             receive(receive);
         } else if (effect instanceof Effect.CancelReceives) {
             List.copyOf(receives.values()).forEach(receive -> receive.cancel(false));
+        } else if (effect instanceof Effect.BlameEvents) {
+            catalog.blameEvents(group);
         } else {
             steps.perform(effect);
         }
@@ -106,12 +108,13 @@ final class LeaseRunner implements SinkRunner {
                                 receive.bytes(),
                                 true,
                                 Optional.empty())
+                        .withMaxRetries(receive.retries())
                         .withGate(receive.memory()));
         receives.put(receive, pending);
         CompletableFuture<?> unused = pending.whenComplete((result, failure) -> {
             receives.remove(receive);
             if (failure == null && receive.memory().admitsRendered(result.deliveries())) {
-                steps.tell(() -> dispatcher.received(receive, result));
+                steps.tell(() -> dispatcher.received(receive, result, parts.random()));
                 return;
             }
             if (failure == null) {

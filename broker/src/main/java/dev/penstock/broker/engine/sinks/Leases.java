@@ -10,9 +10,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Leased messages of one receive, in order, with the memory that is claimed for them. */
 final class Leases {
@@ -29,8 +31,11 @@ final class Leases {
     /** For a batch in flight, this is its size as the sink measures it. */
     long batchBytes;
 
-    /** Whether the last batch that was taken had to leave out a message because of its target or a last delivery. */
+    /** Whether the last batch that was taken had to leave out a message because of its target. */
     boolean hasOtherTargets;
+
+    /** Whether this is the one message that is sent to find out if the endpoint works. */
+    boolean isProbe;
 
     /** For a batch of an ordered group, these are the messages that must wait until it is acknowledged. */
     Optional<Leases> rest = Optional.empty();
@@ -50,13 +55,18 @@ final class Leases {
      * Takes the first message, and as many more with its target as fit. In an ordered group none may pass another. Each
      * takes its JSON and an even part of the other memory along.
      */
-    Leases take(long maxBytes, LastDeliveries last) {
+    Leases take(long maxBytes, Suspects suspects) {
         SinkSpec.Limits limits = spec.limits();
+        Suspects.Kind kind = suspects.kind(messages.element());
+        int maxEvents = Math.min(limits.events(), kind.maxEvents());
         List<DeliveredMessage> taken = new ArrayList<>();
         long bytes = 0;
         ArrayDeque<DeliveredMessage> passed = new ArrayDeque<>();
-        while (taken.size() < limits.events() && !messages.isEmpty() && (passed.isEmpty() || !spec.ordered())) {
-            if (!taken.isEmpty() && !goTogether(taken.get(0), messages.element(), last)) {
+        while (taken.size() < maxEvents && !messages.isEmpty() && (passed.isEmpty() || !spec.ordered())) {
+            if (!taken.isEmpty() && !suspects.kind(messages.element()).equals(kind)) {
+                break;
+            }
+            if (!taken.isEmpty() && !target(messages.element()).equals(target(taken.get(0)))) {
                 passed.push(messages.remove());
                 continue;
             }
@@ -71,29 +81,60 @@ final class Leases {
         passed.forEach(messages::addFirst);
         Leases batch = part(taken, taken.size() + messages.size());
         batch.batchBytes = bytes;
+        batch.isProbe = isProbe;
         return batch;
     }
 
-    /** Divides the messages of an ordered group into parts that do not depend on each other: whole lanes, as many as fit into a batch. */
-    List<Leases> divide(int[] lanes, long perBatch) {
+    boolean isRetry() {
+        return Suspects.isRetry(messages.element());
+    }
+
+    Leases takeProbe(DeliveredMessage message) {
+        Leases probe = part(List.of(message), messages.size());
+        messages.removeIf(other -> other.lease().equals(message.lease()));
+        probe.isProbe = true;
+        return probe;
+    }
+
+    /** Divides the messages of an unordered group by their kind. */
+    List<Leases> divide(Suspects suspects) {
+        return parts(messages.stream()
+                .collect(Collectors.groupingBy(suspects::kind, LinkedHashMap::new, Collectors.toList()))
+                .values());
+    }
+
+    /**
+     * Divides the messages of an ordered group into parts that do not depend on each other: whole lanes that begin with
+     * the same kind, as many as fit into a batch.
+     */
+    List<Leases> divide(int[] lanes, long perBatch, Suspects suspects) {
         int[] sizes = new int[lanes.length];
         Arrays.stream(lanes).forEach(lane -> sizes[lane]++);
         int[] partOfLane = new int[lanes.length];
+        long[] room = new long[lanes.length];
         List<List<DeliveredMessage>> parts = new ArrayList<>();
-        long room = 0;
+        Map<Suspects.Kind, Integer> lastPart = new HashMap<>();
         for (int i = 0; i < lanes.length; i++) {
             if (lanes[i] == i) {
-                if (sizes[i] > room) {
+                Suspects.Kind kind = suspects.kind(messages.element());
+                int part = lastPart.getOrDefault(kind, parts.size());
+                if (sizes[i] > room[part]) {
+                    part = parts.size();
                     parts.add(new ArrayList<>(1));
-                    room = perBatch;
+                    room[part] = Math.min(perBatch, kind.maxEvents());
+                    lastPart.put(kind, part);
                 }
-                room -= sizes[i];
-                partOfLane[i] = parts.size() - 1;
+                room[part] -= sizes[i];
+                partOfLane[i] = part;
             }
             parts.get(partOfLane[lanes[i]]).add(messages.remove());
         }
+        return parts(parts);
+    }
+
+    private List<Leases> parts(Collection<List<DeliveredMessage>> parts) {
         List<Leases> divided = new ArrayList<>();
-        int left = lanes.length;
+        int left = parts.stream().mapToInt(List::size).sum();
         for (List<DeliveredMessage> part : parts) {
             divided.add(part(part, left));
             left -= part.size();
@@ -116,10 +157,6 @@ final class Leases {
         all.forEach(message -> messages.add(message.withoutJson()));
         List<SinkEvent> events = all.stream().map(Leases::sinkEvent).toList();
         return new SinkBatch(events, all.get(0).lease().generation(), all.get(0).deliveryCount());
-    }
-
-    private boolean goTogether(DeliveredMessage first, DeliveredMessage next, LastDeliveries last) {
-        return !last.goesAlone(first) && !last.goesAlone(next) && target(next).equals(target(first));
     }
 
     private Object target(DeliveredMessage message) {

@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.sinks;
 
+import dev.penstock.sinks.Outcome;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -31,6 +32,11 @@ record Pace(int window, int failures, int pauses, long pausedUntilMillis) {
         return Math.max(Math.round(backOff * (1 + random) / 2), Math.min(MAX_RETRY_AFTER_MILLIS, retryAfterMillis));
     }
 
+    static boolean asksToWait(Outcome outcome) {
+        return outcome.retryAfterMillis() > 0
+                || outcome.response().filter(got -> got.status() == 429).isPresent();
+    }
+
     boolean isPaused(long nowMillis) {
         return nowMillis < pausedUntilMillis;
     }
@@ -43,6 +49,10 @@ record Pace(int window, int failures, int pauses, long pausedUntilMillis) {
     /** Keeps the window, because the destination has not yet shown that it works. */
     Pace unpaused() {
         return new Pace(window, failures, 0, Long.MIN_VALUE);
+    }
+
+    Pace halved() {
+        return new Pace(Math.max(1, window / 2), failures, pauses, pausedUntilMillis);
     }
 
     Pace succeeded(int concurrency) {

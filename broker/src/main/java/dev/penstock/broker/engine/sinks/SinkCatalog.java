@@ -30,6 +30,9 @@ public interface SinkCatalog {
     /** Reports that the events of the last failure do not wait any more. */
     default void forgetFailure(String group) {}
 
+    /** Reports that the last batch has failed although the destination works. */
+    default void blameEvents(String group) {}
+
     /** Reports the end of a batch. */
     default void sent(String group, Attempt attempt) {}
 }

@@ -22,12 +22,16 @@ final class SinkActivity {
     volatile long pausedUntilWallMillis;
     volatile boolean hangs;
 
+    /** Whether the last batch has failed although the destination works. */
+    volatile boolean blamesEvents;
+
     private final ArrayDeque<Attempt> attempts = new ArrayDeque<>();
     private int events;
     private Optional<Outcome> failure = Optional.empty();
     private long worksUntilWallMillis;
 
     synchronized void add(Attempt attempt) {
+        blamesEvents = false;
         attempts.addFirst(attempt);
         events += attempt.events().size();
         while (attempts.size() > (events > MAX_EVENTS ? MIN_ATTEMPTS : MAX_ATTEMPTS)) {

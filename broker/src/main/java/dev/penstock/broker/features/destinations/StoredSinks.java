@@ -145,13 +145,19 @@ public final class StoredSinks implements SinkCatalog {
             return "its requests fail";
         }
         return activity.failure(wallClock.millis())
-                .map(outcome -> sink.isWebhook() ? withStatusOnly(outcome) : ErrorText.cut(outcome.reason()))
+                .map(outcome -> sink.isWebhook()
+                        ? withStatusOnly(outcome, activity.blamesEvents)
+                        : ErrorText.cut(outcome.reason()))
                 .orElse("");
     }
 
     /** Keys without the scope admin read the alerts about webhooks as they are. */
-    private static String withStatusOnly(Outcome failure) {
+    private static String withStatusOnly(Outcome failure, boolean ofEvents) {
         int status = failure.response().map(Outcome.Response::status).orElse(0);
+        if (ofEvents) {
+            return "single events fail, although its endpoint is up ("
+                    + (status == 0 ? "no response" : "status " + status) + ")";
+        }
         return status == 0
                 ? "its last request got no response"
                 : "its endpoint did not accept the last request (status " + status + ")";
@@ -206,6 +212,11 @@ public final class StoredSinks implements SinkCatalog {
     @Override
     public void showFailure(String group, String reason) {
         activity(group).fail(Outcome.unavailable(reason));
+    }
+
+    @Override
+    public void blameEvents(String group) {
+        activity(group).blamesEvents = true;
     }
 
     @Override

@@ -99,7 +99,7 @@ record WebhookSink(Endpoint endpoint, EndpointClient client, Clock wallClock) im
                 : failure;
     }
 
-    /** A status code seldom says whose fault a failure is, so every failed request counts as a delivery of its events. */
+    /** A status code seldom says whose fault a failure is, so the runner judges by what happens to other events. */
     static Outcome failure(EndpointResponse response, int events) {
         if (response.equals(BROKEN)) {
             return Outcome.unavailable(response.error());
@@ -107,6 +107,7 @@ record WebhookSink(Endpoint endpoint, EndpointClient client, Clock wallClock) im
         Outcome.Fault fault = switch (response.status()) {
             case 410 -> Outcome.Fault.CONFIGURATION;
             case 413 -> events > 1 ? Outcome.Fault.BATCH_SIZE : Outcome.Fault.UNKNOWN;
+            case 422 -> events > 1 ? Outcome.Fault.UNKNOWN : Outcome.Fault.EVENT;
             case 0, 429, 502, 504 -> Outcome.Fault.DESTINATION;
             default -> response.isSuccess() ? Outcome.Fault.EVENT : Outcome.Fault.UNKNOWN;
         };
