@@ -10,7 +10,7 @@ import java.util.stream.LongStream;
  * @param key hash of the event's key; 0 = none; a barrier has its {@code subject}
  * @param oldKey second hash of the key, such as that before a key change; else 0
  * @param subject hash of the table or message prefix
- * @param thirdKey hash of the chosen columns or of the key that a row has left; else 0. Only from {@link #MOVES_FEATURE_LEVEL} on
+ * @param thirdKey hash of the chosen columns or of the key that a row has left, or of its move between partitions; else 0. Only from {@link #MOVES_FEATURE_LEVEL} on
  */
 public record KeyOrder(long key, long oldKey, long subject, long thirdKey) {
 

@@ -205,8 +205,9 @@ public final class BlockedEvents {
         for (long key : order.waitingKeys()) {
             BlockedOffsets line = lines.get(key);
             if (line == null) {
-                line = begin(key, order.subject());
-                moved.put(key, order.subject());
+                // The key of a move keeps the subject under which the state has it.
+                line = begin(key, ended.getOrDefault(key, moved.getOrDefault(key, order.subject())));
+                moved.put(key, line.subject);
             }
             if (line.isComplete()) {
                 keep(line, offset);
@@ -341,6 +342,10 @@ public final class BlockedEvents {
             line.removeFirst();
             indexed--;
             moved.put(key, line.subject);
+            if (line.subject != order.subject()) {
+                // A barrier of the partition that a row has left waits for this line.
+                candidateAgain(line.subject);
+            }
             if (key == line.subject) {
                 // Others of the subject may have been blocked by this one.
                 candidates.addAll(keysOfSubject.getOrDefault(key, Set.of()));

@@ -51,7 +51,7 @@ public final class EventOrders {
     }
 
     public static EventOrders of(GroupState group) {
-        return group.config().keyColumns().isEmpty()
+        return group.config().keyColumns().isEmpty() && !group.ordersMoves()
                 ? BY_ROW
                 : new EventOrders(group.config().keyColumns(), group.followsTables(), group.ordersMoves());
     }
@@ -75,7 +75,7 @@ public final class EventOrders {
         }
         long row = batch.columns().keyHash(i);
         if (columns == null) {
-            return new KeyOrder(row, batch.columns().oldKeyHash(i), subject);
+            return new KeyOrder(row, batch.columns().oldKeyHash(i), subject, row == 0 ? 0 : moveKey(batch, i));
         }
         return byColumns(batch, i, columns, own);
     }
@@ -140,9 +140,13 @@ public final class EventOrders {
         }
         long left = changesKey
                 ? rowKey(batch.columns().oldKeyHash(i), own, subject)
-                : texts.before().map(old -> hash(subject, old)).orElse(0L);
+                : texts.before().map(old -> hash(subject, old)).orElseGet(() -> moveKey(batch, i));
         return new KeyOrder(
                 hash(subject, texts.after()), rowKey(batch.columns().keyHash(i), own, subject), subject, left);
+    }
+
+    private long moveKey(LogBatch batch, int i) {
+        return ordersMoves ? PartitionMoves.key(batch, i) : 0;
     }
 
     /** A key belongs to one subject, also while its table is attached or detached. */

@@ -63,6 +63,11 @@ public final class FilterWarnings {
                                 + (filter.oldValues().isEmpty() ? "" : "; only an update has changes")));
             }
         }
+        if (config.keyColumns().size() > 1 && !config.isSink()) {
+            warnings.add(
+                    new Warning(
+                            "key_columns orders each table by itself, so changes of two tables do not wait for each other even if their values are equal. To handle a row together with its related rows, consume documents that join them"));
+        }
         if (config.mode() == GroupConfig.Mode.ROWS && config.filter().actions().isEmpty()) {
             warnings.add(
                     new Warning(

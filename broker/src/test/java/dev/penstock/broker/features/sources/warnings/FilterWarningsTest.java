@@ -145,6 +145,10 @@ class FilterWarningsTest {
                 .singleElement()
                 .asString()
                 .contains("key_columns", "did you mean public.orders?");
+        assertThat(warnings(EventFilter.ALL, Map.of("public.orders", ID, ".*.bills", ID), PUBLISHED))
+                .singleElement()
+                .asString()
+                .contains("orders each table by itself");
     }
 
     @Test
