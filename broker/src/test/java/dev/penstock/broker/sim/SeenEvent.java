@@ -32,7 +32,7 @@ record SeenEvent(
         Chosen chosen) {
 
     /**
-     * What a group that is ordered by a column sees of it: its value; of an event that does not tell it, or may have changed it,
+     * What a group that is ordered by a column sees of it: its value; of an event that does not tell it,
      * that all of the table has to wait.
      */
     record Chosen(String value, boolean barrier) {
@@ -96,7 +96,7 @@ record SeenEvent(
     SeenEvent orderedBy(String column) {
         Matcher value =
                 Pattern.compile(" key=\\S+ \\{.*\"" + column + "\":\"(\\w+)\"").matcher(line);
-        boolean tells = oldKey.isEmpty() && value.find();
+        boolean tells = value.find();
         return new SeenEvent(
                 line,
                 action,

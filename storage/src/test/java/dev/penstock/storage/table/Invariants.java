@@ -280,7 +280,9 @@ public final class Invariants {
         } else {
             due.add(new DueTable.Due(message.dueMillis(), g.group, g.generation, message.offset()));
         }
-        for (long hash : new long[] {message.order().key(), message.order().oldKey()}) {
+        for (long hash : new long[] {
+            message.order().key(), message.order().oldKey(), message.order().thirdKey()
+        }) {
             if (hash != 0) {
                 keys.add(
                         HexFormat.of().formatHex(UnsettledKeyTable.key(g.group, g.generation, hash, message.offset())));

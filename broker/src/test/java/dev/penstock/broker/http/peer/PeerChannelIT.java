@@ -225,6 +225,9 @@ class PeerChannelIT {
             return new CompletableFuture<>();
         });
 
+        // The short timeout must not be spent on connecting.
+        failure(node.peerClient.call(node.uri(), "/unknown", new byte[0], LONG));
+
         PeerFailure failure = failure(node.peerClient.call(node.uri(), "/silent", new byte[0], Duration.ofMillis(200)));
 
         assertThat(failure.kind()).isEqualTo(PeerFailure.Cause.UNKNOWN);

@@ -106,6 +106,7 @@ final class ClientCalls {
                             "1",
                             1,
                             1L,
+                            1.0,
                             true,
                             Duration.ofSeconds(1),
                             Instant.EPOCH,
