@@ -31,13 +31,17 @@ final class StandbyChecks {
                             "SELECT pg_reload_conf()"));
         }
         if (!server.synchronizedStandbySlots().isEmpty()) {
-            return Finding.ok(Check.SYNCHRONOUS_STANDBYS, found + "; the stream waits for the standbys too");
+            return Finding.ok(
+                    Check.SYNCHRONOUS_STANDBYS,
+                    found
+                            + "; the stream waits for the standbys too, but an event can still arrive a moment before its row is visible on the primary");
         }
         return Finding.warn(
                 Check.SYNCHRONOUS_STANDBYS,
                 found,
-                "a commit is streamed as soon as it is on the primary's disk: an event can be there before the commit has"
-                        + " returned, and outlive it if the primary dies in between",
+                "a commit is streamed as soon as it is on the primary's disk: an event can arrive before its row is visible"
+                        + " on the primary, so a consumer that looks the row up may find none, or its old values."
+                        + " The event also outlives the commit if the primary dies in between",
                 server.version() >= FIRST_WITH_FAILOVER_SLOTS
                         ? Fix.byHand(
                                 "name the standbys' slots, so that the stream waits for them",

@@ -258,6 +258,7 @@ class ExaminationTest {
     @Test
     void shouldNoteStandbys() {
         made.synchronousStandbyNames = "ANY 1 (a, b)";
+        assertThat(bad(Check.SYNCHRONOUS_STANDBYS, Status.WARN).why()).contains("before its row is visible");
         assertThat(bad(Check.SYNCHRONOUS_STANDBYS, Status.WARN).fix().sql())
                 .first()
                 .asString()
