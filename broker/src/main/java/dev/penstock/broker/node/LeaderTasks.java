@@ -11,6 +11,7 @@ import dev.penstock.broker.engine.tasks.RepeatedProposal;
 import dev.penstock.broker.features.backups.HistoryTask;
 import dev.penstock.broker.features.deadletters.DeadLetterTask;
 import dev.penstock.broker.features.deadletters.MoveTaskRunner;
+import dev.penstock.broker.features.deadletters.ReplayedLetterTask;
 import dev.penstock.broker.features.sources.SourceReaders;
 import dev.penstock.broker.features.streams.DiskShareInputs;
 import dev.penstock.broker.features.streams.DiskShareTask;
@@ -174,6 +175,7 @@ public final class LeaderTasks implements AutoCloseable {
                 new RepeatedProposal(new VersionRetentionTask(), submitter, state, scheduler, term),
                 new RepeatedProposal(new DiskShareTask(diskShares), submitter, state, scheduler, term),
                 dead,
+                new RepeatedProposal(new ReplayedLetterTask(turn, System::nanoTime), submitter, state, scheduler, term),
                 new RepeatedProposal(new MoveTaskRunner(), submitter, state, scheduler, term));
     }
 

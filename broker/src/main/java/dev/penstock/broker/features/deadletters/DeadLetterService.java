@@ -317,7 +317,8 @@ public final class DeadLetterService {
 
         private void look(DeadLetter deadLetter) {
             looked++;
-            if (matches(event(view, deadLetter))) {
+            // ReplayedLetterTask deletes a settled one in a moment.
+            if (matches(event(view, deadLetter)) && !Replays.haveSettled(view, group, deadLetter)) {
                 deadLetters.add(deadLetter.number());
             }
         }

@@ -6,7 +6,9 @@ import dev.penstock.broker.base.ports.LocalLog;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
 import dev.penstock.broker.features.deadletters.DeadLetterTask;
 import dev.penstock.broker.features.deadletters.MoveTaskRunner;
+import dev.penstock.broker.features.deadletters.ReplayedLetterTask;
 import dev.penstock.storage.machine.MachineView;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 
@@ -35,6 +37,15 @@ public final class LeaderSteps {
     public static void moveDeadLetters(LocalLog log) {
         try (MachineView view = log.openView()) {
             log.submit(new MoveTaskRunner().due(view, log.logTimeMillis())).join();
+        }
+    }
+
+    /** One round of the task that deletes replayed dead letters. */
+    public static void dropReplayed(LocalLog log) {
+        try (MachineView view = log.openView()) {
+            new ReplayedLetterTask(new LargeEventTurn(), () -> 0)
+                    .due(view, 0)
+                    .forEach(drop -> log.submit(List.of(drop)).join());
         }
     }
 }

@@ -143,9 +143,9 @@ class RedriveTest {
         f.moveToDeadLetters("g", 1);
         f.groups.seek("g", new StartPosition.Earliest(), false).join();
         List<String> anew = ServedGroups.receipts(f.receive("g", 1));
-        f.groups.ack("g", anew).join();
         assertThat(f.state("g").deadLetters()).isEqualTo(1);
         f.groups.deadLetters().redrive(all("g", 10)).join();
+        f.groups.ack("g", anew).join();
 
         // when
         assertThat(f.groups.ack("g", anew).join().results()).containsExactly(ItemOutcome.OK);

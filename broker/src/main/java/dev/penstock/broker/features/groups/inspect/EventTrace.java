@@ -11,6 +11,7 @@ import dev.penstock.broker.engine.planning.CompiledFilters;
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.LogBatch;
 import dev.penstock.broker.engine.planning.PulseMark;
+import dev.penstock.broker.features.deadletters.Replays;
 import dev.penstock.broker.features.groups.inspect.GroupInspection.Unsettled;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BlockedKey;
@@ -298,12 +299,14 @@ public final class EventTrace {
         }
 
         private Optional<InGroup> deadLetter() {
-            Optional<DeadLetter> kept = deadLetter(from -> view.deadLetters(group, from, LETTERS_AT_ONCE));
+            Optional<DeadLetter> kept = deadLetter(
+                    from -> view.deadLetters(group, from, LETTERS_AT_ONCE),
+                    letter -> !Replays.haveSettled(view, group, letter));
             if (kept.isPresent()) {
                 return Optional.of(new InGroup(
                         group.name(), Standing.DEAD, Optional.empty(), Optional.empty(), Optional.empty(), kept));
             }
-            Optional<DeadLetter> back = deadLetter(from -> view.redriven(group, from, LETTERS_AT_ONCE));
+            Optional<DeadLetter> back = deadLetter(from -> view.redriven(group, from, LETTERS_AT_ONCE), letter -> true);
             Optional<InGroup> unsettled = back.flatMap(
                             deadLetter -> view.unsettled(group, RedrivenOffset.of(deadLetter.number())))
                     .map(row -> unsettled(row, back));
@@ -312,12 +315,12 @@ public final class EventTrace {
                     : unsettled;
         }
 
-        private Optional<DeadLetter> deadLetter(LongFunction<List<DeadLetter>> pages) {
+        private Optional<DeadLetter> deadLetter(LongFunction<List<DeadLetter>> pages, Predicate<DeadLetter> counts) {
             long from = 0;
             while (!log.isTimeOver()) {
                 List<DeadLetter> page = pages.apply(from);
                 for (DeadLetter deadLetter : page) {
-                    if (deadLetter.offset() == offset) {
+                    if (deadLetter.offset() == offset && counts.test(deadLetter)) {
                         return Optional.of(deadLetter);
                     }
                     from = deadLetter.number() + 1;

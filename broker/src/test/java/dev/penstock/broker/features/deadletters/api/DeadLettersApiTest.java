@@ -195,4 +195,78 @@ class DeadLettersApiTest extends OnTestNode {
         assertThat(call("POST", "/v1/groups/no/redrive", "").status()).isEqualTo(404);
         assertThat(call("DELETE", "/v1/groups/no/dead-letters", "").status()).isEqualTo(404);
     }
+
+    private void replayFrom(int offset) throws IOException {
+        assertThat(call("POST", "/v1/groups/orders/seek", "{\"to\":{\"at\":\"" + offset + "\"}}")
+                        .status())
+                .isEqualTo(200);
+    }
+
+    private void acknowledge(int offset) throws IOException {
+        assertThat(call(
+                                "POST",
+                                "/v1/groups/orders/ack",
+                                "{\"receipts\":[\"" + node.groups.receipt("orders", offset) + "\"]}")
+                        .status())
+                .isEqualTo(200);
+    }
+
+    private long deadLettersAfterCleaning() {
+        LeaderSteps.dropReplayed(node.groups.log);
+        return deadLetters();
+    }
+
+    @Test
+    void shouldDeleteADeadLetterOnlyWhenItsReplayIsAcknowledged() throws IOException {
+        replayFrom(1);
+        assertThat(deadLettersAfterCleaning()).isEqualTo(3);
+        node.groups.receive("orders", 2);
+        assertThat(deadLettersAfterCleaning()).isEqualTo(3);
+
+        acknowledge(2);
+
+        assertThat(deadLettersAfterCleaning()).isEqualTo(2);
+        assertThat(call("GET", LETTERS, "").text()).doesNotContain("\"0000000000000002\"");
+    }
+
+    @Test
+    void shouldNotRedriveWhatWasReplayedAndAcknowledged() throws IOException {
+        replayFrom(2);
+        node.groups.receive("orders", 1);
+        acknowledge(2);
+
+        assertThat(call("GET", "/v1/streams/main/events/2/trace?group=orders", "")
+                        .text())
+                .contains("\"state\":\"settled\"");
+        call("POST", "/v1/groups/orders/redrive", "{}");
+        assertThat(node.groups.state("orders").redriven()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldKeepOneDeadLetterOfAnEventThatFailsAgain() throws IOException {
+        replayFrom(0);
+        for (int delivery = 0; delivery < 2; delivery++) {
+            node.groups.fail("orders", 3);
+            node.groups.log.advanceOnly(1_000);
+        }
+        LeaderSteps.makeDeadLetters(node.groups.log);
+
+        assertThat(deadLetters()).isEqualTo(6);
+        assertThat(deadLettersAfterCleaning()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldKeepTheDeadLettersThatAReplayFiltersOut() throws IOException {
+        call("PATCH", "/v1/groups/orders", "{\"filter\":{\"where\":\"record.id == 3\"}}");
+        replayFrom(0);
+        node.groups.receive("orders", 3);
+        acknowledge(2);
+        assertThat(deadLettersAfterCleaning()).isEqualTo(2);
+
+        assertThat(call("PATCH", "/v1/groups/orders", "{\"filter\":{\"where\":\"record.id > 0\"}}")
+                        .status())
+                .isEqualTo(200);
+
+        assertThat(deadLettersAfterCleaning()).isEqualTo(2);
+    }
 }
