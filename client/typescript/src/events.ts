@@ -25,7 +25,7 @@ export interface Records<R> {
     /** The columns of the replica identity. */
     delete: Partial<R>;
     truncate: null;
-    message: {prefix: string; content: string; transactional: boolean};
+    message: {prefix: string; content: string; transactional: boolean; malformed_envelope?: string; ignored_delay?: string};
     /** `incomplete` has the offsets of a transaction that the gap cuts off. */
     gap: {from_lsn: string; to_lsn: string; reason: string; incomplete?: {first_offset: string; last_offset: string}};
     schema: {

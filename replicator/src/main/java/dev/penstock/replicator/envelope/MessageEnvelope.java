@@ -116,11 +116,11 @@ public record MessageEnvelope(
         for (int i = 0; i < text.length() && seconds >= 0; i++) {
             int digit = Character.digit(text.charAt(i), 10);
             seconds = digit < 0 ? -1 : seconds * 10 + digit;
-            seconds = seconds > SendOptions.MAX_DELAY_SECONDS ? -1 : seconds;
+            seconds = seconds > SendOptions.MAX_SQL_DELAY_SECONDS ? -1 : seconds;
         }
         if (seconds < 0) {
             throw new MalformedEnvelopeException(
-                    "expected delay to be a number of seconds from 0 to " + SendOptions.MAX_DELAY_SECONDS);
+                    "expected delay to be a number of seconds from 0 to " + SendOptions.MAX_SQL_DELAY_SECONDS);
         }
         return seconds;
     }

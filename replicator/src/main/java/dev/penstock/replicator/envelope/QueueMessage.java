@@ -8,20 +8,30 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.Optional;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /**
  * Index fields of a logical message to a queue, whether or not the queue exists.
  *
  * @param keyHash hash of the queue and the message's group, the same under both prefixes; 0 = no message to a queue
  * @param options delay and deduplication digest
+ * @param marks members for the event's record, which say why options of the sender have no effect
  */
-public record QueueMessage(long keyHash, SendOptions options) {
+public record QueueMessage(long keyHash, SendOptions options, Map<String, String> marks) {
+
+    /** Marks content that was meant to be an envelope and is none. It is delivered as it is. */
+    public static final String MALFORMED = "malformed_envelope";
+
+    public static final String IGNORED_DELAY = "ignored_delay";
+
+    /** The feature level from which marks are stored. */
+    public static final int MARKS_LEVEL = 8;
 
     /** Schema in the hash of a queue, which no table has. */
     private static final String NO_SCHEMA = "";
 
-    private static final QueueMessage NONE = new QueueMessage(0, SendOptions.NONE);
+    private static final QueueMessage NONE = new QueueMessage(0, SendOptions.NONE, Map.of());
 
     public static QueueMessage of(PgOutputMessage.Logical message) {
         String prefix = message.prefix();
@@ -29,24 +39,33 @@ public record QueueMessage(long keyHash, SendOptions options) {
             return NONE;
         }
         String queue = QueueConfig.groupOf(prefix);
-        Optional<MessageEnvelope> envelope = envelope(message);
-        String group = envelope.flatMap(MessageEnvelope::group).orElse(MessageEnvelope.DEFAULT_GROUP);
-        byte[] groupBytes = group.getBytes(StandardCharsets.UTF_8);
-        long keyHash = new KeyHash(NO_SCHEMA, "penstock:" + queue).of(groupBytes, 0, groupBytes.length);
-        return new QueueMessage(
-                keyHash, envelope.map(found -> options(queue, found)).orElse(SendOptions.NONE));
+        Map<String, String> marks = Map.of();
+        if (QueueConfig.isEnvelopePrefix(prefix)) {
+            try {
+                MessageEnvelope envelope = MessageEnvelope.parse(message.bytes(), message.start(), message.end());
+                return new QueueMessage(
+                        keyHash(queue, envelope.group().orElse(MessageEnvelope.DEFAULT_GROUP)),
+                        options(queue, envelope),
+                        marks);
+            } catch (MalformedEnvelopeException e) {
+                marks = Map.of(MALFORMED, e.reason());
+            }
+        }
+        return new QueueMessage(keyHash(queue, MessageEnvelope.DEFAULT_GROUP), SendOptions.NONE, marks);
     }
 
-    /** Empty if the message has none, or a malformed one: it is delivered as it is. */
-    private static Optional<MessageEnvelope> envelope(PgOutputMessage.Logical message) {
-        if (!QueueConfig.isEnvelopePrefix(message.prefix())) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(MessageEnvelope.parse(message.bytes(), message.start(), message.end()));
-        } catch (MalformedEnvelopeException e) {
-            return Optional.empty();
-        }
+    /** Returns the marks with those that depend on the queue, which is looked up only for a message with a delay. */
+    public Map<String, String> marksIn(BooleanSupplier isFifo) {
+        return options.delaySeconds() > 0 && isFifo.getAsBoolean()
+                ? Map.of(
+                        IGNORED_DELAY,
+                        "a FIFO queue has one delay for all messages; set its DelaySeconds, or use a standard queue")
+                : marks;
+    }
+
+    private static long keyHash(String queue, String group) {
+        byte[] bytes = group.getBytes(StandardCharsets.UTF_8);
+        return new KeyHash(NO_SCHEMA, "penstock:" + queue).of(bytes, 0, bytes.length);
     }
 
     private static SendOptions options(String queue, MessageEnvelope envelope) {

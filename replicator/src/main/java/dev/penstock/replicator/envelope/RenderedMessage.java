@@ -11,8 +11,10 @@ import java.util.Optional;
  *
  * @param content is empty if it was too large for the event
  * @param encoding of content that is not text
+ * @param ignoredDelay why the delay of the sender has no effect
  */
-public record RenderedMessage(String prefix, Optional<JsonString> content, Optional<String> encoding) {
+public record RenderedMessage(
+        String prefix, Optional<JsonString> content, Optional<String> encoding, Optional<String> ignoredDelay) {
 
     /** @param event JSON that this program has rendered; nothing behind its record is read */
     public static RenderedMessage of(byte[] event) {
@@ -34,6 +36,7 @@ public record RenderedMessage(String prefix, Optional<JsonString> content, Optio
         String prefix = "";
         Optional<JsonString> content = Optional.empty();
         Optional<String> encoding = Optional.empty();
+        Optional<String> ignoredDelay = Optional.empty();
         for (boolean more = json.begin('{', '}'); more; more = json.next('}')) {
             JsonString name = json.name();
             if (name.is("prefix")) {
@@ -42,10 +45,12 @@ public record RenderedMessage(String prefix, Optional<JsonString> content, Optio
                 content = Optional.of(json.string());
             } else if (name.is("encoding")) {
                 encoding = Optional.of(json.string().text());
+            } else if (name.is(QueueMessage.IGNORED_DELAY)) {
+                ignoredDelay = Optional.of(json.string().text());
             } else {
                 JsonSyntax.skipValue(json);
             }
         }
-        return new RenderedMessage(prefix, content, encoding);
+        return new RenderedMessage(prefix, content, encoding, ignoredDelay);
     }
 }

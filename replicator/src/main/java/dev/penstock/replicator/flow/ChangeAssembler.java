@@ -23,7 +23,9 @@ import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.TransactionContext;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +49,7 @@ final class ChangeAssembler {
     private final TableVersions versions;
     private final Markers markers;
     private final CurrentContext context;
+    private final BiFunction<String, QueueMessage, Map<String, String>> messageMarks;
     private final Interval types = new Interval();
     private final Interval unparsedTypes = new Interval();
     private boolean inTransaction;
@@ -70,7 +73,8 @@ final class ChangeAssembler {
             Backfills backfills,
             TableVersions versions,
             Markers markers,
-            CurrentContext context) {
+            CurrentContext context,
+            BiFunction<String, QueueMessage, Map<String, String>> messageMarks) {
         this.slot = slot;
         this.order = order;
         this.relations = relations;
@@ -81,6 +85,7 @@ final class ChangeAssembler {
         this.versions = versions;
         this.markers = markers;
         this.context = context;
+        this.messageMarks = messageMarks;
     }
 
     boolean inTransaction() {
@@ -270,8 +275,9 @@ final class ChangeAssembler {
             if (message.omittedBytes() > 0 && !mayOmit(message)) {
                 throw new EventTooLargeException(out.limitBytes());
             }
-            byte[] record = MessageRenderer.logical(message, out);
+
             QueueMessage queue = QueueMessage.of(message);
+            byte[] record = MessageRenderer.logical(message, messageMarks.apply(message.prefix(), queue), out);
             ChangeEvent event = new ChangeEvent.Builder(place, Action.MESSAGE, EventSubject.message(message.prefix()))
                     .commitMicros(micros)
                     .xid(inXid)

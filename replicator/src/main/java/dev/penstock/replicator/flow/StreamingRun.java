@@ -128,7 +128,8 @@ final class StreamingRun {
                 backfills,
                 versions,
                 new Markers(log, batches, pendingAppends, backfills, documents, versions, migrations, opened.walEnd()),
-                new CurrentContext(log::featureLevel));
+                new CurrentContext(log::featureLevel),
+                log::messageMarks);
         this.idleAdvance = new IdleSlotAdvance(log, wake, nowNanos);
         this.reporter = new StatusReporter(feed, flushed, watches.silence(), limits.walSenderTimeoutMillis());
         this.watches = watches;

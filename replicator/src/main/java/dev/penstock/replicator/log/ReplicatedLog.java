@@ -1,5 +1,6 @@
 package dev.penstock.replicator.log;
 
+import dev.penstock.replicator.envelope.QueueMessage;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.EventBatch;
@@ -232,5 +233,10 @@ public interface ReplicatedLog {
         record Mismatch(SourcePosition last) implements AppendOutcome {}
 
         record Refused(String detail) implements AppendOutcome {}
+    }
+
+    /** Returns the marks to store with a logical message, which depend on its queue and on the feature level. */
+    default Map<String, String> messageMarks(String prefix, QueueMessage message) {
+        return Map.of();
     }
 }

@@ -19,7 +19,8 @@ public final class MessageRenderer {
     private MessageRenderer() {}
 
     /** Renders UTF-8 content as a JSON string, and other content as marked base64. */
-    public static byte[] logical(PgOutputMessage.Logical message, JsonBytes out) throws EventTooLargeException {
+    public static byte[] logical(PgOutputMessage.Logical message, Map<String, String> marks, JsonBytes out)
+            throws EventTooLargeException {
         out.clear();
         ascii("{\"prefix\":", out);
         string(message.prefix(), out);
@@ -41,6 +42,10 @@ public final class MessageRenderer {
             out.string(base64, 0, base64.length);
         }
         ascii(",\"transactional\":" + message.transactional(), out);
+        for (Map.Entry<String, String> mark : marks.entrySet()) {
+            ascii(",\"" + mark.getKey() + "\":", out);
+            string(mark.getValue(), out);
+        }
         ascii(text ? "}" : ",\"encoding\":\"base64\"}", out);
         return out.copy(0, out.length());
     }

@@ -6,6 +6,7 @@ import dev.penstock.replicator.pgoutput.PgOutputMessage;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SendOptions;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +21,7 @@ class QueueMessageTest {
 
     @Test
     void shouldHaveNoFactsOfOtherMessages() {
-        assertThat(facts("app", "{\"body\":\"x\"}")).isEqualTo(new QueueMessage(0, SendOptions.NONE));
+        assertThat(facts("app", "{\"body\":\"x\"}")).isEqualTo(new QueueMessage(0, SendOptions.NONE, Map.of()));
         assertThat(facts("penstock.hb", "").keyHash()).isZero();
         assertThat(facts("penstock:x:jobs", "").keyHash()).isZero();
     }
@@ -90,7 +91,7 @@ class QueueMessageTest {
                 "{\"delay\":1.0,\"body\":\"x\"}",
                 "{\"delay\":01,\"body\":\"x\"}",
                 "{\"delay\":-1,\"body\":\"x\"}",
-                "{\"delay\":901,\"body\":\"x\"}",
+                "{\"delay\":86401,\"body\":\"x\"}",
                 "{\"delay\":99999999999999999999,\"body\":\"x\"}",
                 "{\"delay\":1,\"delay\":2,\"body\":\"x\"}",
                 "{\"delay\":1,\"body\":\"x\",\"other\":1}",
@@ -113,6 +114,7 @@ class QueueMessageTest {
         QueueMessage queueMessage = facts("penstock:m:jobs", content);
 
         assertThat(queueMessage.options()).isEqualTo(SendOptions.NONE);
+        assertThat(queueMessage.marks()).containsOnlyKeys("malformed_envelope");
         assertThat(queueMessage.keyHash())
                 .isEqualTo(facts("penstock:q:jobs", "").keyHash());
     }
@@ -135,5 +137,16 @@ class QueueMessageTest {
                     QueueMessage.of(new PgOutputMessage.Logical(true, new Lsn(1), "penstock:m:jobs", mutated, 0, end));
             assertThat(queueMessage.keyHash()).isNotZero();
         }
+    }
+
+    @Test
+    void shouldObeyADelayOfADayOrSayWhyNot() {
+        QueueMessage message = facts("penstock:m:jobs", "{\"delay\":86400,\"body\":\"x\"}");
+
+        assertThat(message.options().delaySeconds()).isEqualTo(86_400);
+        assertThat(message.marksIn(() -> false)).isEmpty();
+        assertThat(message.marksIn(() -> true)).containsOnlyKeys("ignored_delay");
+        assertThat(facts("penstock:m:jobs", "{\"body\":\"x\"}").marksIn(() -> true))
+                .isEmpty();
     }
 }

@@ -186,7 +186,8 @@ class MutatedStreamTest {
                         versions,
                         migrations,
                         Lsn.ZERO),
-                new CurrentContext(() -> TransactionContext.FEATURE_LEVEL));
+                new CurrentContext(() -> TransactionContext.FEATURE_LEVEL),
+                (prefix, message) -> message.marks());
     }
 
     /** Connection that knows the tables and is mostly within a transaction. */

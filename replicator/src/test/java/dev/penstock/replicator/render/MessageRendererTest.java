@@ -11,6 +11,7 @@ import dev.penstock.storage.model.Lsn;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class MessageRendererTest {
@@ -22,10 +23,14 @@ class MessageRendererTest {
     @Test
     void shouldWriteBytesInBase64AndTextAsText() throws EventTooLargeException {
         byte[] bytes = {'?', (byte) 0xff, 0, 'a', 'b'};
-        assertThat(new String(MessageRenderer.logical(message(bytes, 1), new JsonBytes(100)), StandardCharsets.UTF_8))
+        assertThat(new String(
+                        MessageRenderer.logical(message(bytes, 1), Map.of(), new JsonBytes(100)),
+                        StandardCharsets.UTF_8))
                 .isEqualTo(
                         "{\"prefix\":\"q\",\"content\":\"/wBhYg==\",\"transactional\":true,\"encoding\":\"base64\"}");
-        assertThat(new String(MessageRenderer.logical(message(bytes, 3), new JsonBytes(100)), StandardCharsets.UTF_8))
+        assertThat(new String(
+                        MessageRenderer.logical(message(bytes, 3), Map.of(), new JsonBytes(100)),
+                        StandardCharsets.UTF_8))
                 .isEqualTo("{\"prefix\":\"q\",\"content\":\"ab\",\"transactional\":true}");
     }
 
@@ -40,7 +45,7 @@ class MessageRendererTest {
         long before = threads.getCurrentThreadAllocatedBytes();
 
         // when, then: it would fit as it is, not in base64
-        assertThatThrownBy(() -> MessageRenderer.logical(message(bytes, 0), out))
+        assertThatThrownBy(() -> MessageRenderer.logical(message(bytes, 0), Map.of(), out))
                 .isInstanceOf(EventTooLargeException.class);
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(bytes.length);
     }

@@ -13,6 +13,9 @@ public record SendOptions(int delaySeconds, long deduplicationHigh, long dedupli
     /** Limit of SQS. */
     public static final int MAX_DELAY_SECONDS = 900;
 
+    /** Limit of a message that is sent in SQL: one day, which is well within the default retention of a queue. */
+    public static final int MAX_SQL_DELAY_SECONDS = 86_400;
+
     /** Options of an event that is no message to a queue. */
     public static final SendOptions NONE = new SendOptions(NO_DELAY, 0, 0);
 

@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
  * continues where the one before stopped, and estimates the rest from what was counted. Thread-safe.
  */
 final class GroupBacklogs {
-    private static final long MAX_DELAY_MILLIS = SendOptions.MAX_DELAY_SECONDS * 1_000L;
+    private static final long MAX_DELAY_MILLIS = SendOptions.MAX_SQL_DELAY_SECONDS * 1_000L;
 
     private final BatchCache batches;
     private final LongSupplier nanoTime;

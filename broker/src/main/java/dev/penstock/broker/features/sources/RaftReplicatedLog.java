@@ -7,6 +7,7 @@ import dev.penstock.broker.base.ports.ReadWhenApplied;
 import dev.penstock.broker.engine.events.Offsets;
 import dev.penstock.broker.engine.events.StartLookup;
 import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.replicator.envelope.QueueMessage;
 import dev.penstock.replicator.log.DocumentLog;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.codec.BatchCodec;
@@ -19,9 +20,11 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.EventBatch;
+import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.LargeValues;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceState;
@@ -315,6 +318,20 @@ public final class RaftReplicatedLog implements ReplicatedLog {
                         new Command.StopSource(streamId(), gap.header().previous(), reason, BatchCodec.encode(gap)),
                         term)
                 .handle((result, failure) -> appendOutcomeOf(reply(result, failure)));
+    }
+
+    @Override
+    public Map<String, String> messageMarks(String prefix, QueueMessage message) {
+        return state.hasFeatureLevel(QueueMessage.MARKS_LEVEL) ? message.marksIn(() -> isFifo(prefix)) : Map.of();
+    }
+
+    private boolean isFifo(String prefix) {
+        try (MachineView view = state.openView()) {
+            return view.group(QueueConfig.queueOf(prefix))
+                    .or(() -> view.group(QueueConfig.groupOf(prefix)))
+                    .filter(queue -> queue.config().ordering() == GroupConfig.Ordering.KEY)
+                    .isPresent();
+        }
     }
 
     @Override

@@ -17,6 +17,7 @@ import dev.penstock.storage.model.SendOptions;
 import dev.penstock.storage.model.SourcePosition;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 
 /** Fills a stream with events for tests: one-row transactions, numbered from 1. */
 public final class Events {
@@ -96,7 +97,7 @@ public final class Events {
     /** Returns the command that appends this message after all earlier events. */
     public Command.Append nextMessage(String prefix, String content, int xid, long keyHash, SendOptions facts) {
         byte[] record = utf8("{\"prefix\":\"" + prefix + "\",\"content\":\"" + content + "\",\"transactional\":true}");
-        return message(prefix, record, xid, new QueueMessage(keyHash, facts));
+        return message(prefix, record, xid, new QueueMessage(keyHash, facts, Map.of()));
     }
 
     /** Appends one logical message as the replicator does. */
@@ -106,7 +107,8 @@ public final class Events {
         try {
             log.append(message(
                             prefix,
-                            MessageRenderer.logical(message, new JsonBytes(8 << 20)),
+                            MessageRenderer.logical(
+                                    message, QueueMessage.of(message).marks(), new JsonBytes(8 << 20)),
                             xid,
                             QueueMessage.of(message)))
                     .join();

@@ -365,7 +365,7 @@ class SendingIT {
                 .execute(
                         "select pg_logical_emit_message(true, 'penstock:q:ordered', 'raw 1')",
                         "select pg_logical_emit_message(true, 'penstock:q:ordered.fifo', 'raw 2')",
-                        "select pg_logical_emit_message(true, 'penstock:m:ordered.fifo', '{\"group\":\"a\",\"body\":\"a3\"}')");
+                        "select pg_logical_emit_message(true, 'penstock:m:ordered.fifo', '{\"group\":\"a\",\"body\":\"a3\",\"delay\":3600}')");
 
         Message first = sqs.receiveMessage(request -> request.queueUrl(url)
                         .waitTimeSeconds(5)
@@ -383,7 +383,9 @@ class SendingIT {
         });
         assertThat(QueueReader.bodies(others)).as("a waits").containsExactly("b1", "raw 1", "raw 2");
         sqs.deleteMessage(request -> request.queueUrl(url).receiptHandle(first.receiptHandle()));
-        assertThat(QueueReader.bodies(reader.receive(url))).containsExactly("a2", "a3");
+        List<Message> rest = reader.receive(url);
+        assertThat(QueueReader.bodies(rest)).containsExactly("a2", "a3");
+        assertThat(rest.get(1).messageAttributes()).containsOnlyKeys("ignored_delay");
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.penstock.broker.protocols.sqs.MessageAttributes;
 import dev.penstock.replicator.envelope.MalformedEnvelopeException;
 import dev.penstock.replicator.envelope.MessageAttribute;
 import dev.penstock.replicator.envelope.MessageEnvelope;
+import dev.penstock.replicator.envelope.QueueMessage;
 import dev.penstock.replicator.envelope.RenderedMessage;
 import dev.penstock.storage.json.JsonOutput;
 import dev.penstock.storage.json.JsonSlice;
@@ -43,9 +44,6 @@ record ReceivedMessage(
 
     /** Marks content that is not UTF-8, and so is shown in base64. */
     private static final String ENCODING = "encoding";
-
-    /** Marks content that was meant to be an envelope and is none. */
-    private static final String MALFORMED = "malformed_envelope";
 
     /** Has the size of content that was too large for an event. The body is then that event. */
     private static final String OMITTED = "omitted_bytes";
@@ -111,14 +109,18 @@ record ReceivedMessage(
             return raw(event, content, marks, fifo);
         }
         if (!marks.isEmpty()) {
-            marks.put(MALFORMED, MessageAttribute.ofText("expected text in UTF-8"));
+            marks.put(QueueMessage.MALFORMED, MessageAttribute.ofText("expected text in UTF-8"));
             return raw(event, content, marks, fifo);
         }
         try {
             JsonString.Range envelope = content.unescaped();
-            return opened(event, MessageEnvelope.parse(envelope.bytes(), envelope.from(), envelope.to()), fifo);
+            ReceivedMessage opened =
+                    opened(event, MessageEnvelope.parse(envelope.bytes(), envelope.from(), envelope.to()), fifo);
+            message.ignoredDelay()
+                    .ifPresent(why -> opened.attributes.put(QueueMessage.IGNORED_DELAY, MessageAttribute.ofText(why)));
+            return opened;
         } catch (MalformedEnvelopeException malformed) {
-            marks.put(MALFORMED, MessageAttribute.ofText(malformed.reason()));
+            marks.put(QueueMessage.MALFORMED, MessageAttribute.ofText(malformed.reason()));
             return raw(event, content, marks, fifo);
         }
     }
