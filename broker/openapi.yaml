@@ -1483,7 +1483,7 @@ paths:
         "410":
           $ref: "#/components/responses/Problem.OFFSET_ABANDONED.OFFSET_TRIMMED"
         "503":
-          $ref: "#/components/responses/Problem.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OVERLOADED"
     patch:
       operationId: updateStream
       tags:
@@ -1603,7 +1603,7 @@ paths:
         "409":
           $ref: "#/components/responses/Problem.UPGRADE_UNFINISHED"
         "503":
-          $ref: "#/components/responses/Problem.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OVERLOADED"
   /v1/streams/{stream}/events:
     get:
       operationId: readEvents
@@ -1715,6 +1715,11 @@ paths:
       responses:
         "200":
           description: Up to 4 MiB of events.
+          headers:
+            Penstock-May-Be-Behind:
+              description: "Present if the node could not catch up with a leader, so that the newest changes may be missing."
+              schema:
+                type: string
           content:
             application/json:
               schema:
@@ -1730,7 +1735,7 @@ paths:
         "410":
           $ref: "#/components/responses/Problem.OFFSET_ABANDONED.OFFSET_TRIMMED"
         "503":
-          $ref: "#/components/responses/Problem.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OVERLOADED"
   /v1/streams/{stream}/events/{event}:
     get:
       operationId: showEvent
@@ -1786,7 +1791,7 @@ paths:
         "410":
           $ref: "#/components/responses/Problem.OFFSET_ABANDONED.OFFSET_TRIMMED"
         "503":
-          $ref: "#/components/responses/Problem.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OVERLOADED"
   /v1/streams/{stream}/events/{event}/transaction:
     get:
       operationId: readTransaction
@@ -1835,6 +1840,12 @@ paths:
           minimum: 1
           maximum: 1000
         required: false
+      - name: wait
+        in: query
+        description: "The longest wait for events of the transaction that are not stored yet, at most 20s. The default is 5s."
+        schema:
+          type: string
+        required: false
       - name: preview
         in: query
         description: Cuts the longest values of an event whose row has more than this many bytes.
@@ -1868,7 +1879,7 @@ paths:
         "410":
           $ref: "#/components/responses/Problem.OFFSET_ABANDONED.OFFSET_TRIMMED"
         "503":
-          $ref: "#/components/responses/Problem.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OVERLOADED.SOURCE_UNAVAILABLE"
   /v1/filters/test:
     post:
       operationId: testFilter
@@ -2011,7 +2022,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem.NOT_FOUND.UNKNOWN_STREAM"
         "503":
-          $ref: "#/components/responses/Problem.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OVERLOADED"
   /v1/groups/{group}/wait:
     post:
       operationId: waitForGroup
@@ -2403,6 +2414,11 @@ paths:
       responses:
         "200":
           description: A page of tables.
+          headers:
+            Penstock-May-Be-Behind:
+              description: "Present if the node could not catch up with a leader, so that the newest changes may be missing."
+              schema:
+                type: string
           content:
             application/json:
               schema:
@@ -2418,7 +2434,7 @@ paths:
         "409":
           $ref: "#/components/responses/Problem.UPGRADE_UNFINISHED"
         "503":
-          $ref: "#/components/responses/Problem.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OVERLOADED"
   /v1/streams/{stream}/tables/{table}:
     get:
       operationId: describeTable
@@ -2462,6 +2478,11 @@ paths:
       responses:
         "200":
           description: "The table, and a page of its versions."
+          headers:
+            Penstock-May-Be-Behind:
+              description: "Present if the node could not catch up with a leader, so that the newest changes may be missing."
+              schema:
+                type: string
           content:
             application/json:
               schema:
@@ -2477,7 +2498,7 @@ paths:
         "409":
           $ref: "#/components/responses/Problem.UPGRADE_UNFINISHED"
         "503":
-          $ref: "#/components/responses/Problem.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OVERLOADED"
   /v1/streams/{stream}/row-types:
     get:
       operationId: generateRowTypes
@@ -6528,6 +6549,17 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
+    Problem.NO_LEADER.OVERLOADED:
+      description: The cluster has no leader at the moment (`NO_LEADER`). The node is overloaded (`OVERLOADED`).
+      headers:
+        Retry-After:
+          description: The seconds to wait before the request is repeated.
+          schema:
+            type: string
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
     Problem.UPGRADE_UNFINISHED:
       description: The cluster's upgrade is not finished (`UPGRADE_UNFINISHED`).
       content:
@@ -6536,6 +6568,17 @@ components:
             $ref: "#/components/schemas/Problem"
     Problem.SOURCE_CONFLICT:
       description: The state of the source does not allow this (`SOURCE_CONFLICT`).
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem.NO_LEADER.OVERLOADED.SOURCE_UNAVAILABLE:
+      description: The cluster has no leader at the moment (`NO_LEADER`). The node is overloaded (`OVERLOADED`). The source database does not answer (`SOURCE_UNAVAILABLE`).
+      headers:
+        Retry-After:
+          description: The seconds to wait before the request is repeated.
+          schema:
+            type: string
       content:
         application/problem+json:
           schema:
@@ -8570,7 +8613,7 @@ components:
           - object
           - "null"
           additionalProperties: true
-          description: "The published columns of the row. A delete has only those of the replica identity, and a truncate has null. A message has `prefix`, `content` and `transactional`, and a gap `from_lsn`, `to_lsn` and `reason`, and `incomplete` with `first_offset` and `last_offset` if it cuts off a transaction. The action `schema` has `version`, `columns`, `key`, `replica_identity` and `changes`."
+          description: "The published columns of the row. A delete has only those of the replica identity, and a truncate has null. A message has `prefix`, `content` and `transactional`, and `malformed_envelope` or `ignored_delay` if its options have no effect. A gap has `from_lsn`, `to_lsn` and `reason`, and `incomplete` with `first_offset` and `last_offset` if it cuts off a transaction. The action `schema` has `version`, `columns`, `key`, `replica_identity` and `changes`."
         changes:
           type: object
           additionalProperties: true
@@ -13993,7 +14036,7 @@ components:
           format: int64
         whole:
           type: boolean
-          description: "False if retention has deleted its first events, or its last ones are not stored yet."
+          description: "False if retention has deleted its first events, or its last ones are not stored yet or were lost in a gap."
       required:
       - commit_lsn
       - from

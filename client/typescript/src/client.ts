@@ -98,7 +98,10 @@ export class PenstockClient<T extends object = Record<string, Row>> {
         return this.#get(eventPath(stream, event));
     }
 
-    /** The events that were committed together with this one, oldest first. */
+    /**
+     * The events that were committed together with this one, oldest first. It waits for those that are not stored yet, and ends with
+     * the error `TRANSACTION_INCOMPLETE` if some are missing.
+     */
     transaction(stream: string, event: string): AsyncGenerator<EventOf<T>, void, undefined> {
         return transaction(this.#get, stream, event);
     }

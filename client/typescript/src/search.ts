@@ -1,3 +1,4 @@
+import {PenstockError} from './errors.js';
 import type {Action, AnyAction, AnyEvent, ChangeEvent, Row} from './events.js';
 
 /** Sends a GET request, and resolves to its JSON. */
@@ -43,6 +44,7 @@ interface EventPage<E> {
     events: E[];
     next: string | null;
     scan: {complete: boolean};
+    transaction?: {whole: boolean};
 }
 
 interface HistoryPage<E extends AnyEvent> {
@@ -54,22 +56,28 @@ interface HistoryPage<E extends AnyEvent> {
 type Query = Record<string, string | undefined>;
 
 /** Yields the stored events that the options select. */
-export function search<E extends AnyEvent>(get: Get, stream: string, options: SearchOptions<string, AnyAction>): AsyncGenerator<E, void, undefined> {
+export async function* search<E extends AnyEvent>(get: Get, stream: string, options: SearchOptions<string, AnyAction>): AsyncGenerator<E, void, undefined> {
     const {order = 'desc', from = {}, tables = [], actions = [], where} = options;
-    return pages(get, `${streamPath(stream)}/events`, {order, tables: list(tables), actions: list(actions), where}, from);
+    yield* pages<E>(get, `${streamPath(stream)}/events`, {order, tables: list(tables), actions: list(actions), where}, from);
 }
 
 /** Yields the events that were committed together with this one, oldest first. */
-export function transaction<E extends AnyEvent>(get: Get, stream: string, event: string): AsyncGenerator<E, void, undefined> {
-    return pages(get, `${eventPath(stream, event)}/transaction`, {}, {});
+export async function* transaction<E extends AnyEvent>(get: Get, stream: string, event: string): AsyncGenerator<E, void, undefined> {
+    const last = yield* pages<E>(get, `${eventPath(stream, event)}/transaction`, {}, {});
+    if (last.transaction?.whole !== true) {
+        const detail = `the stream has only a part of the transaction of event ${event}, as after retention or a gap; read the rows from the database`;
+        throw new PenstockError(410, {code: 'TRANSACTION_INCOMPLETE', detail});
+    }
 }
 
-async function* pages<E>(get: Get, path: string, query: Query, first: Query): AsyncGenerator<E, void, undefined> {
+/** Returns the last page. */
+async function* pages<E>(get: Get, path: string, query: Query, first: Query): AsyncGenerator<E, EventPage<E>, undefined> {
     for (let start = first; ;) {
-        const {events, next, scan} = await get<EventPage<E>>(withQuery(path, {...query, ...start}));
+        const page = await get<EventPage<E>>(withQuery(path, {...query, ...start}));
+        const {events, next, scan} = page;
         yield* events;
         if (next === null || scan.complete) {
-            return;
+            return page;
         }
         start = {offset: next};
     }

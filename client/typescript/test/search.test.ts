@@ -27,6 +27,21 @@ test('searches on past an empty page, with the filter and without the first posi
     assert.deepEqual(queries, ['?order=asc&where=a%20%3E%201&lsn=0%2F1', '?order=asc&where=a%20%3E%201&offset=7']);
 });
 
+test('ends a transaction without an error only if it is whole', async (context) => {
+    const pages = [
+        {events: [{offset: '1'}], next: '2', scan: {complete: false}, transaction: {whole: false}},
+        {events: [{offset: '2'}], next: null, scan: {complete: true}, transaction: {whole: true}},
+        {events: [{offset: '7'}], next: null, scan: {complete: true}, transaction: {whole: false}},
+    ];
+    const url = await serve(context, (_request, response) => {
+        json(response, pages.shift() ?? {});
+    });
+    const client = new PenstockClient({url, token: 'id.secret'});
+
+    assert.deepEqual(await all(client.transaction('main', '1')), [{offset: '1'}, {offset: '2'}]);
+    await assert.rejects(all(client.transaction('main', '7')), {code: 'TRANSACTION_INCOMPLETE'});
+});
+
 test('gives an update the differences that a later page has found', async (context) => {
     const queries: string[] = [];
     const differences = [{column: 'status', old: 'new', new: 'paid'}];

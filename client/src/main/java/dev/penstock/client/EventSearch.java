@@ -1,6 +1,7 @@
 package dev.penstock.client;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,12 +29,29 @@ public final class EventSearch {
      * The result of one request, which stops after about half a second. So it may have no events, although more follow.
      *
      * @param next the offset at which the search continues; null if there is nothing to continue with
+     * @param transaction null unless the page is of a transaction
      */
-    public record Page(List<Event> events, @Nullable String next, Scan scan) {
+    public record Page(
+            List<Event> events,
+            @Nullable String next,
+            Scan scan,
+            @Nullable Transaction transaction) {
+
+        public Page(List<Event> events, @Nullable String next, Scan scan) {
+            this(events, next, scan, null);
+        }
+
         public Page {
             events = List.copyOf(events);
         }
     }
+
+    /**
+     * What is stored of a transaction.
+     *
+     * @param whole false if retention has deleted its first events, or its last ones are not stored yet or were lost in a gap
+     */
+    public record Transaction(String commitLsn, long events, boolean whole) {}
 
     /** One response about a row. */
     record Versions(
@@ -65,7 +83,34 @@ public final class EventSearch {
     }
 
     /**
-     * Lists the events that were committed together with this one, oldest first.
+     * Returns all events that were committed together with this one, oldest first, and waits for those that are not stored yet. Read
+     * a transaction that may not fit into memory {@linkplain #transaction(String, String, int) in pages}.
+     *
+     * @throws PenstockException with the code {@link PenstockException#TRANSACTION_INCOMPLETE} if some of them are missing
+     */
+    public List<Event> transaction(String event) {
+        Page page = transaction(event, null, MAX_PAGE_ITEMS);
+        List<Event> events = new ArrayList<>(page.events());
+        while (page.next() != null) {
+            page = transaction(event, page.next(), MAX_PAGE_ITEMS);
+            events.addAll(page.events());
+        }
+        Transaction stored = page.transaction();
+        if (stored == null || !stored.whole()) {
+            throw new PenstockException(
+                    410,
+                    PenstockException.TRANSACTION_INCOMPLETE,
+                    "the stream has only a part of the transaction of event " + event
+                            + ", as after retention or a gap; read the rows from the database",
+                    "",
+                    null);
+        }
+        return List.copyOf(events);
+    }
+
+    /**
+     * Lists the events that were committed together with this one, oldest first. On the last page, {@link Transaction#whole}
+     * says whether these were all.
      *
      * @param offset {@link Page#next} of the previous page; null for the first one
      * @param limit 1 to 1,000

@@ -16,6 +16,9 @@ public final class PenstockException extends RuntimeException {
     /** {@link #code()} if TLS failed, for example because the node's certificate is not trusted. */
     public static final String TLS = "TLS";
 
+    /** {@link #code()} if the stream has only a part of a transaction. */
+    public static final String TRANSACTION_INCOMPLETE = "TRANSACTION_INCOMPLETE";
+
     /** Temporary: request timeout, and too many requests. */
     private static final Set<Integer> PASSING = Set.of(408, 429);
 

@@ -37,6 +37,7 @@ import dev.penstock.broker.http.auth.StreamTokens;
 import dev.penstock.broker.http.openapi.OpenApiRoutes;
 import dev.penstock.broker.http.peer.PeerServer;
 import dev.penstock.broker.http.route.CorsRules;
+import dev.penstock.broker.http.route.CurrentReads;
 import dev.penstock.broker.http.route.LeaderCall;
 import dev.penstock.broker.http.route.LeaderForward;
 import dev.penstock.broker.http.route.NewClusterGate;
@@ -106,8 +107,10 @@ final class NodeHttp implements AutoCloseable {
         ViewFilter view = new ViewFilter(new WebhookGuard(services.groups.appliedState()));
         NewClusterGate gate =
                 new NewClusterGate(services.ports, services.ports, services::formedAtLevel, NewClusterGate.MAX_WAIT);
+        CurrentReads current = new CurrentReads(services.keyCatchUp);
         Router router = new Router(
-                routes(config, network, services, tokens, readers).stream()
+                routes(config, network, services, tokens, readers, current).stream()
+                        .map(current::around)
                         .map(view::around)
                         .map(gate::around)
                         .toList(),
@@ -153,7 +156,12 @@ final class NodeHttp implements AutoCloseable {
     }
 
     private static List<Route> routes(
-            NodeConfig config, NodeNetwork network, NodeServices services, StreamTokens tokens, ReaderPool readers) {
+            NodeConfig config,
+            NodeNetwork network,
+            NodeServices services,
+            StreamTokens tokens,
+            ReaderPool readers,
+            CurrentReads current) {
         GroupService groups = services.groups;
         GroupCache groupCache = new GroupCache(groups, readers);
         DefaultStream stream = new DefaultStream(services.ports, config.source().map(source -> source.name()));
@@ -179,6 +187,7 @@ final class NodeHttp implements AutoCloseable {
                         services.filters::run,
                         services.ports,
                         () -> caughtUp(config, services.keyCatchUp),
+                        current,
                         services.retention,
                         stream),
                 readers,
@@ -192,7 +201,7 @@ final class NodeHttp implements AutoCloseable {
                 services.sourceAdministration,
                 services.backfills,
                 readers));
-        routes.addAll(new TableApi(services.ports, services.sourceAdministration.doctor(), readers).routes());
+        routes.addAll(new TableApi(services.ports, services.sourceAdministration.doctor(), readers, current).routes());
         routes.addAll(new DocumentApi(services.documents, stream, readers).routes());
         routes.addAll(ConsoleRoutes.of(readers));
         routes.add(AuditApi.route(services.audit, network.peers()::others, network.client(), network.handlers()));

@@ -67,6 +67,7 @@ import dev.penstock.broker.http.peer.PeerKeys;
 import dev.penstock.broker.http.peer.PeerServer;
 import dev.penstock.broker.http.peer.PeerTls;
 import dev.penstock.broker.http.route.CorsRules;
+import dev.penstock.broker.http.route.CurrentReads;
 import dev.penstock.broker.http.route.LeaderCall;
 import dev.penstock.broker.http.route.LeaderForward;
 import dev.penstock.broker.http.route.ProblemForm;
@@ -292,6 +293,8 @@ public final class TestNode implements AutoCloseable {
         sampler = new Sampler(stored, stored, service, List::of, groups.clock, () -> groups.clock.millis() * 1_000_000);
         Optional<MasterKey> masterKey = Optional.of(new MasterKey("a master key of the test cluster, long enough"));
         DefaultStream main = new DefaultStream(stored, Optional.of("main"));
+        KeyRing ring = new KeyRing(keyLog, masterKey, System::nanoTime);
+        CurrentReads current = new CurrentReads(new KeyCatchUp(ring, keyLog, leader, node -> appliedBy.apply(node)));
         ApiRoutes.Ports ports = new ApiRoutes.Ports(
                 service,
                 new SettingCodec(log::hasFeatureLevel, masterKey),
@@ -304,6 +307,7 @@ public final class TestNode implements AutoCloseable {
                 new FilterTrial(stored, new BatchCache(1 << 20))::run,
                 log,
                 () -> caughtUp,
+                current,
                 new StreamRetention(stored, stored, stored),
                 main);
         List<Route> routes = new ArrayList<>(ApiRoutes.of(ports, readers, responses));
@@ -320,7 +324,7 @@ public final class TestNode implements AutoCloseable {
         DocumentService documents = new DocumentService(
                 stored, new CommandExecutor(stored, stored), name -> Optional.empty(), groups.clock);
         routes.addAll(new DocumentApi(documents, main, readers).routes());
-        routes.addAll(new TableApi(stored, sources.doctor(), readers).routes());
+        routes.addAll(new TableApi(stored, sources.doctor(), readers, current).routes());
         routes.addAll(
                 SourceRoutes.of(stored, new FixedCluster(), source -> gap, List::of, sources, backfills, readers));
         keys = new KeyService(keyLog, keyLog, keyLog, masterKey, Set.of("ADMIN"));
@@ -334,7 +338,7 @@ public final class TestNode implements AutoCloseable {
         routes.addAll(
                 BackupRoutes.of(exports, Optional::empty, () -> CompletableFuture.completedFuture(false), readers));
         routes.add(new StatsApi(sampler.history(), service, stored, readers, groups.clock).route());
-        KeyRing ring = new KeyRing(keyLog, masterKey, System::nanoTime);
+
         routes.addAll(new KeyApi(
                         keys,
                         KEYS,
@@ -392,17 +396,14 @@ public final class TestNode implements AutoCloseable {
                 service.clock());
         router = new Router(
                 OpenApiRoutes.addedTo(routes, readers).stream()
+                        .map(current::around)
                         .map(new ViewFilter(new WebhookGuard(service.appliedState()))::around)
                         .map(this::observed)
                         .toList(),
                 new ProblemForm(),
                 new SqsForm(),
                 new QueryProtocol(),
-                new Authenticator(
-                        new KeyLookup(KEYS, ring),
-                        new KeyCatchUp(ring, keyLog, leader, node -> appliedBy.apply(node)),
-                        tokens,
-                        Clock.systemUTC()),
+                new Authenticator(new KeyLookup(KEYS, ring), current.catchUp(), tokens, Clock.systemUTC()),
                 forward,
                 limits,
                 counters,

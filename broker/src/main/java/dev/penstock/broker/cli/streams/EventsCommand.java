@@ -83,6 +83,12 @@ public final class EventsCommand extends ClientCommand implements Runnable {
             page.events().forEach(session.isJson() ? found::add : this::print);
             left -= page.events().size();
             next = page.scan().complete() ? null : page.next();
+            EventSearch.Transaction stored = page.transaction();
+            if (next == null && stored != null && !stored.whole()) {
+                session.err()
+                        .println(
+                                "warning: the stream has only a part of this transaction, as after retention or a gap");
+            }
             if (transaction == null) {
                 options.report(session, page.scan(), !oldestFirst);
             }

@@ -43,9 +43,11 @@ public final class EventSearch {
 
     /**
      * @param to exclusive
-     * @param whole false if retention has removed its first events, or its last ones are not stored yet
+     * @param whole false if retention has removed its first events, or its last ones are not stored
+     * @param continues true if events follow the page, whether they are stored yet or not
      */
-    public record Transaction(Lsn commitLsn, long from, long to, long events, boolean whole, Page page) {}
+    public record Transaction(
+            Lsn commitLsn, long from, long to, long events, boolean whole, boolean continues, Page page) {}
 
     private final AppliedState state;
     private final StreamRulesCache streamRules = new StreamRulesCache();
@@ -122,16 +124,31 @@ public final class EventSearch {
                             || from > scan.stream().earliest();
             boolean ends = to < scan.stream().end()
                     || BatchCodec.header(scan.batchAt(to - 1).encoded()).endsTransaction();
+            boolean hasEnd = ends && !isCutByGap(scan, from, to);
             StreamState of = scan.stream();
             Page page = new Walk(scan, wanted, 1).page(Math.min(Math.max(of.stored(offset), from), to), to);
+            StreamScan.Range read = page.scanned();
             return new Transaction(
                     at.commitLsn(),
                     of.shown(from),
                     of.shown(to - 1) + 1,
                     found.batch().isDerived(found.index()) ? 0 : to - from - schemaEvents(scan, from, to),
-                    begins && ends,
-                    page);
+                    begins && hasEnd,
+                    !ends || !read.complete(),
+                    new Page(
+                            page.events(),
+                            new StreamScan.Range(
+                                    read.from(), read.to(), read.complete() && hasEnd, read.earliest(), read.end())));
         }
+    }
+
+    /** The gap that cuts a transaction off is stored as its last event, in a batch of its own. */
+    private static boolean isCutByGap(StreamScan scan, long from, long to) {
+        StoredBatch last = scan.batchAt(to - 1);
+        return last.baseOffset() > from
+                && new LogBatch(last).columns().action(0) == Action.GAP
+                && !BatchCodec.header(scan.batchAt(last.baseOffset() - 1).encoded())
+                        .endsTransaction();
     }
 
     /** Returns a renderer with a reader's own transform, for the events that are stored now. Blocks on the store. */

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Waits until this node has applied a change of the keys. A follower applies commits some moments after the leader:
- * without this, it would refuse a new key, and accept a revoked one. Thread-safe, never blocks; futures complete on any
+ * without this, it would refuse a new key, and accept a revoked one. Reads of streams wait in the same way.
+ * Thread-safe, never blocks; futures complete on any
  * thread, the one that applies included, and never fail.
  */
 public final class KeyCatchUp {

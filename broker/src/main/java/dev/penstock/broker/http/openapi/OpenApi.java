@@ -191,6 +191,10 @@ public final class OpenApi {
         if (route.placement() != Route.Placement.LOCAL) {
             codes.addAll(List.of(ErrorCode.NO_LEADER, ErrorCode.OUTCOME_UNKNOWN));
         }
+        if (codes.contains(ErrorCode.UNKNOWN_STREAM)) {
+            // Only a node that has caught up may call a stream unknown.
+            codes.add(ErrorCode.NO_LEADER);
+        }
         if (route.body() == Route.Body.BATCH) {
             codes.add(ErrorCode.BODY_TOO_LARGE);
         }

@@ -141,7 +141,7 @@ public final class Exchange {
         this.followerIndex = index;
     }
 
-    long startNanos() {
+    public long startNanos() {
         return startNanos;
     }
 

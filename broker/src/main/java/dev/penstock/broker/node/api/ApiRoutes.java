@@ -17,6 +17,7 @@ import dev.penstock.broker.features.streams.api.FilterRuns;
 import dev.penstock.broker.features.streams.api.LeaderWarnings;
 import dev.penstock.broker.features.streams.api.StreamRoutes;
 import dev.penstock.broker.http.auth.StreamTokens;
+import dev.penstock.broker.http.route.CurrentReads;
 import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.WebhookGuard;
@@ -46,6 +47,7 @@ public final class ApiRoutes {
             FilterRuns filters,
             AppliedState state,
             Supplier<CompletableFuture<Boolean>> caughtUp,
+            CurrentReads current,
             StreamRetention retention,
             DefaultStream defaultStream) {}
 
@@ -61,6 +63,7 @@ public final class ApiRoutes {
         routes.addAll(new StreamRoutes(
                         ports.state(),
                         ports.caughtUp(),
+                        ports.current(),
                         ports.pages(),
                         ports.search(),
                         ports.filters(),
@@ -68,7 +71,7 @@ public final class ApiRoutes {
                         ports.tokens(),
                         ports.warnings())
                 .routes(ports.backfills().filterCheck(), readers, ports.defaultStream()));
-        routes.addAll(new HistoryApi(ports.search(), readers).routes());
+        routes.addAll(new HistoryApi(ports.search(), readers, ports.current()).routes());
         return routes;
     }
 }

@@ -95,6 +95,17 @@ public final class RowChanges {
                 .withContext(context));
     }
 
+    /** Stores a gap as the replicator does in the middle of a transaction. */
+    public void cutOff() {
+        endBatch();
+        batch.add(new ChangeEvent.Builder(next(), Action.GAP, EventSubject.SOURCE)
+                .commitMicros(commitMicros())
+                .barrier(true)
+                .record(JsonOutput.object().finish().bytes())
+                .build());
+        commit();
+    }
+
     /** Ends the transaction and its batch. */
     public void commit() {
         batch.endTransaction(new Lsn(lsn(transactions).value() + 1));

@@ -152,7 +152,7 @@ class LeaderForwardIT {
 
             follower.leader.leaderless();
             assertThat(client.call("GET", "/v1/sources/new", TestNode.ADMIN, "").text())
-                    .contains("UNKNOWN_STREAM");
+                    .contains("may be behind");
             assertThat(client.call("GET", "/v1/sources", TestNode.ADMIN, "").status())
                     .isEqualTo(200);
         }

@@ -22,6 +22,7 @@ import dev.penstock.broker.http.bind.Doc;
 import dev.penstock.broker.http.bind.Like;
 import dev.penstock.broker.http.bind.Range;
 import dev.penstock.broker.http.route.Access;
+import dev.penstock.broker.http.route.CurrentReads;
 import dev.penstock.broker.http.route.GroupNames;
 import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.broker.http.route.Reply;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The route for the history of one row, as this node has it. Thread-safe. */
-public record HistoryApi(EventSearch search, ReaderPool readers) {
+public record HistoryApi(EventSearch search, ReaderPool readers, CurrentReads current) {
 
     /** Two quoted names of Postgres. */
     private static final int MAX_TABLE_CHARACTERS = 260;
@@ -118,8 +119,10 @@ public record HistoryApi(EventSearch search, ReaderPool readers) {
                 .returns(
                         200, HistoryPage.class, "What was found in about half a second. Continue until `next` is null.")
                 .fails(UNKNOWN_STREAM, NOT_FOUND)
-                .handleRaw(call -> readers.search(
-                        timeOver -> Reply.ok(read(call.parameters(), timeOver)).toResponse())));
+                .handleRaw(call -> current.orRefused(
+                        call.exchange(),
+                        () -> readers.search(timeOver ->
+                                Reply.ok(read(call.parameters(), timeOver)).toResponse()))));
     }
 
     private HistoryPage read(RowQuery query, BooleanSupplier timeOver) {

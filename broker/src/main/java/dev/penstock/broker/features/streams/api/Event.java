@@ -26,7 +26,7 @@ public record Event(
         Action action,
 
         @Doc(
-                "The published columns of the row. A delete has only those of the replica identity, and a truncate has null. A message has `prefix`, `content` and `transactional`, and a gap `from_lsn`, `to_lsn` and `reason`, and `incomplete` with `first_offset` and `last_offset` if it cuts off a transaction. The action `schema` has `version`, `columns`, `key`, `replica_identity` and `changes`.")
+                "The published columns of the row. A delete has only those of the replica identity, and a truncate has null. A message has `prefix`, `content` and `transactional`, and `malformed_envelope` or `ignored_delay` if its options have no effect. A gap has `from_lsn`, `to_lsn` and `reason`, and `incomplete` with `first_offset` and `last_offset` if it cuts off a transaction. The action `schema` has `version`, `columns`, `key`, `replica_identity` and `changes`.")
         @Nullable
         ObjectNode record,
 

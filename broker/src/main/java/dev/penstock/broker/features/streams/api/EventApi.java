@@ -2,6 +2,7 @@ package dev.penstock.broker.features.streams.api;
 
 import static dev.penstock.broker.base.ports.ErrorCode.OFFSET_ABANDONED;
 import static dev.penstock.broker.base.ports.ErrorCode.OFFSET_TRIMMED;
+import static dev.penstock.broker.base.ports.ErrorCode.SOURCE_UNAVAILABLE;
 import static dev.penstock.broker.base.ports.ErrorCode.UNKNOWN_EVENT;
 import static dev.penstock.broker.base.ports.ErrorCode.UNKNOWN_STREAM;
 import static dev.penstock.broker.features.streams.api.StreamApi.API;
@@ -26,6 +27,7 @@ import dev.penstock.broker.http.bind.Doc;
 import dev.penstock.broker.http.bind.Range;
 import dev.penstock.broker.http.bind.Words;
 import dev.penstock.broker.http.route.Access;
+import dev.penstock.broker.http.route.CurrentReads;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.GroupNames;
 import dev.penstock.broker.http.route.ReaderPool;
@@ -50,18 +52,22 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The routes that read and search the events of a stream, as this node has them. Thread-safe. */
+/** The routes that read and search the events of a stream in this node's copy. Thread-safe. */
 record EventApi(
         EventPages pages,
         EventSearch search,
         AppliedState state,
         StreamGrowth growth,
         StreamEnd end,
-        ReaderPool readers) {
+        ReaderPool readers,
+        CurrentReads current) {
 
     private static final long MAX_BYTES = 4L << 20;
     private static final byte[] OPEN = "{\"events\":[".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] COMMA = {','};
+    /** Below the time for which the clients wait for a response. */
+    private static final Duration TRANSACTION_WAIT = Duration.ofSeconds(5);
+
     static final String EVENT = "The id of the event, as ULID or UUID, or its offset.";
 
     record EventsQuery(
@@ -120,6 +126,13 @@ record EventApi(
             Optional<Long> offset,
 
             @Default("100") @As(Codecs.Limit.class) int limit,
+
+            @Doc(
+                    "The longest wait for events of the transaction that are not stored yet, at most 20s. The default is 5s.")
+            @JsonProperty("wait")
+            @Range(max = 20_000)
+            Optional<Duration> maxWait,
+
             @JsonUnwrapped EventPreview preview,
             @JsonUnwrapped ReaderTransform transform) {}
 
@@ -151,7 +164,8 @@ record EventApi(
 
             long events,
 
-            @Doc("False if retention has deleted its first events, or its last ones are not stored yet.")
+            @Doc(
+                    "False if retention has deleted its first events, or its last ones are not stored yet or were lost in a gap.")
             boolean whole) {}
 
     List<Route> routes() {
@@ -163,6 +177,7 @@ record EventApi(
                                 what it has covered. Messages to a queue are left out unless the key may receive from it.""")
                         .parameters(EventsQuery.class)
                         .returns(200, EventPage.class, "Up to 4 MiB of events.")
+                        .responseHeader(CurrentReads.BEHIND, CurrentReads.BEHIND_MEANS)
                         .fails(UNKNOWN_STREAM, OFFSET_TRIMMED, OFFSET_ABANDONED)
                         .handleRaw(call -> list(call.exchange(), call.parameters()))
                         .waiting(EventPoll::waitMillis),
@@ -176,13 +191,13 @@ record EventApi(
                         .named("readTransaction", "List the events that were committed with an event, oldest first.")
                         .parameters(TransactionQuery.class)
                         .returns(200, TransactionPage.class, "Up to 4 MiB of the events.")
-                        .fails(UNKNOWN_STREAM, UNKNOWN_EVENT, OFFSET_TRIMMED, OFFSET_ABANDONED)
+                        .fails(UNKNOWN_STREAM, UNKNOWN_EVENT, OFFSET_TRIMMED, OFFSET_ABANDONED, SOURCE_UNAVAILABLE)
                         .handle(call -> transaction(call.exchange(), call.parameters())));
     }
 
     private CompletableFuture<Response> list(Exchange exchange, EventsQuery query) {
         if (query.order().equals("desc")) {
-            return newestFirst(exchange, query);
+            return current.orMarked(exchange, () -> newestFirst(exchange, query));
         }
         boolean isSearch = exchange.request().hasQueryBeside("at", "after", "offset", "limit", "wait", "transform");
         StartPosition start = query.start().orElseGet(StartPosition.Earliest::new);
@@ -190,7 +205,9 @@ record EventApi(
                         query.stream(),
                         start instanceof StartPosition.AtOffset at ? at.offset() : 0,
                         exchange.executor())
-                .thenCompose(reached -> isSearch ? oldestFirst(exchange, query, start) : read(exchange, query, start));
+                .thenCompose(reached -> isSearch
+                        ? current.orMarked(exchange, () -> oldestFirst(exchange, query, start))
+                        : read(exchange, query, start));
     }
 
     private CompletableFuture<Response> read(Exchange exchange, EventsQuery query, StartPosition start) {
@@ -201,9 +218,16 @@ record EventApi(
         TransformMembers.requireLevel(state, selector.transforms().asked());
         LongFunction<Page> from = next -> pages.read(query.stream(), next, selector, query.limit(), MAX_BYTES);
         Supplier<Page> first = () -> from.apply(offsetOf(start, query.stream()));
-        return new EventPoll(growth, readers)
-                .read(exchange, first, from, query.untilNanos())
-                .thenApply(EventApi::render);
+        EventPoll poll = new EventPoll(growth, readers);
+        long untilNanos = query.untilNanos();
+        // An empty page says that the stream ends here.
+        return poll.read(exchange, first, from, untilNanos)
+                .thenCompose(page -> page.events().isEmpty() && page.atEnd()
+                        ? current.orMarked(
+                                exchange,
+                                () -> poll.read(exchange, () -> from.apply(page.next()), from, untilNanos)
+                                        .thenApply(EventApi::render))
+                        : CompletableFuture.completedFuture(render(page)));
     }
 
     private long offsetOf(StartPosition start, String stream) {
@@ -286,16 +310,40 @@ record EventApi(
         Optional<StartPosition> start = query.from()
                 .or(query.offset().<StartPosition>map(StartPosition.AtOffset::new).stream()
                         .toList());
+        long untilNanos =
+                exchange.startNanos() + query.maxWait().orElse(TRANSACTION_WAIT).toNanos();
+        StreamGrowth.StreamWaiter grown = growth.watch();
         return readers.search(timeOver -> {
-            long offset = start.map(given -> offsetOf(given, query.stream())).orElse(0L);
-            var found = search.transaction(query.stream(), query.event(), offset, wanted, timeOver);
-            Scan scan = Scan.of(found.page().scanned());
-            return Reply.ok(new TransactionPage(
-                    events(found.page()),
-                    scan.complete() ? null : scan.to(),
-                    scan,
-                    new Transaction(found.commitLsn(), found.from(), found.to(), found.events(), found.whole())));
-        });
+                    long offset =
+                            start.map(given -> offsetOf(given, query.stream())).orElse(0L);
+                    return search.transaction(query.stream(), query.event(), offset, wanted, timeOver);
+                })
+                .thenCompose(found -> {
+                    Scan scan = Scan.of(found.page().scanned());
+                    if (scan.from() < scan.to() || !found.continues()) {
+                        return Reply.ok(new TransactionPage(
+                                        events(found.page()),
+                                        found.continues() ? scan.to() : null,
+                                        scan,
+                                        new Transaction(
+                                                found.commitLsn(),
+                                                found.from(),
+                                                found.to(),
+                                                found.events(),
+                                                found.whole())))
+                                .now();
+                    }
+                    // With an empty page, a client would ask for ever while the source is stopped.
+                    long leftNanos = untilNanos - System.nanoTime();
+                    if (leftNanos <= 0 || exchange.abandoned()) {
+                        throw new HttpFailure(
+                                SOURCE_UNAVAILABLE,
+                                "this node does not have the rest of the transaction yet; repeat the request, and see /health/sources if this lasts");
+                    }
+                    return grown.within(leftNanos)
+                            .thenComposeAsync(more -> transaction(exchange, query), exchange.executor());
+                })
+                .whenComplete((page, failure) -> grown.leave());
     }
 
     private static EventSearch.Wanted wanted(Exchange exchange, EventsQuery query) {

@@ -6,6 +6,7 @@ import dev.penstock.broker.engine.events.EventSearch;
 import dev.penstock.broker.features.sources.FilterCheck;
 import dev.penstock.broker.features.streams.StreamRetention;
 import dev.penstock.broker.http.auth.StreamTokens;
+import dev.penstock.broker.http.route.CurrentReads;
 import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.broker.http.route.Route;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.function.Supplier;
 public record StreamRoutes(
         AppliedState state,
         Supplier<CompletableFuture<Boolean>> caughtUp,
+        CurrentReads current,
         EventPages pages,
         EventSearch search,
         FilterRuns filters,
@@ -34,7 +36,7 @@ public record StreamRoutes(
         FollowStream follow = new FollowStream(pages, state, growth, end, readers, FollowStream.HEARTBEAT);
         List<Route> routes = new ArrayList<>(new StreamApi(state, retention, readers, follow).routes());
         routes.add(new TokenApi(tokens, state, warnings, readers).route());
-        routes.addAll(new EventApi(pages, search, state, growth, end, readers).routes());
+        routes.addAll(new EventApi(pages, search, state, growth, end, readers, current).routes());
         routes.addAll(new TrialApi(filters, search, check, readers, defaultStream).routes());
         return routes;
     }

@@ -21,6 +21,7 @@ import dev.penstock.broker.http.bind.Range;
 import dev.penstock.broker.http.bind.Safe;
 import dev.penstock.broker.http.route.Access;
 import dev.penstock.broker.http.route.Api;
+import dev.penstock.broker.http.route.CurrentReads;
 import dev.penstock.broker.http.route.GroupNames;
 import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.broker.http.route.Reply;
@@ -92,11 +93,13 @@ public final class TableApi {
     private final AppliedState state;
     private final SourceDoctor doctor;
     private final ReaderPool readers;
+    private final CurrentReads current;
 
-    public TableApi(AppliedState state, SourceDoctor doctor, ReaderPool readers) {
+    public TableApi(AppliedState state, SourceDoctor doctor, ReaderPool readers, CurrentReads current) {
         this.state = state;
         this.doctor = doctor;
         this.readers = readers;
+        this.current = current;
     }
 
     public List<Route> routes() {
@@ -105,14 +108,16 @@ public final class TableApi {
                         .named("listStreamTables", "List the newest version of each table, by name.")
                         .parameters(TableSearch.class)
                         .returns(200, TablePage.class, "A page of tables.")
+                        .responseHeader(CurrentReads.BEHIND, CurrentReads.BEHIND_MEANS)
                         .fails(UNKNOWN_STREAM, UPGRADE_UNFINISHED)
-                        .handleRaw(call -> list(call.parameters())),
+                        .handleRaw(call -> current.orMarked(call.exchange(), () -> list(call.parameters()))),
                 API.get("/v1/streams/{stream}/tables/{table}", Access.stream().orView())
                         .named("describeTable", "Describe a table and its stored versions.")
                         .parameters(VersionSearch.class)
                         .returns(200, TableHistory.class, "The table, and a page of its versions.")
+                        .responseHeader(CurrentReads.BEHIND, CurrentReads.BEHIND_MEANS)
                         .fails(UNKNOWN_STREAM, NOT_FOUND, UPGRADE_UNFINISHED)
-                        .handleRaw(call -> history(call.parameters())),
+                        .handleRaw(call -> current.orMarked(call.exchange(), () -> history(call.parameters()))),
                 API.get("/v1/streams/{stream}/row-types", Access.stream())
                         .named(
                                 "generateRowTypes",

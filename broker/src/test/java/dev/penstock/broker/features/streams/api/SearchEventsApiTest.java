@@ -2,6 +2,7 @@ package dev.penstock.broker.features.streams.api;
 
 import static dev.penstock.broker.engine.events.RowChanges.row;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,6 +13,7 @@ import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
+import dev.penstock.client.PenstockClient;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.model.EventFilter;
@@ -20,10 +22,12 @@ import dev.penstock.storage.model.StartPosition;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Searches, single events and transactions, over the wire. */
 class SearchEventsApiTest extends OnTestNode {
@@ -184,6 +188,91 @@ class SearchEventsApiTest extends OnTestNode {
         assertThat(first.get("transaction"))
                 .hasToString(
                         "{\"commit_lsn\":\"0/2100\",\"from\":\"0000000000000002\",\"to\":\"0000000000000006\",\"events\":4,\"whole\":true}");
+    }
+
+    @Test
+    void shouldCompleteATransactionOnlyWithItsEnd() throws IOException {
+        orders.insert(4, "new", "");
+        changes.endBatch();
+        String rest = "/v1/streams/main/events/7/transaction?at=";
+
+        JsonNode part = get("/events/7/transaction");
+        assertThat(part.at("/scan/complete").asBoolean()).isFalse();
+        assertThat(part.get("next").asText()).isEqualTo("0000000000000008");
+        assertThat(client.call("GET", rest + "8&wait=0s", TestNode.READER, "").status())
+                .isEqualTo(503);
+
+        // Another node has given this client the event at 8 already.
+        await().until(() -> node.pending.get() == 0);
+        client.send(RawClient.request("GET", rest + "9&wait=20s", TestNode.READER, ""));
+        await().until(() -> node.pending.get() == 1);
+        orders.insert(5, "new", "").insert(6, "new", "");
+        changes.commit();
+        node.log.append(1);
+
+        JsonNode last = Json.trustedObject(client.response().body());
+        assertThat(offsets(last)).containsExactly(9);
+        assertThat(last.at("/scan/complete").asBoolean()).isTrue();
+    }
+
+    @Test
+    void shouldNotPassOffATransactionThatAGapHasCut() throws IOException {
+        orders.insert(4, "new", "");
+        changes.cutOff();
+        var search = new PenstockClient(node.uri(), "READER." + TestNode.SECRET).search("main");
+
+        assertThat(get("/events/7/transaction").at("/scan/complete").asBoolean())
+                .isFalse();
+        assertThat(search.transaction("4")).hasSize(4);
+        assertThatThrownBy(() -> search.transaction("7")).hasMessageContaining("TRANSACTION_INCOMPLETE");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/events/7",
+                "/events/7/transaction",
+                "/events?at=7",
+                "/events?order=desc",
+                "/events?tables=public.orders",
+                "/rows?table=orders&key=4"
+            })
+    void shouldCatchUpBeforeItAnswersWithoutAnEvent(String target) throws IOException {
+        node.readsStored = true;
+        node.leader.follows("n2");
+        CompletableFuture<Long> ofLeader = CompletableFuture.completedFuture(node.keyLog.appliedIndex());
+        node.appliedBy = leader -> {
+            orders.insert(4, "late", "");
+            changes.commit();
+            return ofLeader;
+        };
+
+        assertThat(get(target).toString()).contains("late");
+    }
+
+    @Test
+    void shouldSayThatItMayBeBehindWithoutALeader() throws IOException {
+        node.leader.leaderless();
+
+        for (String target : List.of(
+                "main/events/7", "main/events/7/transaction", "main/rows?table=orders&key=1", "new", "new/events")) {
+            RawClient.RawResponse response = client.call("GET", "/v1/streams/" + target, TestNode.READER, "");
+            assertThat(response.status()).as(target).isEqualTo(503);
+            assertThat(response.text()).contains("may be behind");
+        }
+        assertThat(client.call("GET", "/v1/streams/main/events?order=desc", TestNode.READER, "")
+                        .header("penstock-may-be-behind"))
+                .isEqualTo("true");
+        assertThat(offsets(get("/events/6/transaction"))).containsExactly(6);
+    }
+
+    @Test
+    void shouldCallAnEventUnknownOnceItHasCaughtUp() throws IOException {
+        node.leader.follows("n2");
+
+        assertThat(client.call("GET", "/v1/streams/main/events/7", TestNode.READER, "")
+                        .status())
+                .isEqualTo(404);
     }
 
     @Test
