@@ -51,8 +51,8 @@ final class Evaluation {
         return bytesRead + steps.taken();
     }
 
-    /** A filter reads an unchanged value as missing. In a message that would turn it into null. */
-    boolean failsOnUnchanged() {
+    /** Returns whether the result is a part of a message, and not the verdict of a filter. */
+    boolean makesMessage() {
         return event instanceof EventValues.Delivered;
     }
 

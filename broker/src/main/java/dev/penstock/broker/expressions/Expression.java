@@ -42,13 +42,24 @@ sealed interface Expression
         @Override
         public Value on(Evaluation evaluation) {
             Value value = orAbsent(evaluation);
-            if (value == Value.Missing.ABSENT
-                    && evaluation.failsOnUnchanged()
-                    && column().filter(evaluation::isUnchanged).isPresent()) {
-                return new Value.Failed(place + ": the update did not change this large value, so the event does not"
-                        + " have it; test for it with has(), or set REPLICA IDENTITY FULL");
-            }
-            return value;
+            return value == Value.Missing.ABSENT && isUnsent(evaluation) ? unsent(evaluation) : value;
+        }
+
+        /** {@link RowCondition} knows by itself what the rows lack that it assumes. */
+        private boolean isUnsent(Evaluation evaluation) {
+            return !(evaluation.event() instanceof EventValues.Assumed) && isUnchanged(evaluation);
+        }
+
+        private boolean isUnchanged(Evaluation evaluation) {
+            return column().filter(evaluation::isUnchanged).isPresent();
+        }
+
+        private Value unsent(Evaluation evaluation) {
+            return new Value.Failed(
+                    place + ": the update did not change this large value, so the event does not have it; "
+                            + (evaluation.makesMessage() ? "test for it with has(), or " : "")
+                            + "set REPLICA IDENTITY FULL",
+                    column().map(evaluation::column));
         }
 
         @Override
@@ -59,6 +70,13 @@ sealed interface Expression
                 return new Value.Failed(
                         place + ": the event lacks a value that is too large for it, see metadata.omitted");
             }
+            // A message can leave out what is inside such a value, but a filter cannot tell whether it is there.
+            if (value == Value.Missing.ABSENT
+                    && path.size() > 1
+                    && !evaluation.makesMessage()
+                    && isUnsent(evaluation)) {
+                return unsent(evaluation);
+            }
             return value instanceof Value.Failed failed ? new Value.Failed(place + ": " + failed.reason()) : value;
         }
 
@@ -66,7 +84,7 @@ sealed interface Expression
         private boolean needsOmitted(Value value, Evaluation evaluation) {
             return path.isEmpty()
                     ? fragment == Fragment.RECORD
-                            && evaluation.failsOnUnchanged()
+                            && evaluation.makesMessage()
                             && !evaluation.omitted(fragment).isEmpty()
                     : value == Value.Missing.ABSENT
                             && evaluation.omitted(fragment).stream()
@@ -165,7 +183,11 @@ sealed interface Expression
                 if (value == decisive) {
                     return value;
                 }
-                if (!(result instanceof Value.Failed) && !(value instanceof Value.Bool)) {
+                // An unsent value must not hide a fault of the expression.
+                boolean isWorse = result instanceof Value.Failed
+                        ? result.isUnsent() && value instanceof Value.Failed && !value.isUnsent()
+                        : !(value instanceof Value.Bool);
+                if (isWorse) {
                     result = value;
                 }
             }
@@ -183,10 +205,7 @@ sealed interface Expression
         }
     }
 
-    /**
-     * {@code == null} and {@code != null}: true or false, never null, except for members of a column that the event
-     * omits.
-     */
+    /** {@code == null} and {@code != null}, which are never null themselves. */
     record NullTest(Expression of, boolean wantsNull) implements Condition {
         @Override
         public Value on(Evaluation evaluation) {
@@ -195,14 +214,9 @@ sealed interface Expression
             if (value instanceof Value.Failed) {
                 return value;
             }
-            if (value == Value.Missing.ABSENT && of instanceof Member member) {
-                Optional<String> column = member.column();
-                if (column.isPresent() && evaluation.isUnchanged(column.get())) {
-                    // Only an existing value can be stored out of line; its content is unknown here.
-                    return member.path().size() == 1 ? Value.Bool.of(!wantsNull) : Value.Missing.NULL;
-                }
-            }
-            return Value.Bool.of(value.isMissing() == wantsNull);
+            // Only a value that is not null can be stored out of line.
+            boolean isLarge = isColumn && value == Value.Missing.ABSENT && ((Member) of).isUnchanged(evaluation);
+            return Value.Bool.of((value.isMissing() && !isLarge) == wantsNull);
         }
     }
 

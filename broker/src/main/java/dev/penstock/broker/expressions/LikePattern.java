@@ -57,6 +57,11 @@ final class LikePattern {
         return new Piece(all, new TextSearch(new String(all, 0, all.length)));
     }
 
+    /** Returns whether it looks at more than the ends of a text. */
+    boolean searches() {
+        return pieces.size() > 2;
+    }
+
     boolean matches(String text, Steps steps) {
         Piece first = pieces.get(0);
         int at = endOf(first, text, 0, steps);

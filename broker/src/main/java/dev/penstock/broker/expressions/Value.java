@@ -3,6 +3,7 @@ package dev.penstock.broker.expressions;
 import dev.penstock.storage.json.JsonSlice;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** The value of a part of an expression for one event. */
 sealed interface Value {
@@ -55,8 +56,20 @@ sealed interface Value {
         }
     }
 
-    /** The evaluation failed. */
-    record Failed(String reason) implements Value {}
+    /**
+     * The evaluation failed.
+     *
+     * @param unsent the column, if the cause is that Postgres has not sent its unchanged value
+     */
+    record Failed(String reason, Optional<String> unsent) implements Value {
+        Failed(String reason) {
+            this(reason, Optional.empty());
+        }
+    }
+
+    default boolean isUnsent() {
+        return this instanceof Failed failed && failed.unsent().isPresent();
+    }
 
     default boolean isMissing() {
         return this instanceof Missing;

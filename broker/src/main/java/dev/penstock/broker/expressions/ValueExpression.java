@@ -164,6 +164,11 @@ public final class ValueExpression {
         return read;
     }
 
+    /** Returns the columns that it reads as documents, arrays or long texts. */
+    public Set<String> searchedColumns() {
+        return SearchedColumns.of(whole.expression());
+    }
+
     /** Returns an error with the caret and the nearest name for the first of the {@link #columns} that is not known. */
     public Optional<ExpressionRefused> unknownColumn(Collection<String> known) {
         return columns.keySet().stream()

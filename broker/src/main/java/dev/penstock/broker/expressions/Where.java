@@ -1,12 +1,15 @@
 package dev.penstock.broker.expressions;
 
+import dev.penstock.broker.base.alerts.UnsentValue;
 import dev.penstock.broker.expressions.FilterResult.Verdict;
 import dev.penstock.storage.model.TableName;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -104,6 +107,20 @@ public final class Where {
         return new ShapeEvaluation(shape).of(expression).mayBeTrue();
     }
 
+    /** Returns true only if the expression is true for all events of this shape. */
+    public boolean isAlwaysTrue(EventShape shape) {
+        ShapeEvaluation evaluation = new ShapeEvaluation(shape);
+        return holds(
+                expression,
+                true,
+                (test, wanted) -> evaluation.of(test).equals(ShapeEvaluation.Outcomes.of(wanted.booleanValue())));
+    }
+
+    /** Returns the columns that it reads as documents, arrays or long texts. */
+    public Set<String> searchedColumns() {
+        return SearchedColumns.of(expression);
+    }
+
     /** The members that the result depends on for events of this shape, in the order of the text. */
     public Set<RowMember> members(EventShape shape) {
         Set<RowMember> read = new LinkedHashSet<>();
@@ -173,22 +190,51 @@ public final class Where {
         }
         return readings.size() == 1
                 ? result
-                : new FilterResult(result.verdict(), result.reason(), result.cost() * readings.size());
+                : new FilterResult(result.verdict(), result.reason(), result.cost() * readings.size(), result.unsent());
     }
 
     private FilterResult evaluateOnce(EventAt event) {
         Evaluation evaluation = new Evaluation(event, members, slots);
         Value value;
         try {
-            value = expression.on(evaluation);
+            value = truth(expression, evaluation);
         } catch (Steps.Exceeded exceeded) {
             value = new Value.Failed("the evaluation took " + exceeded.getMessage());
         }
         if (value instanceof Value.Failed failed) {
-            return new FilterResult(Verdict.FAILED, failed.reason(), evaluation.cost());
+            Optional<UnsentValue> unsent = failed.unsent()
+                    .map(column -> new UnsentValue(
+                            TableName.text(
+                                    event.subject().schema(), event.subject().name()),
+                            column));
+            return new FilterResult(Verdict.FAILED, failed.reason(), evaluation.cost(), unsent);
         }
         Verdict verdict = value == Value.Bool.TRUE ? Verdict.MATCHES : Verdict.DOES_NOT_MATCH;
         return new FilterResult(verdict, "", evaluation.cost());
+    }
+
+    /** An unsent value does not matter if the condition is true for none, as in {@code null and unsent}. */
+    private static Value truth(Expression condition, Evaluation evaluation) {
+        Value value = condition.on(evaluation);
+        boolean isNeverTrue = value.isUnsent()
+                && !holds(condition, true, (test, wanted) -> {
+                    Value result = test.on(evaluation);
+                    return result instanceof Value.Failed || result == Value.Bool.of(wanted);
+                });
+        return isNeverTrue ? Value.Missing.NULL : value;
+    }
+
+    /** Returns whether a condition has a truth, given which operands of its {@code and}, {@code or} and {@code not} have which. */
+    private static boolean holds(Expression condition, boolean wanted, BiPredicate<Expression, Boolean> ofTest) {
+        if (condition instanceof Expression.Not not) {
+            return holds(not.of(), !wanted, ofTest);
+        }
+        if (condition instanceof Expression.Joined joined) {
+            return joined.decisive() == Value.Bool.of(wanted)
+                    ? joined.parts().stream().anyMatch(part -> holds(part, wanted, ofTest))
+                    : joined.parts().stream().allMatch(part -> holds(part, wanted, ofTest));
+        }
+        return ofTest.test(condition, wanted);
     }
 
     /** Returns the first condition that keeps the event out. Call it only if {@link #evaluate} says that it does not match. */
@@ -196,7 +242,7 @@ public final class Where {
         Evaluation evaluation = new Evaluation(event, members, slots);
         List<Expression> parts = conjuncts(expression);
         for (int i = 0; i < parts.size(); i++) {
-            Value value = parts.get(i).on(evaluation);
+            Value value = truth(parts.get(i), evaluation);
             if (value != Value.Bool.TRUE && !(value instanceof Value.Failed)) {
                 return new Unmet(conditions.get(i), value != Value.Bool.FALSE);
             }

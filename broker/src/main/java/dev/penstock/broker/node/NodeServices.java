@@ -225,7 +225,8 @@ final class NodeServices {
         StateSurveyor.LeaderKnowledge leader = new StateSurveyor.LeaderKnowledge(
                 backfills::missing,
                 backfills.filterCheck().migrations()::withheld,
-                groups::filterFailures,
+                groups.filterFailures(),
+                backfills.filterCheck()::lacksFullIdentity,
                 sinks.stored()::seen,
                 backfills::wait,
                 new GroupStalls(groups, network.counters().responseMemory().turn(), OwnStatus::nowMillis)::of);

@@ -182,9 +182,10 @@ class WhereTest {
                 "has(record.body) | no",
                 "record.body != null | yes",
                 "record.body == null | no",
-                "record.body.inner == null | no",
-                "record.body.inner != null | no",
-                "record.body == 'x' or record.body != 'x' | no",
+                "record.body == 'x' and record.id == 1 | no",
+                "record.body == 'x' or record.id == 42 | yes",
+                "record.body == 'x' and record.nothing == 1 | no",
+                "not (record.body == 'x' or record.nothing == 1) | no",
                 "record == null | no",
                 "changes != null | yes",
                 "double(record.nothing) > 1 | no",
@@ -258,6 +259,11 @@ class WhereTest {
                 "record.tags == 'x' | expected text, but this is an array",
                 "record.doc > 1 | expected a number, but this is an object",
                 "record.id | line 1, column 1 (record.id): expected a boolean, but this is a number",
+                "record.body.inner == null | did not change this large value",
+                "record.body.inner != null | did not change this large value",
+                "has(record.body.inner) | did not change this large value",
+                "record.body == 'x' or record.body != 'x' | did not change this large value",
+                "record.body == 'x' and record.status | expected a boolean, but this is text",
                 "record.status and true | expected a boolean, but this is text",
                 "record.id like '4%' | expected text, but this is a number",
                 "record.id.startsWith('4') | expected text, but this is a number",
@@ -386,6 +392,13 @@ class WhereTest {
         assertThat(filterResult.verdict()).isEqualTo(FilterResult.Verdict.FAILED);
         assertThat(filterResult.reason()).isEqualTo("the evaluation took more than 20000000 steps");
         assertThat(filterResult.cost()).isLessThan(21_000_000);
+    }
+
+    @Test
+    void shouldNameTheConditionThatNoUnsentValueCouldMeet() {
+        Where where = Where.compile("record.body == 'x' and not (record.body == 'y' or record.nothing == 1)");
+
+        assertThat(where.unmet(EVENT.at()).condition()).startsWith("not");
     }
 
     @Test

@@ -64,6 +64,16 @@ public record StateSurvey(
             String source, String table, String reason, long failedWallMillis, boolean isRetried) {}
 
     /**
+     * What a group reads and Postgres sends only with REPLICA IDENTITY FULL.
+     *
+     * @param oldValues those of its missing names that are old values
+     * @param largeValue the cause of the last failure of its filter
+     */
+    public record Unsent(List<String> oldValues, Optional<UnsentValue> largeValue) {
+        public static final Unsent NONE = new Unsent(List.of(), Optional.empty());
+    }
+
+    /**
      * @param lost messages that retention has deleted since an operator last accepted the loss, at most
      * @param lostWallMillis time of the last loss
      * @param missing tables and columns that the group needs and its source does not publish
@@ -82,12 +92,16 @@ public record StateSurvey(
             long filterFailures,
             boolean waits,
             Optional<Stall> stall,
-
-            Optional<Sink> sink) {
+            Optional<Sink> sink,
+            Unsent unsent) {
 
         public Group {
             missing = List.copyOf(missing);
             withheld = List.copyOf(withheld);
+        }
+
+        public boolean filterFails() {
+            return filterFailures > 0 || unsent.largeValue().isPresent();
         }
 
         public boolean hasSomethingToReport() {
@@ -95,7 +109,7 @@ public record StateSurvey(
                     || deadLetters > 0
                     || !missing.isEmpty()
                     || !withheld.isEmpty()
-                    || filterFailures > 0
+                    || filterFails()
                     || waits
                     || stall.isPresent()
                     || sink.filter(Sink::hasSomethingToReport).isPresent();

@@ -201,7 +201,7 @@ final class GrantResponder {
             ReceiptHandles.Opened lease =
                     new ReceiptHandles.Opened(group.id(), group.generation(), leaseAt(granted, i));
             if (evaluated.filterError().isPresent() && granted.deliveries()[i] == 1) {
-                failures.count(group.id());
+                failures.count(group, evaluated.unsent());
             }
             deliveries.add(new DeliveredMessage(
                     receipts.get(i),

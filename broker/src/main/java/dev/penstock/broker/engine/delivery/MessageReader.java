@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.delivery;
 
+import dev.penstock.broker.base.alerts.UnsentValue;
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.engine.events.EventRenderer;
 import dev.penstock.broker.engine.events.RenderedEvent;
@@ -55,6 +56,7 @@ final class MessageReader {
     record Evaluated(
             RenderedEvent event,
             Optional<String> filterError,
+            Optional<UnsentValue> unsent,
             Optional<DeliveredMessage.DeadLetterOrigin> origin,
             KeyOrder order)
             implements Read {}
@@ -183,7 +185,8 @@ final class MessageReader {
         Optional<String> error =
                 result.verdict() == FilterResult.Verdict.FAILED ? Optional.of(result.reason()) : Optional.empty();
         try {
-            return new Evaluated(renderer.render(event, error.isEmpty() ? shared : null), error, origin, order);
+            return new Evaluated(
+                    renderer.render(event, error.isEmpty() ? shared : null), error, result.unsent(), origin, order);
         } catch (TransformFailed failed) {
             return new Failed(failed.reason());
         }

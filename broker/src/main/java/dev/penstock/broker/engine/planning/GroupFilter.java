@@ -382,7 +382,9 @@ public final class GroupFilter {
             return MATCHES;
         }
         FilterResult result = where.evaluate(batch.valuesAt(i));
-        return removals != null && result.verdict() == FilterResult.Verdict.DOES_NOT_MATCH
+        return removals != null
+                        && (result.verdict() == FilterResult.Verdict.DOES_NOT_MATCH
+                                || result.unsent().isPresent())
                 ? removals.reconsider(batch, i, result)
                 : result;
     }

@@ -54,14 +54,20 @@ public final class Removals {
         return "\0" + createdMicros + formerTexts;
     }
 
-    /** Returns the verdict on an event for which the expression is not true. */
+    /** Returns the verdict on an event for which the expression is not true, or needs a value that Postgres has not sent. */
     FilterResult reconsider(LogBatch batch, int i, FilterResult unmatched) {
         long cost = unmatched.cost() * (3 + former.size());
-        if (isUndecided(batch, i)) {
+        boolean isUndecided = isUndecided(batch, i);
+        if (isUndecided && ofSink) {
             // A sink gets the value from the source before it writes.
-            return ofSink
-                    ? new FilterResult(FilterResult.Verdict.MATCHES, "", cost)
-                    : new FilterResult(FilterResult.Verdict.FAILED, UNDECIDED, cost);
+            return new FilterResult(FilterResult.Verdict.MATCHES, "", cost);
+        }
+        if (unmatched.unsent().isPresent()) {
+            return unmatched;
+        }
+        if (isUndecided) {
+            // has() of a large column is false for this event, but true for its row.
+            return new FilterResult(FilterResult.Verdict.FAILED, UNDECIDED, cost);
         }
         boolean isNeeded = batch.columns().action(i) == Action.TRUNCATE
                 ? mayPass(batch, i, Action.TRUNCATE)

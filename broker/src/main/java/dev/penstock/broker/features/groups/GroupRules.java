@@ -6,6 +6,7 @@ import dev.penstock.broker.base.alerts.Finding;
 import dev.penstock.broker.base.alerts.GroupRule;
 import dev.penstock.broker.base.alerts.Stall;
 import dev.penstock.broker.base.alerts.StateSurvey.Group;
+import dev.penstock.broker.base.alerts.UnsentValue;
 import dev.penstock.broker.base.alerts.WithheldColumn;
 import dev.penstock.broker.base.alerts.Words;
 import java.util.List;
@@ -29,7 +30,7 @@ public final class GroupRules {
                         AlertCode.NAMES_UNPUBLISHED, group -> !group.missing().isEmpty(), GroupRules::missing),
                 new GroupRule(
                         AlertCode.VALUES_WITHHELD, group -> !group.withheld().isEmpty(), GroupRules::withheld),
-                new GroupRule(AlertCode.FILTER_FAILING, group -> group.filterFailures() > 0, GroupRules::filter),
+                new GroupRule(AlertCode.FILTER_FAILING, Group::filterFails, GroupRules::filter),
                 new GroupRule(AlertCode.GROUP_STALLED, group -> group.stall().isPresent(), GroupRules::stalled),
                 new GroupRule(AlertCode.MESSAGES_WAITING, Group::waits, GroupRules::waiting));
     }
@@ -48,13 +49,27 @@ public final class GroupRules {
     }
 
     private static Finding missing(Group group) {
+        List<String> unpublished = group.missing().stream()
+                .filter(name -> !group.unsent().oldValues().contains(name))
+                .toList();
+        if (unpublished.isEmpty()) {
+            return new Finding(
+                    AlertCode.NAMES_UNPUBLISHED,
+                    group.subject(),
+                    "The " + Words.called(group) + " reads old values that Postgres does not send: "
+                            + Words.names(group.missing()) + ".",
+                    "Run `penstock sources replica-identity --table TABLE " + group.stream()
+                            + "` for the tables that `penstock groups show " + group.name()
+                            + "` names. Earlier events never get their old values, so look in the tables for what the group has missed.");
+        }
         return new Finding(
                 AlertCode.NAMES_UNPUBLISHED,
                 group.subject(),
                 "The " + Words.called(group) + " names tables or columns that source " + group.stream()
-                        + " does not publish: " + Words.names(group.missing()) + ".",
+                        + " does not publish: " + Words.names(unpublished) + ".",
                 "Correct the group or the publication; `penstock groups show " + group.name() + "` has the details."
-                        + " A seek brings back the events that it has passed meanwhile.");
+                        + " After you correct the group, a seek brings back the events that it has passed."
+                        + " What was not published is not in the stream, and needs a backfill.");
     }
 
     private static Finding withheld(Group group) {
@@ -73,6 +88,17 @@ public final class GroupRules {
     }
 
     private static Finding filter(Group group) {
+        if (group.unsent().largeValue().isPresent()) {
+            UnsentValue value = group.unsent().largeValue().get();
+            return new Finding(
+                    AlertCode.FILTER_FAILING,
+                    group.subject(),
+                    "The filter of " + Words.called(group) + " reads the column " + value.column() + " of "
+                            + value.table()
+                            + ", whose large values Postgres does not send when they are unchanged. Such updates are delivered unfiltered.",
+                    "Run `penstock sources replica-identity --table " + Words.tableArgument(value.table()) + " "
+                            + group.stream() + "`, so that later updates have these values.");
+        }
         return new Finding(
                 AlertCode.FILTER_FAILING,
                 group.subject(),

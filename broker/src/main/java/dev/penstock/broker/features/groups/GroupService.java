@@ -10,6 +10,7 @@ import dev.penstock.broker.base.ports.Readers;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.engine.delivery.Activities;
 import dev.penstock.broker.engine.delivery.ExtensionRule;
+import dev.penstock.broker.engine.delivery.FilterFailures;
 import dev.penstock.broker.engine.delivery.LeaseClock;
 import dev.penstock.broker.engine.delivery.MessageDelivery;
 import dev.penstock.broker.engine.delivery.ReceiptHandles;
@@ -284,9 +285,9 @@ public final class GroupService implements AutoCloseable {
         return trace.of(stream, event, groups);
     }
 
-    /** Events that this node has delivered to the group since its start because the filter failed on them. */
-    public long filterFailures(int groupId) {
-        return delivery.filterFailures().of(groupId);
+    /** Events that this node has delivered to groups since its start because their filters failed on them. */
+    public FilterFailures filterFailures() {
+        return delivery.filterFailures();
     }
 
     public DeadLetterService deadLetters() {

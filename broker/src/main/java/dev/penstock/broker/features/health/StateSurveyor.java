@@ -2,9 +2,11 @@ package dev.penstock.broker.features.health;
 
 import dev.penstock.broker.base.alerts.Stall;
 import dev.penstock.broker.base.alerts.StateSurvey;
+import dev.penstock.broker.base.alerts.UnsentValue;
 import dev.penstock.broker.base.alerts.WithheldColumn;
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.status.DocumentStatus;
+import dev.penstock.broker.engine.delivery.FilterFailures;
 import dev.penstock.broker.engine.delivery.HeldEvent;
 import dev.penstock.broker.features.destinations.CopyRecords;
 import dev.penstock.broker.features.destinations.SinkStatus;
@@ -29,8 +31,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.function.IntToLongFunction;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -48,13 +50,14 @@ public final class StateSurveyor {
      * What only the leader knows of a group or a backfill. On other nodes there is nothing.
      *
      * @param missing tables and columns that a group needs and the source of this name does not publish
-     * @param filterFailures by group id, since this node's start
+     * @param lacksFullIdentity by source and table
      * @param stalls by group id
      */
     public record LeaderKnowledge(
             BiFunction<GroupState, String, GroupNeeds> missing,
             Function<GroupState, List<WithheldColumn>> withheld,
-            IntToLongFunction filterFailures,
+            FilterFailures filterFailures,
+            BiPredicate<String, String> lacksFullIdentity,
             Function<StoredSink, SinkStatus> sinks,
             BiFunction<String, BackfillState, Optional<String>> backfillWaits,
             BiFunction<MachineView, List<GroupState>, Map<Integer, Stall>> stalls) {}
@@ -139,18 +142,25 @@ public final class StateSurveyor {
         return all.stream()
                 .map(group -> {
                     String stream = streams.getOrDefault(group.streamId(), "");
+                    GroupNeeds needs = leader.missing.apply(group, stream);
+                    long failed = failures.getOrDefault(group.id(), 0L);
+                    // Large values can be rare, so the alert stays until its cause is gone.
+                    Optional<UnsentValue> unsent = leader.filterFailures
+                            .lastUnsent(group)
+                            .filter(value -> failed > 0 || leader.lacksFullIdentity.test(stream, value.table()));
                     return new StateSurvey.Group(
                             group.name(),
                             stream,
                             AcceptedLoss.lostSince(view, group),
                             group.losses().lastWallMillis(),
                             group.deadLetters(),
-                            leader.missing.apply(group, stream).all(),
+                            needs.all(),
                             leader.withheld.apply(group),
-                            failures.getOrDefault(group.id(), 0L),
+                            failed,
                             waiting.contains(group.id()),
                             Optional.ofNullable(stalls.get(group.id())),
-                            Optional.ofNullable(sinks.get(group.name())));
+                            Optional.ofNullable(sinks.get(group.name())),
+                            new StateSurvey.Unsent(needs.oldValues(), unsent));
                 })
                 .filter(StateSurvey.Group::hasSomethingToReport)
                 .sorted(Comparator.comparing(StateSurvey.Group::name))
@@ -161,7 +171,7 @@ public final class StateSurveyor {
         Map<Integer, Long> recent = new HashMap<>();
         Map<Integer, RecentIncrease> kept = new HashMap<>();
         for (GroupState group : groups) {
-            long total = leader.filterFailures.applyAsLong(group.id());
+            long total = leader.filterFailures.of(group.id());
             if (total > 0) {
                 RecentIncrease increase = filterFailures.getOrDefault(group.id(), new RecentIncrease());
                 kept.put(group.id(), increase);

@@ -179,6 +179,10 @@ public final class FilterCheck {
         return refresh(source).thenApply(refreshed -> sources.published(source));
     }
 
+    public boolean lacksFullIdentity(String source, String table) {
+        return sources.published(source).oldValues().containsKey(table);
+    }
+
     public boolean knowsTables(String source) {
         return sources.published(source).known();
     }

@@ -6,6 +6,7 @@ import dev.penstock.broker.base.alerts.ClusterView;
 import dev.penstock.broker.base.alerts.Finding;
 import dev.penstock.broker.base.alerts.Stall;
 import dev.penstock.broker.base.alerts.StateSurvey;
+import dev.penstock.broker.base.alerts.StateSurvey.Unsent;
 import dev.penstock.broker.engine.delivery.ExtensionRule;
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
@@ -39,8 +40,8 @@ class GroupStallsTest extends OnOneGroup {
             }
         }
         ClusterView cluster = new ClusterView("c", "n1", 0, 8, Map.of());
-        var group =
-                new StateSurvey.Group("g", "main", 0, 0, 0, List.of(), List.of(), 0, false, stall, Optional.empty());
+        var group = new StateSurvey.Group(
+                "g", "main", 0, 0, 0, List.of(), List.of(), 0, false, stall, Optional.empty(), Unsent.NONE);
         return GroupRules.all(cluster).stream()
                 .flatMap(rule -> rule.evaluate(cluster, List.of(group)))
                 .map(Finding::summary)

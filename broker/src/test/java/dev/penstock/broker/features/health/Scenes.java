@@ -11,6 +11,7 @@ import dev.penstock.broker.base.alerts.Finding;
 import dev.penstock.broker.base.alerts.Stall;
 import dev.penstock.broker.base.alerts.StateSurvey;
 import dev.penstock.broker.base.alerts.StateSurvey.Group;
+import dev.penstock.broker.base.alerts.StateSurvey.Unsent;
 import dev.penstock.broker.base.alerts.WithheldColumn;
 import dev.penstock.broker.base.status.BackupStatus;
 import dev.penstock.broker.base.status.DiskSpeed;
@@ -228,7 +229,8 @@ public final class Scenes {
                 0,
                 false,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                Unsent.NONE);
     }
 
     private static Scene group(
@@ -249,13 +251,25 @@ public final class Scenes {
                         filterFailures,
                         waits,
                         Optional.empty(),
-                        sink)));
+                        sink,
+                        Unsent.NONE)));
     }
 
     private static Scene stalled(Stall stall) {
         return new Scene()
                 .groups(List.of(new Group(
-                        "g", "shop", 0, 0, 0, List.of(), List.of(), 0, false, Optional.of(stall), Optional.empty())));
+                        "g",
+                        "shop",
+                        0,
+                        0,
+                        0,
+                        List.of(),
+                        List.of(),
+                        0,
+                        false,
+                        Optional.of(stall),
+                        Optional.empty(),
+                        Unsent.NONE)));
     }
 
     private static Scene withheld(WithheldColumn column) {
@@ -271,7 +285,8 @@ public final class Scenes {
                         0,
                         false,
                         Optional.empty(),
-                        Optional.empty())));
+                        Optional.empty(),
+                        Unsent.NONE)));
     }
 
     private static Scene sink(String disabled, String failure, boolean hangs, OptionalLong gap) {
@@ -282,8 +297,8 @@ public final class Scenes {
     private static Scene sink(StateSurvey.Sink state) {
         Optional<StateSurvey.Sink> sink = Optional.of(state);
         return new Scene()
-                .groups(List.of(
-                        new Group("g", "shop", 0, 0, 0, List.of(), List.of(), 0, false, Optional.empty(), sink)));
+                .groups(List.of(new Group(
+                        "g", "shop", 0, 0, 0, List.of(), List.of(), 0, false, Optional.empty(), sink, Unsent.NONE)));
     }
 
     private static Scene backups(Scene well, long ageMillis, String failure, boolean covered) {

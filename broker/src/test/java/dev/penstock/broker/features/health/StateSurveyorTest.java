@@ -49,7 +49,8 @@ class StateSurveyorTest {
         StateSurveyor.LeaderKnowledge leader = new StateSurveyor.LeaderKnowledge(
                 (group, source) -> GroupNeeds.MET,
                 group -> List.of(),
-                served.groups::filterFailures,
+                served.groups.filterFailures(),
+                (source, table) -> false,
                 sink -> sink.isWebhook()
                         ? served.sinks.seen(sink)
                         : new SinkStatus("", "", "it is down", Optional.empty(), false, 0),

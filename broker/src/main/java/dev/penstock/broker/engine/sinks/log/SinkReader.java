@@ -210,8 +210,9 @@ public final class SinkReader {
     private void countFilterFailure(GroupEvent event) {
         if (filter.evaluatesValues() && event.offset() >= countedTo) {
             countedTo = event.offset() + 1;
-            if (filter.evaluate(event.batch(), event.index()).verdict() == FilterResult.Verdict.FAILED) {
-                filterFailures.count(planned.id());
+            FilterResult result = filter.evaluate(event.batch(), event.index());
+            if (result.verdict() == FilterResult.Verdict.FAILED) {
+                filterFailures.count(planned, result.unsent());
             }
         }
     }

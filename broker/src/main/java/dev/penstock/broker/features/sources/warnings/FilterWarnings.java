@@ -52,7 +52,7 @@ public final class FilterWarnings {
                             config.keyColumns().entrySet().stream()
                                     .flatMap(entry -> ofKeyColumns(selection, entry.getKey(), entry.getValue()))
                                     .map(Warning::new),
-                            new OldValueWarnings(selection, transform).all(config.keyColumns(), expressions))
+                            new OldValueWarnings(selection, transform).all(config, expressions))
                     .reduce(Stream.empty(), Stream::concat)
                     .limit(MAX_WARNINGS)
                     .forEach(warnings::add);

@@ -17,8 +17,10 @@ import java.util.stream.Stream;
 /**
  * Tables and columns that a group asks for and its source does not publish: after an ordinary migration the group gets
  * nothing more, and no error.
+ *
+ * @param oldValues those of the columns that are published, but without their old values
  */
-public record GroupNeeds(List<String> tables, List<String> columns) {
+public record GroupNeeds(List<String> tables, List<String> columns, List<String> oldValues) {
 
     public static final GroupNeeds MET = new GroupNeeds(List.of(), List.of());
 
@@ -28,6 +30,11 @@ public record GroupNeeds(List<String> tables, List<String> columns) {
     public GroupNeeds {
         tables = List.copyOf(tables);
         columns = List.copyOf(columns);
+        oldValues = List.copyOf(oldValues);
+    }
+
+    public GroupNeeds(List<String> tables, List<String> columns) {
+        this(tables, columns, List.of());
     }
 
     /** Tables, then columns. */
@@ -38,7 +45,10 @@ public record GroupNeeds(List<String> tables, List<String> columns) {
     }
 
     public GroupNeeds and(GroupNeeds more) {
-        return more.equals(MET) ? this : new GroupNeeds(union(tables, more.tables), union(columns, more.columns));
+        return more.equals(MET)
+                ? this
+                : new GroupNeeds(
+                        union(tables, more.tables), union(columns, more.columns), union(oldValues, more.oldValues));
     }
 
     private static List<String> union(List<String> one, List<String> other) {
@@ -56,8 +66,10 @@ public record GroupNeeds(List<String> tables, List<String> columns) {
         addMissingKeyColumns(group.config().keyColumns(), published, columns);
         BinaryOperator<String> columnIn = (table, name) -> today.columnIn(TableName.parse(table), name);
         addMissing(filter, today.columns(), columnIn, published, columns);
-        addMissingOldValues(filter, today.oldValues(), columnIn, published, columns);
-        return new GroupNeeds(unpublished(filter, published), List.copyOf(columns));
+        Set<String> oldValues = new TreeSet<>();
+        addMissingOldValues(filter, today.oldValues(), columnIn, published, oldValues);
+        columns.addAll(oldValues);
+        return new GroupNeeds(unpublished(filter, published), List.copyOf(columns), List.copyOf(oldValues));
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.penstock.broker.expressions.formats.MessageShape;
 import dev.penstock.broker.expressions.transforms.TableRules;
 import dev.penstock.broker.expressions.transforms.Transform;
 import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.KeyColumns;
 import dev.penstock.storage.model.TableName;
 import java.util.Collections;
@@ -19,7 +20,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Warnings about settings that need the old values which a table has only with REPLICA IDENTITY FULL. Immutable. */
+/** Warnings about settings that need the old and the unchanged values which a table has only with REPLICA IDENTITY FULL. Immutable. */
 final class OldValueWarnings {
 
     private static final String ONLY_IDENTITY = ", because Postgres sends only the old values of the replica identity";
@@ -33,16 +34,23 @@ final class OldValueWarnings {
     }
 
     /** @param expressions that read the transformed event, by the name of their setting */
-    Stream<Warning> all(Map<String, List<String>> keyColumns, Map<String, ValueExpression> expressions) {
+    Stream<Warning> all(GroupConfig config, Map<String, ValueExpression> expressions) {
         Map<String, ValueExpression> all = new TreeMap<>(expressions);
         if (transform.shape() instanceof MessageShape.Body body) {
             all.put("transform.body", body.expression());
         }
         return Stream.concat(
-                        Stream.of(ofDroppedDeletes(), ofDoubtfulDeletes(), ofKeyColumns(keyColumns), ofFormat()),
+                        Stream.of(
+                                ofDroppedDeletes(),
+                                ofDoubtfulDeletes(),
+                                ofLargeValues(config),
+                                ofKeyColumns(config.keyColumns()),
+                                ofFormat()),
                         all.entrySet().stream()
-                                .flatMap(one -> Stream.of(Action.UPDATE, Action.DELETE)
-                                        .map(action -> ofExpression(one.getKey(), one.getValue(), action))))
+                                .flatMap(one -> Stream.of(
+                                        ofExpression(one.getKey(), one.getValue(), Action.UPDATE),
+                                        ofExpression(one.getKey(), one.getValue(), Action.DELETE),
+                                        ofLargeValues(one.getKey(), one.getValue()))))
                 .flatMap(Optional::stream);
     }
 
@@ -64,12 +72,53 @@ final class OldValueWarnings {
                         Action.DELETE,
                         table -> !selection.removesRows
                                 && selection.mayMatch(table, Action.DELETE)
-                                && !where.mayBeTrue(new EventShape(Optional.of(table), Action.DELETE, member -> false))
+                                && !where.isAlwaysTrue(
+                                        new EventShape(Optional.of(table), Action.DELETE, member -> false))
                                 && where.members(Selection.ideal(table, Action.DELETE)).stream()
                                         .anyMatch(member -> member.part() == RowMember.Part.RECORD
                                                 && withoutOldValue(table).contains(member.column())),
                         tables -> "the filter reads columns that the deletes of " + NameHints.listed(tables) + " lack"
-                                + ONLY_IDENTITY));
+                                + ONLY_IDENTITY + ", so it can pass over deletes of rows that match"));
+    }
+
+    /** A sink that removes rows reads such values from the source. */
+    private Optional<Warning> ofLargeValues(GroupConfig config) {
+        return selection
+                .filter
+                .where()
+                .filter(where -> !(config.isSink() && selection.removesRows))
+                .flatMap(
+                        where -> ofLargeValues(
+                                "the filter",
+                                table -> where.members(Selection.ideal(table, Action.UPDATE)).stream()
+                                        .filter(member ->
+                                                where.searchedColumns().contains(member.column())
+                                                        && selection.has(table, member)
+                                                        && !selection.hasOldValue(table, member.column())),
+                                ". If the result depends on it, the update is delivered unfiltered, but not to a token; has() of the whole column is false"));
+    }
+
+    private Optional<Warning> ofLargeValues(String setting, ValueExpression expression) {
+        return ofLargeValues(
+                setting,
+                table -> expression.members(Selection.ideal(table, Action.UPDATE)).stream()
+                        .filter(member -> expression.searchedColumns().contains(member.column())
+                                && shownWithoutOldValue(table).contains(member.column())),
+                "");
+    }
+
+    private Optional<Warning> ofLargeValues(
+            String reader, Function<TableName, Stream<RowMember>> searched, String effect) {
+        Function<TableName, List<String>> names =
+                searched.andThen(members -> members.filter(member -> member.part() == RowMember.Part.RECORD)
+                        .map(RowMember::text)
+                        .toList());
+        return warning(
+                Action.UPDATE,
+                table -> !names.apply(table).isEmpty(),
+                tables -> reader + " reads " + String.join(", ", names.apply(tables.get(0))) + ", which an update of "
+                        + NameHints.listed(tables) + " lacks if the value is large (from about 2 kB) and unchanged"
+                        + effect);
     }
 
     private Optional<Warning> ofKeyColumns(Map<String, List<String>> keyColumns) {
@@ -103,10 +152,7 @@ final class OldValueWarnings {
 
     /** An expression that tests a column of a delete with {@code has} expects it to be missing. */
     private List<String> missing(ValueExpression expression, TableName table, Action action) {
-        Optional<TableRules> rules = transform.columns().of(table);
-        List<String> shown = withoutOldValue(table).stream()
-                .flatMap(column -> rules.isEmpty() ? Stream.of(column) : rules.get().shownName(column).stream())
-                .toList();
+        List<String> shown = shownWithoutOldValue(table);
         return expression.members(Selection.ideal(table, action)).stream()
                 .filter(member -> action == Action.UPDATE
                         ? member.part() == RowMember.Part.CHANGES
@@ -114,6 +160,13 @@ final class OldValueWarnings {
                                 && expression.columns().contains(member.column()))
                 .filter(member -> member.column().isEmpty() || shown.contains(member.column()))
                 .map(RowMember::text)
+                .toList();
+    }
+
+    private List<String> shownWithoutOldValue(TableName table) {
+        Optional<TableRules> rules = transform.columns().of(table);
+        return withoutOldValue(table).stream()
+                .flatMap(column -> rules.isEmpty() ? Stream.of(column) : rules.get().shownName(column).stream())
                 .toList();
     }
 

@@ -95,6 +95,10 @@ class FilterWarningsTest {
             ``              | `` | record.status == 'paid'     | action delete of public.orders
             *.bills         | `` | record.total > 1            | action delete of tenant_2.bills,
             public.orders   | `` | record.status == 'paid' or record.id == 1 | the deletes of public.orders lack
+            public.orders   | `` | coalesce(record.status, '') == 'paid' | can pass over deletes
+            public.orders   | update | record.status.code == 1 | reads record.status, which an update of public.orders lacks
+            public.orders   | update | 'a' in record.status    | if the value is large
+            public.orders   | update | lower(record.status) like '%a%' | if the value is large
             public.orders   | insert delete | record.status == 'paid' | action delete of public.orders
             public.orders   | `` | action == 'delete' and record.status == 'paid' | replica identity (id)
             public.orders   | delete | record.stauts == 'paid' | did you mean status?
@@ -168,6 +172,7 @@ class FilterWarningsTest {
             record                                          | ``
             [record.id, record.name, changes.id]            | ``
             action == 'delete' ? record.id : record.status  | ``
+            has(record.status.code) ? 1 : 0                 | public.orders
             has(record.status) ? record.status : 'unknown'  | ``
             """)
     void shouldNameTheTablesWhoseOldValuesABodyNeeds(String body, String tables) {
