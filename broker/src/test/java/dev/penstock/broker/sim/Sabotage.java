@@ -10,7 +10,7 @@ enum Sabotage {
     /** The machine stores every batch that ends above what it has, also what of it is stored already. */
     STORE_OVERLAPS("of the stream: expected", 41),
     /** An append of unknown outcome is taken as not applied, and its events go out again after whatever the log has. */
-    RELABEL_UNKNOWN("of the stream: expected", 7),
+    RELABEL_UNKNOWN("of the stream: expected", 8),
     /** An append of unknown outcome is taken as applied. */
     UNKNOWN_IS_STORED("Postgres was told", 10),
     /** The replicator hears "stored" as soon as it has proposed. */
@@ -22,7 +22,7 @@ enum Sabotage {
 
     // ---- rows of tables ----
     /** Rows are read as they were, and said to be the latest. */
-    STALE_ROWS("a row is not in its latest state", 24),
+    STALE_ROWS("a row is not in its latest state", 39),
 
     // ---- plans and leases ----
     /** Plans are stamped with the present term, whenever they were made. */
@@ -32,7 +32,7 @@ enum Sabotage {
     /** The machine does not compare the generation and the read position of a plan with the group's. */
     APPLY_STALE_PLANS(" grant"),
     /** The machine does not compare the plan version: what was planned under another filter, or before a pause, is done. */
-    APPLY_OLD_PLAN_VERSIONS("[plan version of a grant", 57),
+    APPLY_OLD_PLAN_VERSIONS("[plan version of a grant", 5),
     /** The planner evaluates that the last event of a grant does not match. */
     SKIP_A_MATCH("is skipped for ever, but it matches", 3),
     /** Messages go out as soon as their grant is proposed. */
@@ -44,9 +44,9 @@ enum Sabotage {
 
     // ---- what holders do ----
     /** A client is told that it is done as soon as its ack is proposed: a change of leaders forgets it. */
-    ACK_EARLY("but a client had been told", 3),
+    ACK_EARLY("but a client had been told", 4),
     /** A client whose ack has an unknown outcome is told that it is done. */
-    ACK_UNKNOWN_IS_OK("but a client had been told", 29),
+    ACK_UNKNOWN_IS_OK("but a client had been told", 31),
     /** A lease that is extended ends at once. */
     CUT_EXTENDS("before the lease on it ends", 2),
     /** A release counts as a delivery. */
@@ -66,11 +66,11 @@ enum Sabotage {
     /** Messages go out under keys that nobody else has. */
     FORGET_KEYS("goes out while an earlier one is unsettled"),
     /** A group that is to be ordered by a column is ordered by the keys of rows. */
-    FORGET_COLUMNS("goes out while an earlier one is", 6),
+    FORGET_COLUMNS("goes out while an earlier one is", 12),
     /** The state does not say which keys wait. */
     FORGET_WAITING("goes out while an earlier one is waiting", 1),
     /** Of an ordered group, too, every receipt settles what it names. */
-    FORGET_DEADLINES("an ack by a receipt that is void", 5),
+    FORGET_DEADLINES("an ack by a receipt that is void", 17),
 
     // ---- queues ----
     /** What is reached before its time is delivered at once. */
@@ -82,7 +82,7 @@ enum Sabotage {
     /** A version of a row is left out for a newer one of another row. */
     LEAVE_OUT_OTHERS("is skipped for ever, but it matches", 6),
     /** Retention takes more than it may. */
-    TRIM_TOO_MUCH("but retention keeps", 26),
+    TRIM_TOO_MUCH("but retention keeps", 28),
     /** Groups hold nothing. */
     FORGET_HOLD("though the group holds the log", 33),
     /** What is given back after it was trimmed is not counted. */
