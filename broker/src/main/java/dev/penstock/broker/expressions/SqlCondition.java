@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -20,11 +21,17 @@ public final class SqlCondition {
     /** Throws {@link IllegalArgumentException} for a text that is no filter, or that has more than Postgres can be asked. */
     public static DocumentTree.Condition of(String text) {
         Set<String> columns = new TreeSet<>();
-        String sql = sql(
-                Where.compile(WORD.matcher(text).replaceAll(word -> word.group(1) == null ? "$0" : "record.$0"))
-                        .expression(),
-                columns);
+        String sql = sql(Where.compile(asFilter(text)).expression(), columns);
         return new DocumentTree.Condition(sql, List.copyOf(columns));
+    }
+
+    /** Returns the text of a condition with other names for its columns. */
+    public static String renamed(String text, UnaryOperator<String> today) {
+        return RenamedText.of(asFilter(text), today);
+    }
+
+    private static String asFilter(String text) {
+        return WORD.matcher(text).replaceAll(word -> word.group(1) == null ? "$0" : "record.$0");
     }
 
     private static String sql(Expression part, Set<String> columns) {

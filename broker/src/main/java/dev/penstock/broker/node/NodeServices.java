@@ -229,6 +229,7 @@ final class NodeServices {
                 backfills.filterCheck()::lacksFullIdentity,
                 sinks.stored()::seen,
                 backfills::wait,
+                backfills.filterCheck()::laterColumns,
                 new GroupStalls(groups, network.counters().responseMemory().turn(), OwnStatus::nowMillis)::of);
 
         StateSurveyor surveyor = new StateSurveyor(ports, leader, Clock.systemUTC(), OwnStatus::nowMillis);

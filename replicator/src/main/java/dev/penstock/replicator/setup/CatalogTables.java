@@ -14,6 +14,7 @@ import dev.penstock.replicator.postgres.publication.FullIdentity;
 import dev.penstock.replicator.postgres.publication.TableAlteration;
 import dev.penstock.storage.model.TableName;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Tables in the catalog of a source's database. Stateless. */
@@ -76,6 +77,25 @@ public final class CatalogTables {
     public static TableAlteration withoutColumns(SourceConfig config, TableName table, List<String> columns) {
         try {
             return ColumnList.without(Replicator.settings(config, 0), table, columns);
+        } catch (SourceFault fault) {
+            throw new NotAccepted(String.valueOf(fault.getMessage()));
+        }
+    }
+
+    /** See {@link ColumnList#listing}. Throws as {@link #all} does. */
+    public static Optional<ColumnList.Listing> listing(SourceConfig source) {
+        try {
+            return ColumnList.listing(Replicator.settings(source, 0));
+        } catch (SourceFault fault) {
+            throw new NotAccepted(String.valueOf(fault.getMessage()));
+        }
+    }
+
+    /** See {@link ColumnList#leaveOut}. Throws as {@link #all} does. */
+    public static List<String> leaveOut(
+            SourceConfig source, List<String> publishing, Map<String, List<String>> columns, boolean rollsBack) {
+        try {
+            return ColumnList.leaveOut(Replicator.settings(source, 0), publishing, columns, rollsBack);
         } catch (SourceFault fault) {
             throw new NotAccepted(String.valueOf(fault.getMessage()));
         }

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
  * @param tables published tables by {@linkplain TableName#text() name}
  * @param unpublished other relations by name; not all of them in a database with thousands
  * @param listed the names and patterns that create a publication of the same tables
+ * @param laterColumns by table, the columns that its list leaves out and that are newer than the list
  */
 public record PublicationFacts(
         String name,
@@ -20,7 +21,8 @@ public record PublicationFacts(
         List<String> leftOut,
         Map<String, Table> tables,
         Map<String, Unpublished> unpublished,
-        List<String> listed) {
+        List<String> listed,
+        Map<String, List<String>> laterColumns) {
     public static final PublicationFacts UNKNOWN = new PublicationFacts("", false, List.of(), Map.of(), Map.of());
 
     public PublicationFacts {
@@ -28,6 +30,7 @@ public record PublicationFacts(
         tables = Map.copyOf(tables);
         unpublished = Map.copyOf(unpublished);
         listed = List.copyOf(listed);
+        laterColumns = Map.copyOf(laterColumns);
     }
 
     public PublicationFacts(
@@ -36,7 +39,7 @@ public record PublicationFacts(
             List<String> leftOut,
             Map<String, Table> tables,
             Map<String, Unpublished> unpublished) {
-        this(name, allTables, leftOut, tables, unpublished, List.of());
+        this(name, allTables, leftOut, tables, unpublished, List.of(), Map.of());
     }
 
     /** True if a column list or a row filter keeps values out. */

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
  * @param backups empty unless this node leads and has a schedule of backups
  * @param paused whether the cluster is paused after a restore
  * @param omitted the columns of which values were left out, by the name of their source
+ * @param laterColumns by source and table, the columns that are newer than the list of published ones
  */
 public record StateSurvey(
         List<String> unlimitedStreams,
@@ -26,7 +27,8 @@ public record StateSurvey(
         Optional<BackupStatus> backups,
         boolean paused,
         List<DocumentStatus> documents,
-        Map<String, List<LargeValues.Omitted>> omitted) {
+        Map<String, List<LargeValues.Omitted>> omitted,
+        Map<String, Map<String, List<String>>> laterColumns) {
 
     public static final StateSurvey EMPTY = new StateSurvey(List.of(), List.of(), List.of());
 
@@ -40,23 +42,31 @@ public record StateSurvey(
     }
 
     public StateSurvey(List<String> unlimitedStreams, List<FailedBackfill> failedBackfills, List<Group> groups) {
-        this(unlimitedStreams, failedBackfills, groups, Optional.empty(), false, List.of(), Map.of());
+        this(unlimitedStreams, failedBackfills, groups, Optional.empty(), false, List.of(), Map.of(), Map.of());
     }
 
     public StateSurvey withBackups(Optional<BackupStatus> status) {
-        return new StateSurvey(unlimitedStreams, failedBackfills, groups, status, paused, documents, omitted);
+        return new StateSurvey(
+                unlimitedStreams, failedBackfills, groups, status, paused, documents, omitted, laterColumns);
     }
 
     public StateSurvey withPause(boolean isPaused) {
-        return new StateSurvey(unlimitedStreams, failedBackfills, groups, backups, isPaused, documents, omitted);
+        return new StateSurvey(
+                unlimitedStreams, failedBackfills, groups, backups, isPaused, documents, omitted, laterColumns);
     }
 
     public StateSurvey withDocuments(List<DocumentStatus> all) {
-        return new StateSurvey(unlimitedStreams, failedBackfills, groups, backups, paused, all, omitted);
+        return new StateSurvey(unlimitedStreams, failedBackfills, groups, backups, paused, all, omitted, laterColumns);
     }
 
     public StateSurvey withOmitted(Map<String, List<LargeValues.Omitted>> bySource) {
-        return new StateSurvey(unlimitedStreams, failedBackfills, groups, backups, paused, documents, bySource);
+        return new StateSurvey(
+                unlimitedStreams, failedBackfills, groups, backups, paused, documents, bySource, laterColumns);
+    }
+
+    public StateSurvey withLaterColumns(Map<String, Map<String, List<String>>> bySource) {
+        return new StateSurvey(
+                unlimitedStreams, failedBackfills, groups, backups, paused, documents, omitted, bySource);
     }
 
     /** @param isRetried true if it still runs, and only its last attempt has failed */

@@ -56,6 +56,21 @@ public record Resource(Kind kind, String key, ObjectNode members, Set<String> se
         return names;
     }
 
+    public Resource with(ObjectNode otherMembers) {
+        return new Resource(kind, key, otherMembers, secrets, named);
+    }
+
+    /** Returns this resource with those members of its export that a file has too, because they mean the same as the stored ones. */
+    public Resource agreeingWith(Resource wanted, Resource exported) {
+        ObjectNode agreed = members.deepCopy();
+        exported.members.forEachEntry((name, value) -> {
+            if (value.equals(wanted.members.get(name))) {
+                agreed.set(name, value);
+            }
+        });
+        return with(agreed);
+    }
+
     public Problem problem(String member, String message) {
         return new Problem(key.isEmpty() || member.isEmpty() ? key : key + "." + member, message);
     }

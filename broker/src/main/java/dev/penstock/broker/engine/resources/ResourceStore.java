@@ -20,9 +20,14 @@ public interface ResourceStore {
     /** Returns the members of each resource, with the secrets, which must not leave the node. */
     List<ObjectNode> read();
 
+    /** Returns a resource as a new cluster needs it, which knows tables and columns only by the names that they have today. */
+    default Resource exported(Resource stored) {
+        return stored;
+    }
+
     /** Returns a resource of the cluster without what a file may leave out and still be equal to it. */
     default Resource comparedWith(Resource wanted, Resource present) {
-        return present;
+        return present.agreeingWith(wanted, exported(present));
     }
 
     /** Reports to {@code checks}, or throws, what the cluster would refuse in a creation, an update or a replacement. */

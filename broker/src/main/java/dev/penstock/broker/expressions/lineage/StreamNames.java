@@ -8,6 +8,7 @@ import dev.penstock.storage.model.TableVersion;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class StreamNames {
     public static final StreamNames NONE = of(StreamTables.EMPTY);
 
-    record Meant(TableName name, ColumnNames columns) {}
+    public record Meant(TableName name, ColumnNames columns) {}
 
     private final StreamTables stored;
     private final Map<TableName, Meant> meant = new ConcurrentHashMap<>();
@@ -93,7 +94,7 @@ public final class StreamNames {
     }
 
     /** Returns the table that has this name today, or else the one that last had it. Its partitions can stand for it. */
-    Meant meant(TableName written) {
+    public Meant meant(TableName written) {
         return meant.computeIfAbsent(
                 written,
                 name -> live().filter(table -> table.isPublished() && !table.isDerived())
@@ -133,7 +134,7 @@ public final class StreamNames {
                 && live().map(TableVersion::name).noneMatch(name -> entry.wants(name) && isPublished.test(name));
     }
 
-    private boolean selectsToday(TableFilter filter, TableVersion table) {
+    public boolean selectsToday(TableFilter filter, TableVersion table) {
         return selects(filter, table.number(), Long.MAX_VALUE - 1, Long.MAX_VALUE);
     }
 
@@ -142,6 +143,14 @@ public final class StreamNames {
             withOtherNames = live().filter(tables()::hasOtherNames).toList();
         }
         return withOtherNames;
+    }
+
+    /** Returns the newest version of each table that has its name today. */
+    public List<TableVersion> presentTables() {
+        Map<String, TableVersion> byName = new TreeMap<>();
+        live().sorted(Comparator.comparingInt(lineage()::momentOf))
+                .forEach(table -> byName.put(table.name().text(), table));
+        return List.copyOf(byName.values());
     }
 
     private Stream<TableVersion> live() {

@@ -5,12 +5,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.base.text.Excerpt;
+import dev.penstock.broker.expressions.SqlCondition;
 import dev.penstock.broker.http.Json;
 import dev.penstock.storage.model.DocumentDefinition;
+import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.TableName;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The tables of a document as a user names them.
@@ -43,6 +47,48 @@ public record DocumentRequest(TableName root, List<String> columns, List<Branch>
                 .map(text -> Branch.parse(text.asText()))
                 .toList();
         return new DocumentRequest(stored.root().table(), stored.root().columns(), with);
+    }
+
+    /** Returns the request with today's names. After a rename it spells out each join, so that the members keep their names. */
+    static DocumentRequest today(DocumentDefinition stored, DocumentTree today) {
+        DocumentRequest written = of(stored);
+        return today.equals(stored.root())
+                ? written
+                : new DocumentRequest(
+                        today.table(), today.columns(), written.branches(stored.root(), today, List.of()));
+    }
+
+    private List<Branch> branches(DocumentTree stored, DocumentTree today, List<String> path) {
+        List<Branch> all = new ArrayList<>();
+        for (int i = 0; i < today.with().size(); i++) {
+            DocumentTree before = stored.with().get(i);
+            DocumentTree joined = today.with().get(i);
+            Link link = Link.of(joined);
+            String where = before.where()
+                    .map(condition ->
+                            renamed(condition, joined.where().orElseThrow().columns()))
+                    .orElse("");
+            all.add(new Branch(
+                            List.of(joined.table().schema(), joined.table().table()),
+                            link.outerColumns(),
+                            link.columns(),
+                            Optional.empty(),
+                            joined.columns(),
+                            where)
+                    .named(joined.name())
+                    .below(path));
+            all.addAll(branches(before, joined, TreeResolver.plus(path, joined.name())));
+        }
+        return all;
+    }
+
+    private String renamed(DocumentTree.Condition stored, List<String> columns) {
+        String text = with.stream()
+                .map(Branch::where)
+                .filter(where -> !where.isEmpty() && SqlCondition.of(where).equals(stored))
+                .findFirst()
+                .orElseThrow();
+        return SqlCondition.renamed(text, name -> columns.get(stored.columns().indexOf(name)));
     }
 
     /** Parses a name whose schema defaults to public. Throws {@link Refused}. */

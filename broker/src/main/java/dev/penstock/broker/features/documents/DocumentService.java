@@ -186,6 +186,13 @@ public final class DocumentService implements AutoCloseable {
         return trial;
     }
 
+    /** Returns the request of these documents with the names that its tables and columns have today. */
+    public Optional<DocumentRequest> presentRequest(String name) {
+        return find(name)
+                .map(status -> DocumentRequest.today(
+                        status.stored().definition(), today(status).root()));
+    }
+
     private DocumentDefinition today(DocumentStatus status) {
         try (MachineView view = state.openView()) {
             return DocumentNames.today(

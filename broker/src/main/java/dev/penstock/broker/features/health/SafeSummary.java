@@ -60,6 +60,7 @@ public final class SafeSummary {
                     SOURCE_UNOBSERVED,
                     SLOT_NEAR_LIMIT,
                     TABLES_UNPUBLISHED,
+                    COLUMNS_UNPUBLISHED,
                     SOURCE_PAUSED,
                     EVENT_NEAR_LIMIT,
                     VALUES_OMITTED,

@@ -18,6 +18,7 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.LargeValues;
+import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TableName;
 import java.time.Clock;
@@ -60,6 +61,7 @@ public final class StateSurveyor {
             BiPredicate<String, String> lacksFullIdentity,
             Function<StoredSink, SinkStatus> sinks,
             BiFunction<String, BackfillState, Optional<String>> backfillWaits,
+            Function<String, Map<String, List<String>>> laterColumns,
             BiFunction<MachineView, List<GroupState>, Map<Integer, Stall>> stalls) {}
 
     private final AppliedState state;
@@ -86,6 +88,9 @@ public final class StateSurveyor {
                 survey = new StateSurvey(unlimited(view), failedBackfills(view), groups(view, began))
                         .withDocuments(DocumentStatus.all(view, wallClock.millis()))
                         .withOmitted(omitted(view))
+                        .withLaterColumns(view.sources().stream()
+                                .map(SourceState::name)
+                                .collect(Collectors.toMap(name -> name, leader.laterColumns)))
                         .withPause(view.takeover().paused());
             }
             last = survey;

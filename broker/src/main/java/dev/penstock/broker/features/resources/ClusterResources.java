@@ -47,6 +47,11 @@ public record ClusterResources(
         return all;
     }
 
+    /** Returns {@link #all} as a new cluster needs them. */
+    public List<Resource> exported() {
+        return all().stream().map(one -> store(one.kind()).exported(one)).toList();
+    }
+
     /** @param ownKey the id of the request's key, which must not be pruned */
     public Plan plan(ObjectNode document, boolean prune, String ownKey) {
         Set<String> sources = document.path(Kind.SOURCE.section())

@@ -5,6 +5,7 @@ import dev.penstock.replicator.doctor.Report;
 import dev.penstock.replicator.postgres.connection.ServerIdentity;
 import dev.penstock.replicator.postgres.inspection.ColumnFinder;
 import dev.penstock.replicator.postgres.inspection.TableList;
+import dev.penstock.replicator.postgres.publication.ColumnList;
 import dev.penstock.replicator.postgres.publication.TableAlteration;
 import dev.penstock.replicator.postgres.slot.Removal;
 import dev.penstock.replicator.setup.FixResult;
@@ -44,4 +45,11 @@ public interface Databases {
      * if that fails.
      */
     Removal.Kept drop(SourceConfig source, Removal.Kept kept, List<String> unrelatedSlots);
+
+    /** See {@link ColumnList#listing}. Throws as {@link #tables} does. */
+    Optional<ColumnList.Listing> listing(SourceConfig source);
+
+    /** See {@link ColumnList#leaveOut}. Throws as {@link #tables} does. */
+    List<String> leaveOut(
+            SourceConfig source, List<String> publishing, Map<String, List<String>> columns, boolean rollsBack);
 }

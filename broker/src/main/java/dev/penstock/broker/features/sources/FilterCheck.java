@@ -183,6 +183,11 @@ public final class FilterCheck {
         return sources.published(source).oldValues().containsKey(table);
     }
 
+    /** See {@link PublicationFacts#laterColumns}. */
+    public Map<String, List<String>> laterColumns(String source) {
+        return sources.published(source).facts().laterColumns();
+    }
+
     public boolean knowsTables(String source) {
         return sources.published(source).known();
     }

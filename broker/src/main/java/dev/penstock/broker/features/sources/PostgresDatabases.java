@@ -5,6 +5,7 @@ import dev.penstock.replicator.doctor.Report;
 import dev.penstock.replicator.postgres.connection.ServerIdentity;
 import dev.penstock.replicator.postgres.inspection.ColumnFinder;
 import dev.penstock.replicator.postgres.inspection.TableList;
+import dev.penstock.replicator.postgres.publication.ColumnList;
 import dev.penstock.replicator.postgres.publication.TableAlteration;
 import dev.penstock.replicator.postgres.slot.Removal;
 import dev.penstock.replicator.setup.CatalogTables;
@@ -64,5 +65,16 @@ public final class PostgresDatabases implements Databases {
     @Override
     public Map<String, List<ColumnFinder.Column>> columns(SourceConfig source) {
         return PublishedColumns.of(source);
+    }
+
+    @Override
+    public Optional<ColumnList.Listing> listing(SourceConfig source) {
+        return CatalogTables.listing(source);
+    }
+
+    @Override
+    public List<String> leaveOut(
+            SourceConfig source, List<String> publishing, Map<String, List<String>> columns, boolean rollsBack) {
+        return CatalogTables.leaveOut(source, publishing, columns, rollsBack);
     }
 }

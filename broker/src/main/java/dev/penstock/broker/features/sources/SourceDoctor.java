@@ -10,8 +10,10 @@ import dev.penstock.replicator.doctor.Report;
 import dev.penstock.replicator.flow.NotAccepted;
 import dev.penstock.replicator.postgres.inspection.ColumnFinder;
 import dev.penstock.replicator.postgres.inspection.TableList;
+import dev.penstock.replicator.postgres.publication.ColumnList;
 import dev.penstock.replicator.postgres.publication.TableAlteration;
 import dev.penstock.replicator.setup.FixResult;
+import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -101,13 +104,7 @@ public final class SourceDoctor {
     }
 
     public CompletableFuture<TableList> tables(Target target) {
-        return threads.run(() -> {
-            try {
-                return databases.tables(configOf(target));
-            } catch (NotAccepted unreachable) {
-                throw new Refused(ErrorCode.SOURCE_UNAVAILABLE, String.valueOf(unreachable.getMessage()));
-            }
-        });
+        return threads.run(() -> asked(ErrorCode.SOURCE_UNAVAILABLE, () -> databases.tables(configOf(target))));
     }
 
     /** Completes with the columns of each published table. Readers may ask, so its error does not quote the database. */
@@ -160,6 +157,44 @@ public final class SourceDoctor {
                 "exclude-column");
     }
 
+    /** Leaves columns out before a source is added or changed. Those of their tables that it names are published without them. */
+    public CompletableFuture<?> leaveOut(NewSource wanted, Map<String, List<String>> columns, boolean rollsBack) {
+        return threads.run(() -> {
+            SourceConfig source = setups.configOf(wanted).withAdoption(false);
+            TableFilter named = new TableFilter(wanted.tables());
+            List<String> tables = columns.keySet().stream()
+                    .map(TableName::parse)
+                    .filter(table -> !named.isEmpty() && named.wants(table))
+                    .map(TableName::exactText)
+                    .toList();
+            List<String> first = tables.isEmpty()
+                    ? List.of()
+                    : publishing(
+                            databases.examine(source.withNames(source.slot(), source.publication(), tables), false));
+            List<String> obstacles =
+                    asked(ErrorCode.SOURCE_CONFLICT, () -> databases.leaveOut(source, first, columns, rollsBack));
+            if (!obstacles.isEmpty()) {
+                throw new Refused(ErrorCode.SOURCE_CONFLICT, String.join("\n", obstacles));
+            }
+            return columns;
+        });
+    }
+
+    /** Reads what the publication lists, also while its source is paused. */
+    public CompletableFuture<Optional<ColumnList.Listing>> listing(String source) {
+        return threads.run(() -> asked(
+                ErrorCode.SOURCE_UNAVAILABLE,
+                () -> databases.listing(sources.named(source).config())));
+    }
+
+    private static <T> T asked(ErrorCode onFailure, Supplier<T> database) {
+        try {
+            return database.get();
+        } catch (NotAccepted failure) {
+            throw new Refused(onFailure, String.valueOf(failure.getMessage()));
+        }
+    }
+
     private CompletableFuture<List<String>> alter(
             Existing target,
             Function<SourceConfig, TableAlteration> planner,
@@ -169,12 +204,7 @@ public final class SourceDoctor {
             String command) {
         return threads.run(() -> {
             SourceConfig source = configOf(target);
-            TableAlteration plan;
-            try {
-                plan = planner.apply(source);
-            } catch (NotAccepted unreachable) {
-                throw new Refused(ErrorCode.SOURCE_UNAVAILABLE, String.valueOf(unreachable.getMessage()));
-            }
+            TableAlteration plan = asked(ErrorCode.SOURCE_UNAVAILABLE, () -> planner.apply(source));
             if (!plan.obstacles().isEmpty()) {
                 throw new Refused(ErrorCode.SOURCE_CONFLICT, String.join("\n", plan.obstacles()));
             }

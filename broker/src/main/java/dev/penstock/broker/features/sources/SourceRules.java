@@ -49,6 +49,8 @@ public final class SourceRules {
         List<Finding> findings = new ArrayList<>(failedBackfills(view, state));
         state.unlimitedStreams().forEach(stream -> findings.add(unlimited(view, stream)));
         state.omitted().forEach((name, columns) -> omitted(name, columns, view).ifPresent(findings::add));
+        state.laterColumns()
+                .forEach((name, tables) -> laterColumns(name, tables).ifPresent(findings::add));
         if (state.paused()) {
             findings.add(clusterPaused(view));
             return findings;
@@ -219,6 +221,24 @@ public final class SourceRules {
                                 + table + " --source " + name
                                 + "`. If it has left on purpose, run `penstock sources forget "
                                 + name + " " + table + "`, and see that no pattern of the source selects it."));
+    }
+
+    private static Optional<Finding> laterColumns(String name, Map<String, List<String>> byTable) {
+        List<String> columns = byTable.entrySet().stream()
+                .flatMap(table -> table.getValue().stream().map(column -> table.getKey() + "." + column))
+                .sorted()
+                .toList();
+        return columns.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Finding(
+                        AlertCode.COLUMNS_UNPUBLISHED,
+                        Subject.source(name),
+                        "Events of source " + name
+                                + " lack columns that were added or altered after its publication listed the columns of their table: "
+                                + Words.names(columns) + ".",
+                        "To publish one, run `BEGIN; ALTER PUBLICATION name DROP TABLE ONLY name; ALTER PUBLICATION name ADD TABLE ONLY name (columns);"
+                                + " COMMIT` with all wanted columns and the table's row filter, if it has one. To keep it out, run `penstock sources exclude-column "
+                                + name + " --table SCHEMA.TABLE --column NAME`."));
     }
 
     private static Optional<Finding> largeEvent(String name, SourceMeasures measures) {

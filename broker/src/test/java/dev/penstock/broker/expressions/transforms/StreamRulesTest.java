@@ -2,6 +2,8 @@ package dev.penstock.broker.expressions.transforms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.broker.expressions.lineage.StreamNames;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableVersion;
@@ -162,6 +164,47 @@ class StreamRulesTest {
                 }
             }
         }
+    }
+
+    @Test
+    void shouldExportRulesThatShowTheSameWithoutTheHistory() {
+        for (int seed = 0; seed < Integer.getInteger("histories", 100); seed++) {
+            RandomHistory random = new RandomHistory(seed);
+            for (int step = 0; step < 12; step++) {
+                random.migrate();
+            }
+            for (String transform : List.of(
+                    EXCLUDE,
+                    INCLUDE,
+                    "{'include':{'s.t':['id','pw'],'*.*':[]},'mask':{'s.t':['pw']}}",
+                    "{'include':{'s.t*':['id','name']}}",
+                    "{'mask':{'*.*':['pw']},'rename':{'*.*':{'name':'x'}}}",
+                    "{'exclude':{'s.t':['pw']},'rename':{'s.t':{'name':'x'}}}")) {
+                StreamRules rules = random.history.rules(transform, 1);
+                JsonNode exported = TransformJson.write(PresentRules.of(Transforms.of(transform), rules));
+                ColumnRules byName = TransformJson.read(exported, "transform").columns();
+                for (TableVersion table :
+                        StreamNames.of(rules.lineage().stored()).presentTables()) {
+                    assertThat(byName.of(table.name())
+                                    .map(found -> found.shown(table))
+                                    .orElse(table)
+                                    .columns())
+                            .as("%s of %s after %s", exported, table.name(), random.statements)
+                            .isEqualTo(rules.shown(table).columns());
+                }
+            }
+        }
+    }
+
+    @Test
+    void shouldExportTheRulesOfPartitionsUnderTheirParent() {
+        history.run("child p1 whole id pw");
+        int since = history.newest();
+        history.run("add p1 pw_new; rename p1 pw hash");
+        String transform = "{'exclude':{'s.whole':['pw']}}";
+
+        assertThat(PresentRules.of(Transforms.of(transform), history.rules(transform, since)))
+                .isEqualTo(Transforms.of("{'exclude':{'s.whole':['hash','pw','pw_new']},'allow_unknown':true}"));
     }
 
     /** Migrates one table with few names, so that they are often used again, and knows where the secret is in each version. */

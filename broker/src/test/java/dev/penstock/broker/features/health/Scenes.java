@@ -88,6 +88,9 @@ public final class Scenes {
             case VALUES_OMITTED ->
                 well.state(StateSurvey.EMPTY.withOmitted(Map.of(
                         "shop", List.of(new LargeValues.Omitted("public.files", "body", 18 << 20, Long.MAX_VALUE)))));
+            case COLUMNS_UNPUBLISHED ->
+                well.state(StateSurvey.EMPTY.withLaterColumns(
+                        Map.of("shop", Map.of("public.users", List.of("opted_out")))));
             case TABLES_UNPUBLISHED -> uncovered("public.items");
             case BACKFILL_FAILED, BACKFILL_FAILING ->
                 well.state(new StateSurvey(

@@ -55,6 +55,7 @@ class StateSurveyorTest {
                         ? served.sinks.seen(sink)
                         : new SinkStatus("", "", "it is down", Optional.empty(), false, 0),
                 (source, backfill) -> Optional.empty(),
+                source -> Map.of(),
                 (view, groups) -> Map.of());
         return new StateSurveyor(served.log, leader, clock, () -> 0).survey();
     }

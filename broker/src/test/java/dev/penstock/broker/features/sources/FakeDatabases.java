@@ -5,6 +5,7 @@ import dev.penstock.replicator.doctor.Report;
 import dev.penstock.replicator.postgres.connection.ServerIdentity;
 import dev.penstock.replicator.postgres.inspection.ColumnFinder;
 import dev.penstock.replicator.postgres.inspection.TableList;
+import dev.penstock.replicator.postgres.publication.ColumnList;
 import dev.penstock.replicator.postgres.publication.TableAlteration;
 import dev.penstock.replicator.postgres.slot.Removal;
 import dev.penstock.replicator.render.JsonForm;
@@ -85,5 +86,16 @@ public final class FakeDatabases implements Databases {
         return Map.of(
                 "public.orders",
                 List.of(new ColumnFinder.Column("id", false, new JsonForm.BuiltIn("int4", JsonForm.Scalar.NUMBER))));
+    }
+
+    @Override
+    public Optional<ColumnList.Listing> listing(SourceConfig source) {
+        return Optional.empty();
+    }
+
+    @Override
+    public List<String> leaveOut(
+            SourceConfig source, List<String> publishing, Map<String, List<String>> columns, boolean rollsBack) {
+        return List.of();
     }
 }

@@ -151,7 +151,10 @@ public final class PgPublication {
                 found.map(Publication::leftOut).orElse(List.of()),
                 tables,
                 unpublished,
-                found.map(Publication::listed).orElse(List.of()));
+                found.map(Publication::listed).orElse(List.of()),
+                found.filter(Publication::isRestricted).isPresent()
+                        ? ColumnList.later(admin, settings.publication())
+                        : Map.of());
     }
 
     private Map<String, String> children() throws SQLException {

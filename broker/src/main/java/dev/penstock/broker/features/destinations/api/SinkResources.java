@@ -91,6 +91,16 @@ public record SinkResources(Kind kind, SinkService sinks, DefaultStream defaultS
     }
 
     @Override
+    public Resource exported(Resource stored) {
+        return consumers.exported(stored, SinkTypes::expressions);
+    }
+
+    @Override
+    public Resource comparedWith(Resource wanted, Resource present) {
+        return consumers.comparedWith(wanted, present, exported(present));
+    }
+
+    @Override
     public void check(Change change, Checks checks) {
         Resource resource = change.resource();
         GroupConfig config = consumers.config(resource);

@@ -22,6 +22,7 @@ import dev.penstock.broker.http.route.GroupNames;
 import dev.penstock.storage.model.DocumentDefinition;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /** The section {@code documents} of a resource file. */
 public record DocumentResources(DocumentService documents, SourceResources sources) implements ResourceStore {
@@ -66,12 +67,23 @@ public record DocumentResources(DocumentService documents, SourceResources sourc
 
     private static ObjectNode members(DocumentStatus status) {
         DocumentDefinition definition = status.stored().definition();
-        DocumentRequest request = DocumentRequest.of(definition);
         ObjectNode members = Member.object()
                 .put("name", status.name())
                 .put("stream", status.stream())
-                .put("root", request.root().text())
                 .put("rate", definition.rate());
+        return withRequest(members, DocumentRequest.of(definition));
+    }
+
+    @Override
+    public Resource exported(Resource stored) {
+        return documents
+                .presentRequest(stored.name())
+                .map(request -> stored.with(withRequest(stored.members().deepCopy(), request)))
+                .orElse(stored);
+    }
+
+    private static ObjectNode withRequest(ObjectNode members, DocumentRequest request) {
+        members.put("root", request.root().text());
         members.set("columns", Member.array(request.columns()));
         members.set("with", Member.array(request.withAsTexts()));
         return members;
@@ -107,9 +119,11 @@ public record DocumentResources(DocumentService documents, SourceResources sourc
     @Override
     public void write(Change change, Run run) {
         Wanted wanted = wanted(change.resource());
+        UnaryOperator<Wanted> update = present -> builds(change)
+                ? wanted
+                : new Wanted(present.name(), present.stream(), present.request(), wanted.rate());
         sources.await(wanted.stream(), false, run);
-        (change.creates() ? documents.create(wanted) : documents.update(wanted.name(), present -> wanted, false))
-                .join();
+        (change.creates() ? documents.create(wanted) : documents.update(wanted.name(), update, false)).join();
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.base.text.DurationText;
+import dev.penstock.broker.engine.events.StreamRulesCache;
 import dev.penstock.broker.engine.planning.PulseMark;
 import dev.penstock.broker.engine.resources.Change;
 import dev.penstock.broker.engine.resources.Checks;
@@ -16,6 +17,7 @@ import dev.penstock.broker.engine.resources.StoredValues;
 import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.broker.engine.settings.SettingValues;
 import dev.penstock.broker.expressions.ValueExpression;
+import dev.penstock.broker.expressions.transforms.StreamRules;
 import dev.penstock.broker.expressions.transforms.Transform;
 import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.broker.features.sources.api.SourceResources;
@@ -90,6 +92,32 @@ public record ConsumerResources(
         members.set("key_columns", ConsumerDefinition.keyColumns(config.keyColumns()));
         values.putSettings(members, GroupSettings.FURTHER, GroupSettings.owner(group.name()), config.settings());
         return members;
+    }
+
+    /** See {@link ResourceStore#exported}. */
+    public Resource exported(Resource stored, Function<GroupConfig, Map<String, ValueExpression>> expressions) {
+        ObjectNode members = stored.members().deepCopy();
+        try (MachineView view = state.openView()) {
+            view.group(stored.name()).ifPresent(group -> {
+                StreamRules rules = new StreamRulesCache()
+                        .of(
+                                view,
+                                group,
+                                GroupSettings.transformOf(group.config()).columns());
+                new PresentConsumer(group, rules).rewrite(members, expressions.apply(group.config()));
+            });
+        }
+        return stored.with(members);
+    }
+
+    /** A transform that names withheld columns is a change although it delivers the same, because it ends their alert. */
+    public Resource comparedWith(Resource wanted, Resource present, Resource exported) {
+        boolean withholds = inView(view -> view.group(present.name()))
+                .filter(group ->
+                        !backfills.filterCheck().migrations().withheld(group).isEmpty())
+                .isPresent();
+        return present.agreeingWith(
+                wanted, withholds ? exported.with(exported.members().deepCopy().without("transform")) : exported);
     }
 
     public GroupConfig config(Resource group) {

@@ -80,6 +80,16 @@ public record GroupResources(Kind kind, GroupService groups, ConsumerResources c
     }
 
     @Override
+    public Resource exported(Resource stored) {
+        return consumers.exported(stored, config -> Map.of());
+    }
+
+    @Override
+    public Resource comparedWith(Resource wanted, Resource present) {
+        return consumers.comparedWith(wanted, present, exported(present));
+    }
+
+    @Override
     public void check(Change change, Checks checks) {
         Resource group = change.resource();
         GroupConfig config = config(group);

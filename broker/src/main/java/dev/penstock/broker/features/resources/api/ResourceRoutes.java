@@ -170,7 +170,7 @@ public final class ResourceRoutes {
 
     private ObjectNode export() {
         awaitNewCluster();
-        return new ResourceResponses(resources.get()).document(resources.get().all());
+        return new ResourceResponses(resources.get()).document(resources.get().exported());
     }
 
     private Plan checked(Exchange exchange, PlanResourcesRequest wanted) {

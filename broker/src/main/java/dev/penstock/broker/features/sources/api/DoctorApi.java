@@ -45,10 +45,10 @@ final class DoctorApi {
             "Postgres then writes the whole old row to the WAL for each update and delete, which costs most with wide rows. The statement locks the table for a moment. Earlier events stay without their old values.";
 
     private static final String COST_OF_COLUMN_LIST =
-            "The publication then lists the table's other columns. A column that is added later is not published until you add it to that list. Postgres refuses to drop a listed column or to change its type, and DROP COLUMN with CASCADE takes the table out of the publication. Earlier events keep their values.";
+            "The publication then lists the table's other columns. A column that is added later is not published until you add it to that list, and the alert columns_unpublished names it. Postgres refuses to drop a listed column or to change its type, and DROP COLUMN with CASCADE takes the table out of the publication. Earlier events keep their values.";
 
     /** The limit of Postgres. */
-    private static final int MAX_COLUMNS = 1_600;
+    static final int MAX_COLUMNS = 1_600;
 
     record Database(
             @Doc("The name of the future source. The default is `main`.") @As(SourceRequests.Name.class)

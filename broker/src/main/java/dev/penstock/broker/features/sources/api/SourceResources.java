@@ -24,16 +24,19 @@ import dev.penstock.broker.features.sources.SourceService;
 import dev.penstock.broker.features.sources.SourceSetups;
 import dev.penstock.broker.http.bind.RecordReader;
 import dev.penstock.broker.http.route.GroupNames;
+import dev.penstock.replicator.postgres.publication.ColumnList;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.TableFilter;
+import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TablePattern;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -43,6 +46,9 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
         implements ResourceStore {
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /** An export is needed most when a database is lost. */
+    private static final long LISTING_TIMEOUT_SECONDS = 5;
 
     private static final List<Setting<?>> MEMBERS = List.of(
             Member.of(
@@ -75,7 +81,8 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
                             "tables",
                             Member.set(0, SourceRequests.MAX_TABLES, table -> table),
                             "The tables and patterns that the publication must have. Missing ones are added to it.")
-                    .byDefault(Member.array(List.of())));
+                    .byDefault(Member.array(List.of())),
+            ExcludedColumnsMember.SETTING);
 
     public static final ResourceDefinition DEFINITION = new ResourceDefinition() {
         @Override
@@ -106,9 +113,16 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
     @Override
     public List<ObjectNode> read() {
         List<AddedSource> added;
+        List<SourceState> all;
         try (MachineView view = state.openView()) {
             added = view.addedSources();
+            all = view.sources();
         }
+        // The consumers of a configured source need today's names too.
+        all.stream()
+                .map(SourceState::name)
+                .filter(sources::isConfigured)
+                .forEach(name -> publications.refresh(name).join());
         return added.stream()
                 .filter(source -> !sources.isConfigured(source.name()))
                 .map(this::members)
@@ -164,6 +178,50 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
         return Stream.concat(kept, gained).distinct().sorted().toList();
     }
 
+    @Override
+    public Resource exported(Resource stored) {
+        ObjectNode members = stored.members().deepCopy();
+        try {
+            sources.doctor()
+                    .listing(stored.name())
+                    .orTimeout(LISTING_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                    .join()
+                    .ifPresent(listing -> {
+                        members.set("tables", Member.array(presentTables(stored.texts("tables"), listing)));
+                        members.set(ExcludedColumnsMember.NAME, ExcludedColumnsMember.json(listing.excluded()));
+                    });
+        } catch (CompletionException unreachable) {
+            members.set(ExcludedColumnsMember.NAME, ExcludedColumnsMember.UNKNOWN);
+        }
+        return stored.with(members);
+    }
+
+    /** A file has no row filters, so it must not create a publication in the place of one that has them. */
+    private static List<String> presentTables(List<String> captured, ColumnList.Listing listing) {
+        if (captured.isEmpty() || listing.filtersRows()) {
+            return List.of();
+        }
+        List<TableName> listed = new TableFilter(listing.tables()).named();
+        List<String> schemas = new TableFilter(listing.tables())
+                .patterns().stream().flatMap(whole -> whole.schema().stream()).toList();
+        List<TablePattern> patterns = new TableFilter(captured)
+                .patterns().stream()
+                        .filter(pattern -> listed.stream().anyMatch(pattern::matches)
+                                || schemas.stream()
+                                        .anyMatch(schema -> pattern.hasAnyTable() && pattern.matchesSchema(schema)))
+                        .toList();
+        Stream<String> others = listing.tables().stream()
+                .filter(table -> captured.contains(table)
+                        || TablePattern.parse(table)
+                                .name()
+                                .filter(name -> patterns.stream().anyMatch(pattern -> pattern.matches(name)))
+                                .isEmpty());
+        return Stream.concat(patterns.stream().map(TablePattern::text), others)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
     /** A file need not name the tables that the publication has gained in another way. */
     @Override
     public Resource comparedWith(Resource wanted, Resource present) {
@@ -174,13 +232,41 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
                 "tables",
                 Member.array(
                         present.texts("tables").stream().filter(named::contains).toList()));
-        return new Resource(present.kind(), present.key(), members, present.secrets(), present.named());
+        if (Stream.of("tables", ExcludedColumnsMember.NAME)
+                .allMatch(name -> members.path(name).equals(wanted.members().path(name)))) {
+            return present.with(members);
+        }
+        Resource exported = exported(present);
+        members.set(
+                ExcludedColumnsMember.NAME,
+                (ExcludedColumnsMember.isMet(wanted, exported) ? wanted : exported)
+                        .members()
+                        .get(ExcludedColumnsMember.NAME));
+        return present.with(members).agreeingWith(wanted, exported);
     }
 
     @Override
     public void check(Change change, Checks checks) {
         checks.warn(
                 sources.preview(described(change.resource()), newTables(change)).join());
+        checks.require(
+                newTables(change).isEmpty()
+                        || !change.resource()
+                                .members()
+                                .path(ExcludedColumnsMember.NAME)
+                                .equals(ExcludedColumnsMember.UNKNOWN),
+                ExcludedColumnsMember.NAME,
+                "the database did not respond when this file was exported; list the columns that must not be published, or remove this member if there are none");
+        checks.attempt(ExcludedColumnsMember.NAME, () -> leaveOutColumns(change, true));
+    }
+
+    private void leaveOutColumns(Change change, boolean rollsBack) {
+        Map<String, List<String>> columns = ExcludedColumnsMember.of(change.resource());
+        if (change.sets(ExcludedColumnsMember.NAME) && !columns.isEmpty()) {
+            sources.doctor()
+                    .leaveOut(described(change.resource()), columns, rollsBack)
+                    .join();
+        }
     }
 
     @Override
@@ -190,9 +276,12 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
             case CREATE, REPLACE ->
                 List.of("Postgres retains WAL for the slot " + slot + " until Penstock has read it.");
             case UPDATE ->
-                change.effectsOfMembers(member -> member.equals("tables")
-                        ? "New tables are added to the publication. A table that is not listed stays in it."
-                        : "The source connects again, and continues at its position.");
+                change.effectsOfMembers(member -> switch (member) {
+                    case "tables" -> "New tables are added to the publication. A table that is not listed stays in it.";
+                    case ExcludedColumnsMember.NAME ->
+                        "No reader of the publication gets these columns any more. A column that is excluded stays so.";
+                    default -> "The source connects again, and continues at its position.";
+                });
             case DELETE ->
                 List.of("Its stream stays. The slot " + slot + " stays too, and retains WAL until you drop it.");
         };
@@ -201,6 +290,7 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
     @Override
     public void write(Change change, Run run) {
         Resource source = change.resource();
+        leaveOutColumns(change, false);
         if (run.unattended() && source.named().contains("slot")) {
             sources.addUnattended(described(source), newTables(change)).join();
         } else {
