@@ -63,7 +63,7 @@ public final class InMemoryGroups implements MessageWriter, AutoCloseable {
     /** The types of sinks that a node over these groups knows. */
     public List<SinkType> sinkTypes = List.of(new MemorySinkType());
 
-    /** Whether the routes of sinks use the log of the webhooks, whose sinks are run. */
+    /** Whether the routes of sinks and groups use the log of the webhooks, whose sinks are run. */
     public boolean runsSinks;
 
     private int xid;

@@ -270,7 +270,7 @@ public final class TestNode implements AutoCloseable {
         storedEvents = new EventReader(stored, new BatchCache(1 << 20));
         PeerKeys peerKeys = new PeerKeys(CLUSTER_SECRET);
         peerClient = new PeerClient(loops, peerKeys, id, tls.map(own -> new PeerTls()));
-        GroupService service = groups.service;
+        GroupService service = groups.runsSinks ? webhooks.groups : groups.service;
         GroupCache groupCache = new GroupCache(service, readers);
         ReceiveResponses responses =
                 new ReceiveResponses(service, groupCache, counters.responseMemory(), service.clock());

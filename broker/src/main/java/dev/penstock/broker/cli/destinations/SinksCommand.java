@@ -9,11 +9,14 @@ import dev.penstock.broker.cli.common.ParentCommand;
 import dev.penstock.broker.cli.common.Session;
 import dev.penstock.broker.cli.common.SettingOptions;
 import dev.penstock.broker.cli.groups.FilterChangeOptions;
+import dev.penstock.broker.cli.groups.ReviewedUpdate;
+import dev.penstock.client.GroupInfo;
 import dev.penstock.client.Sinks;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -71,14 +74,18 @@ public final class SinksCommand extends ParentCommand {
             footer = {"", "Example: penstock sinks update orders --timeout 1m"})
     static final class Update extends ChangeOfSink implements Runnable {
 
+        @Mixin
+        private final ConfirmOption confirm = new ConfirmOption();
+
         @Override
         public void run() {
-            Map<String, @Nullable Object> changes = changes();
+            ReviewedUpdate reviewed = new ReviewedUpdate(session, confirm, name);
+            Map<String, @Nullable Object> changes = changes(reviewed::present);
             if (changes.isEmpty()) {
                 throw new CommandFailed(
                         ExitCode.USAGE, "nothing to change was given", "see: penstock sinks update --help");
             }
-            SinkTables.show(session, session.client().sinks().update(name, changes));
+            SinkTables.show(session, reviewed.send(changes, () -> sinks().update(name, changes)));
         }
     }
 
@@ -91,7 +98,8 @@ public final class SinksCommand extends ParentCommand {
 
         @Override
         public Integer call() {
-            return print(session, session.client().sinks().test(name, changes()));
+            return print(
+                    session, sinks().test(name, changes(() -> session.client().group(name))));
         }
 
         /** Returns the exit code. */
@@ -170,9 +178,9 @@ public final class SinksCommand extends ParentCommand {
                 description = "Setting that returns to its default, such as password; may be repeated.")
         private List<String> unset = List.of();
 
-        final Map<String, @Nullable Object> changes() {
+        final Map<String, @Nullable Object> changes(Supplier<GroupInfo> present) {
             Map<String, @Nullable Object> changes =
-                    new LinkedHashMap<>(filter.addTo(settings.update()).toJson());
+                    new LinkedHashMap<>(filter.addTo(settings.update(), present).toJson());
             for (String setting : unset) {
                 String member = setting.replace('-', '_');
                 if (changes.get(member) != null) {

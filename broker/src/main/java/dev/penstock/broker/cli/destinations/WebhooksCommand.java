@@ -10,9 +10,11 @@ import dev.penstock.broker.cli.common.SettingOptions;
 import dev.penstock.broker.cli.groups.FilterChangeOptions;
 import dev.penstock.broker.cli.groups.NewBackfillOptions;
 import dev.penstock.broker.cli.groups.NewGroupOptions;
+import dev.penstock.broker.cli.groups.ReviewedUpdate;
 import dev.penstock.broker.cli.streams.TransformOptions;
 import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.client.GroupSpec;
+import dev.penstock.client.GroupUpdate;
 import dev.penstock.client.SinkInfo;
 import dev.penstock.client.Transform;
 import dev.penstock.client.WebhookInfo;
@@ -149,6 +151,9 @@ public final class WebhooksCommand extends ParentCommand {
         @Mixin
         private final FilterChangeOptions filter = new FilterChangeOptions();
 
+        @Mixin
+        private final ConfirmOption confirm = new ConfirmOption();
+
         @Override
         public void run() {
             endpoint.formatOfTransform().ifPresent(format -> {
@@ -158,16 +163,20 @@ public final class WebhooksCommand extends ParentCommand {
                         "run: penstock groups update " + name + " --format " + format);
             });
             Webhooks.Settings settings = endpoint.settings(url);
-            Map<String, Object> further =
-                    filter.addTo(endpoint.generated.update()).toJson();
-            if (settings.isNone() && further.isEmpty()) {
+            GroupUpdate generated = endpoint.generated.update();
+            if (settings.isNone() && generated.isNone() && !filter.isGiven()) {
                 throw new CommandFailed(ExitCode.USAGE, "nothing to change was given", WHICH_URL);
             }
             // An endpoint that is given as --url by mistake would get the key.
             if (url == null && session.urlIsOfNoNode()) {
                 throw new CommandFailed(ExitCode.USAGE, "no node of Penstock responds at --url", WHICH_URL);
             }
-            show(session, session.client().webhooks().update(name, settings, further));
+            ReviewedUpdate reviewed = new ReviewedUpdate(session, confirm, name);
+            Map<String, Object> further =
+                    filter.addTo(generated, reviewed::present).toJson();
+            show(
+                    session,
+                    reviewed.send(further, () -> session.client().webhooks().update(name, settings, further)));
         }
     }
 

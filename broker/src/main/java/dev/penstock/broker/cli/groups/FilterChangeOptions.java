@@ -2,45 +2,124 @@ package dev.penstock.broker.cli.groups;
 
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
+import dev.penstock.client.GroupInfo;
 import dev.penstock.client.GroupUpdate;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that replace the filter of a group, a webhook or another sink. */
+/** The options that change parts of the filter of a group, a webhook or another sink, or replace all of it. */
 public final class FilterChangeOptions {
+
+    enum Part {
+        tables,
+        actions,
+        where
+    }
+
+    @Option(
+            names = "--set-tables",
+            paramLabel = "SCHEMA.TABLE",
+            split = ",",
+            description = "Only events of these tables, or of patterns such as public.* or tenant_*.orders."
+                    + " The rest of the filter stays.")
+    private @Nullable List<String> newTables;
+
+    @Option(
+            names = "--set-actions",
+            paramLabel = "ACTION",
+            split = ",",
+            description =
+                    "Only insert, update, delete, truncate, read, message or schema. The rest of the filter stays.")
+    private @Nullable List<String> newActions;
+
+    @Option(
+            names = "--set-where",
+            paramLabel = "EXPRESSION",
+            description = "Only events for which this condition is true. The rest of the filter stays.")
+    private @Nullable String newWhere;
+
+    @Option(
+            names = "--clear",
+            paramLabel = "PART",
+            split = ",",
+            description = "Remove this part of the filter: tables, actions or where. The rest stays.")
+    private List<Part> cleared = List.of();
 
     @Option(
             names = "--table",
             paramLabel = "SCHEMA.TABLE",
             split = ",",
-            description =
-                    "Only events of this table, or of a pattern such as public.* or tenant_*.orders; may be repeated."
-                            + " Replaces the whole filter.")
+            description = "As --set-tables, but replaces the whole filter.")
     private List<String> tables = List.of();
 
     @Option(
             names = "--action",
             paramLabel = "ACTION",
             split = ",",
-            description = "Only insert, update, delete, truncate, read, message or schema. Replaces the whole filter.")
+            description = "As --set-actions, but replaces the whole filter.")
     private List<String> actions = List.of();
 
     @Option(
             names = "--where",
             paramLabel = "EXPRESSION",
-            description = "Only events for which this filter is true. Replaces the whole filter.")
+            description = "As --set-where, but replaces the whole filter. Without --table it selects all tables.")
     private @Nullable String where;
 
-    @Option(names = "--no-filter", description = "Remove the filter.")
+    @Option(names = "--no-filter", description = "Remove the whole filter.")
     private boolean noFilter;
 
-    public GroupUpdate addTo(GroupUpdate update) {
-        boolean filters = !tables.isEmpty() || !actions.isEmpty() || where != null;
-        if (filters && noFilter) {
+    public boolean isGiven() {
+        return changesParts() || replaces() || noFilter;
+    }
+
+    /** @param present the group; it is asked for only if the options change parts of its filter */
+    public GroupUpdate addTo(GroupUpdate update, Supplier<GroupInfo> present) {
+        if (noFilter && (replaces() || changesParts())) {
             throw new CommandFailed(
                     ExitCode.USAGE, "--no-filter and a filter exclude each other", "give one of the two");
         }
-        return filters || noFilter ? update.filteredBy(tables, actions, where) : update;
+        if (!changesParts()) {
+            return isGiven() ? update.filteredBy(tables, actions, where) : update;
+        }
+        if (replaces()) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "--table, --action and --where replace the whole filter, so they exclude a change of one part",
+                    "use only --set-tables, --set-actions, --set-where and --clear");
+        }
+        GroupInfo group = present.get();
+        String condition = part(Part.where, newWhere == null ? null : newWhere.strip(), group.where(), "");
+        return update.filteredBy(
+                part(Part.tables, newTables, group.tables(), List.of()),
+                part(Part.actions, newActions, group.actions(), List.of()),
+                condition.isEmpty() ? null : condition);
+    }
+
+    private <T> T part(Part part, @Nullable T given, T present, T none) {
+        if (given == null) {
+            return cleared.contains(part) ? none : present;
+        }
+        if (cleared.contains(part)) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "--set-" + part + " and --clear " + part + " exclude each other",
+                    "give one of the two");
+        }
+        // A variable that a script has not set must not select everything.
+        if (given.equals(none)) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, "expected a value for --set-" + part, "to remove this part, give --clear " + part);
+        }
+        return given;
+    }
+
+    private boolean changesParts() {
+        return newTables != null || newActions != null || newWhere != null || !cleared.isEmpty();
+    }
+
+    private boolean replaces() {
+        return !tables.isEmpty() || !actions.isEmpty() || where != null;
     }
 }

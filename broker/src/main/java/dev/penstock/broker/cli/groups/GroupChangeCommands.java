@@ -2,6 +2,7 @@ package dev.penstock.broker.cli.groups;
 
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
+import dev.penstock.broker.cli.common.ConfirmOption;
 import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.Session;
 import dev.penstock.broker.cli.common.SettingOptions;
@@ -89,20 +90,25 @@ final class GroupChangeCommands {
         private final SettingOptions settings = SettingOptions.ofGroup(GroupSettings.ALL);
 
         @Mixin
-        private final TransformOptions transform = new TransformOptions.WithFormat();
+        private final TransformOptions transform = new TransformOptions.OfUpdate();
 
         @Mixin
         private final FilterChangeOptions filter = new FilterChangeOptions();
 
+        @Mixin
+        private final ConfirmOption confirm = new ConfirmOption();
+
         @Override
         public void run() {
+            ReviewedUpdate reviewed = new ReviewedUpdate(session, confirm, group);
             GroupUpdate update = filter.addTo(
-                    transform.with(settings, () -> session.client().group(group).transform()));
+                    transform.with(settings, () -> reviewed.present().transform()), reviewed::present);
             if (update.isNone()) {
                 throw new CommandFailed(
                         ExitCode.USAGE, "nothing to change was given", "see: penstock groups update --help");
             }
-            GroupInfo updated = session.client().updateGroup(group, update);
+            GroupInfo updated =
+                    reviewed.send(update.toJson(), () -> session.client().updateGroup(group, update));
             show(session, updated);
             session.warn(updated.warnings());
         }

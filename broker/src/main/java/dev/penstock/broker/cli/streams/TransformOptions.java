@@ -1,5 +1,7 @@
 package dev.penstock.broker.cli.streams;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.base.text.Excerpt;
 import dev.penstock.broker.cli.common.CommandFailed;
@@ -68,6 +70,63 @@ public class TransformOptions {
         }
     }
 
+    /** Also takes single columns out of the rules, so that nobody has to repeat the other rules for that. */
+    public static final class OfUpdate extends WithFormat {
+
+        @Option(
+                names = "--remove-rule",
+                paramLabel = "RULE:" + COLUMNS,
+                description = "Take columns out of a rule include, exclude, mask or rename, such as"
+                        + " mask:public.users=phone. The rest of the transform stays.")
+        private List<String> removed = List.of();
+
+        @Override
+        boolean isGiven() {
+            return !removed.isEmpty() || !super.addedTo(Transform.none()).isNone();
+        }
+
+        @Override
+        Transform addedTo(Transform base) {
+            ObjectNode rest = base.json().deepCopy();
+            for (String rule : removed) {
+                String[] parts = rule.split(":", 2);
+                if (parts.length < 2 || equalsSign(parts[1]) < 0) {
+                    throw new CommandFailed(
+                            ExitCode.USAGE,
+                            "expected RULE:" + COLUMNS + ", but got '" + Excerpt.of(rule) + "'",
+                            "for example: --remove-rule mask:public.users=phone");
+                }
+                for (String column : columns(parts[1])) {
+                    remove(rest, parts[0], table(parts[1], COLUMNS), column);
+                }
+            }
+            return super.addedTo(new Transform(rest));
+        }
+
+        private static void remove(ObjectNode transform, String rule, String table, String column) {
+            JsonNode named = transform.path(rule).path(table);
+            int before = named.size();
+            if (named instanceof ArrayNode list) {
+                list.removeIf(name -> name.asText().equals(column));
+            } else if (named instanceof ObjectNode newNames) {
+                newNames.remove(column);
+            }
+            if (named.size() == before) {
+                throw new CommandFailed(
+                        ExitCode.USAGE,
+                        "the transform has no rule '" + Excerpt.of(rule + ":" + table + "=" + column) + "'",
+                        "penstock groups show lists its rules");
+            }
+            // An empty include shows no column, whereas a table without an include shows all.
+            if (named.isEmpty() && !rule.equals("include")) {
+                transform.withObjectProperty(rule).remove(table);
+                if (transform.path(rule).isEmpty()) {
+                    transform.remove(rule);
+                }
+            }
+        }
+    }
+
     /** Also has {@code --transform}, which a group has among its settings. */
     static final class Whole extends WithFormat {
 
@@ -97,11 +156,15 @@ public class TransformOptions {
      * @param present the group's transform; it is asked for only if the options add to it
      */
     public GroupUpdate with(SettingOptions settings, Supplier<Transform> present) {
-        if (addedTo(Transform.none()).isNone()) {
+        if (!isGiven()) {
             return settings.update();
         }
         Object given = settings.given().get(GroupSettings.TRANSFORM.name());
         return settings.update().transformedBy(addedTo(given == null ? present.get() : whole(given)));
+    }
+
+    boolean isGiven() {
+        return !addedTo(Transform.none()).isNone();
     }
 
     public TransformOptions withFormat(Optional<String> given) {

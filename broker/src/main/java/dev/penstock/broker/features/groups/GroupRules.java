@@ -104,7 +104,7 @@ public final class GroupRules {
                 group.subject(),
                 "The filter of " + Words.called(group) + " fails on events, which are then delivered unfiltered.",
                 "Find the cause with `penstock filters test EXPRESSION`, then run `penstock groups update "
-                        + group.name() + " --where EXPRESSION`.");
+                        + group.name() + " --set-where EXPRESSION`.");
     }
 
     private static Finding stalled(Group group) {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.penstock.broker.cli.CliRun;
 import dev.penstock.broker.cli.common.CliEnvironment;
+import dev.penstock.broker.cli.common.Terminal;
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.features.destinations.MemorySinkType;
 import dev.penstock.broker.http.InMemoryGroups;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,6 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A webhook and another sink on one node, which the same commands operate. */
 class EveryDestinationTest {
+
+    private static final Optional<Terminal> SAYS_NO = Optional.of(question -> "n");
 
     @TempDir
     Path home;
@@ -62,6 +66,12 @@ class EveryDestinationTest {
     }
 
     private String run(String command) {
+        CliRun run = run(command, Optional.empty());
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        return run.out();
+    }
+
+    private CliRun run(String command, Optional<Terminal> terminal) {
         Map<String, String> variables = Map.of(
                 "PENSTOCK_URL",
                 node.uri().toString(),
@@ -69,13 +79,77 @@ class EveryDestinationTest {
                 "ADMIN." + TestNode.SECRET,
                 "HEADERS",
                 "{\"X-Key\":\"s3cret\"}");
-        CliRun run = CliRun.of(new CliEnvironment(variables, home), command.split(" ", -1));
-        assertThat(run.exitCode()).as(run.err()).isZero();
-        return run.out();
+        return CliRun.of(new CliEnvironment(variables, home, () -> terminal, () -> {}), command.split(" ", -1));
     }
 
     private String viewed(String path) {
         return new PenstockClient(node.uri(), "VIEWER." + TestNode.SECRET).json(path);
+    }
+
+    @Test
+    void shouldChangeOnePartOfAFilterAndAskBeforeItAddsTables() {
+        for (String update : List.of("sinks update copy ", "webhooks update hook ", "groups update hook ")) {
+            run(update + "--set-tables a.t --set-actions insert --clear where");
+
+            CliRun narrowed = run(update + "--set-where record.n==7", SAYS_NO);
+            CliRun declined = run(update + "--where true", SAYS_NO);
+            CliRun scripted = run(update + "--where true", Optional.empty());
+
+            assertThat(narrowed.exitCode()).as(narrowed.err()).isZero();
+            assertThat(declined.exitCode()).isOne();
+            assertThat(scripted.err())
+                    .contains(
+                            "filter before:    insert of a.t where record.n==7",
+                            "filter after:     all tables where true",
+                            "get all tables");
+        }
+    }
+
+    @Test
+    void shouldRemoveOneRuleOfATransformAndNameTheColumn() {
+        run("groups update hook --exclude a.t=x,y --mask a.t=m --include a.u=i --allow-unknown");
+
+        CliRun run = run(
+                "groups update hook --yes --remove-rule exclude:a.t=x --remove-rule mask:a.t=m --remove-rule include:a.u=i",
+                SAYS_NO);
+
+        assertThat(run.err()).containsIgnoringWhitespaces("get the column x of a.t, and the column m of a.t");
+        assertThat(client.group("hook").transform().toString())
+                .contains("{\"a.t\":[\"y\"]}", "{\"a.u\":[]}")
+                .doesNotContain("mask");
+    }
+
+    @Test
+    void shouldKeepAChangeThatWasMadeWhileItAsked() {
+        run("sinks update copy --set-tables a.t");
+
+        CliRun late = run("sinks update copy --clear tables", Optional.of(question -> {
+            run("sinks update copy --set-where false");
+            return "y";
+        }));
+        CliRun again = run("sinks update copy --clear tables", Optional.of(question -> "y"));
+
+        assertThat(late.exitCode()).isOne();
+        assertThat(again.exitCode()).isZero();
+        assertThat(client.group("copy").tables()).isEmpty();
+        assertThat(client.group("copy").where()).isEqualTo("false");
+    }
+
+    @Test
+    void shouldRefuseAnUnclearChangeOfOnePart() {
+        for (String options : List.of(
+                "--set-where ",
+                "--set-tables ,",
+                "--set-where true --clear where",
+                "--set-where true --table a.t",
+                "--clear where --no-filter",
+                "--clear all",
+                "--remove-rule a.t=x",
+                "--remove-rule mask:a.t=x")) {
+            assertThat(run("groups update hook " + options, Optional.empty()).exitCode())
+                    .as(options)
+                    .isEqualTo(2);
+        }
     }
 
     @Test
