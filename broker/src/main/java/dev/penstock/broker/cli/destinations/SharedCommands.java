@@ -69,10 +69,10 @@ final class SharedCommands {
                 return;
             }
             TextTable table = new TextTable("property", "value");
-            addRows(table, "", shown.json());
+            addRows(table, "", shown.json().deepCopy().put("state", SinkTables.state(shown)));
             table.print(session.out());
             if (shown.json().has("copy")) {
-                SinkTables.copied(session, sinks().verification(name).json());
+                SinkTables.copied(session, shown, sinks().verification(name).json());
             }
         }
 

@@ -74,7 +74,7 @@ final class SinkTables {
             sinks.forEach(one -> table.row(
                     one.name(),
                     one.type(),
-                    one.state(),
+                    state(one),
                     one.backlog(),
                     one.inFlight(),
                     one.deadLetters(),
@@ -84,14 +84,26 @@ final class SinkTables {
         sinks.forEach(one -> problems(session, one, asWebhooks ? "penstock webhooks " : "penstock sinks "));
     }
 
-    /** Prints the states of a copy's tables. */
-    static void copied(Session session, JsonNode verification) {
+    /** The API calls a sink active as long as it tries to write. */
+    static String state(SinkInfo sink) {
+        if (!sink.state().equals("active")) {
+            return sink.state();
+        }
+        if (!sink.held().isMissingNode()) {
+            return "held";
+        }
+        return sink.failingSince().isEmpty() ? "active" : "failing";
+    }
+
+    /** Prints the states of a copy's tables. A table is current only up to the position of its sink. */
+    static void copied(Session session, SinkInfo sink, JsonNode verification) {
+        String current = state(sink).equals("active") ? "current" : "not updated";
         TextTable table = new TextTable("table", "state", "last found equal");
         verification
                 .path("tables")
                 .forEach(one -> table.row(
                         plain(one.path("table").asText()),
-                        one.path("state").asText(),
+                        one.path("state").asText().replace("current", current),
                         one.path("equal_at").asText("never")));
         session.out().println();
         table.print(session.out());
@@ -187,7 +199,7 @@ final class SinkTables {
     }
 
     private static List<Object> cells(SinkInfo one) {
-        return List.of(one.name(), one.state(), one.backlog(), one.inFlight(), one.delayed(), one.deadLetters());
+        return List.of(one.name(), state(one), one.backlog(), one.inFlight(), one.delayed(), one.deadLetters());
     }
 
     /** One line for each attempt, and then the details of the newest one with each result. */

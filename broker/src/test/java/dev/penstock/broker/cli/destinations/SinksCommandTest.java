@@ -37,6 +37,14 @@ class SinksCommandTest extends OnFakeApi {
     }
 
     @Test
+    void shouldListAHeldSinkAsHeld() {
+        String held = SINK.replace("\"disabled\"", "\"active\",\"held\":{\"offset\":\"7\"}");
+        api.responses("GET /v1/sinks", "{\"sinks\":[" + held + "]}");
+
+        assertThat(run("sinks", "list").out()).contains("held").doesNotContain("active");
+    }
+
+    @Test
     void shouldTestTheDestinationAndThenCreateTheSink() {
         api.responses("POST /v1/sinks/test", WORKS).responses("POST /v1/sinks", SINK);
 
