@@ -1,7 +1,7 @@
 // What an operator changes later, on the node of the walk.
 import assert from 'node:assert/strict';
 import {api, sql, until} from './programs.js';
-import {assertAccessible, confirm, connectTo, press, pressAndConfirm, sees, tick, type, unfold, visit} from './tab.js';
+import {assertAccessible, confirm, connectTo, press, pressAndConfirm, sees, tick, type, visit} from './tab.js';
 
 /** @param {Tab} tab @param {Target} node */
 async function edit(tab, node) {
@@ -10,11 +10,15 @@ async function edit(tab, node) {
     await press(tab, 'Edit the settings');
     await type(tab, 'Visibility timeout', '2m');
     await type(tab, 'Expression', '');
-    await sees(tab, 'penstock groups update edited --visibility-timeout 2m --no-filter');
+    await type(tab, 'Backoff', '5s');
+    await type(tab, 'Messages a second', '0.5');
+    await type(tab, 'Limit in flight', '3');
+    await sees(tab, 'penstock groups update edited --visibility-timeout 2m --backoff 5s --max-rate 0.5 --max-in-flight 3 --clear where');
     await confirm(tab, 'Save');
     await sees(tab, 'The settings of edited are saved.');
     const group = await api(node, 'GET', 'groups/edited');
     assert.deepEqual([group.visibility_timeout, group.filter.where ?? ''], ['120s', '']);
+    assert.deepEqual([group.backoff, group.max_rate, group.max_in_flight], ['5s', 0.5, 3]);
 
     await api(node, 'POST', 'webhooks',
         {name: 'moved', url: 'http://127.0.0.1:1/old', headers: {'X-Token': 'sesame'}, filter: {actions: ['truncate']}});
@@ -81,7 +85,6 @@ async function crossAGap(tab, url) {
         'select pg_create_logical_replication_slot(\'own\', \'pgoutput\')', 'insert into parcels values (4711)');
     await visit(tab, '#/sources');
     await connectTo(tab, url, 'second');
-    await unfold(tab, 'Use a slot or publication that I made myself');
     await tick(tab, /^Use the slot own/);
     await type(tab, 'Publication', 'own');
     await press(tab, 'Capture 1 table');
@@ -102,6 +105,15 @@ async function crossAGap(tab, url) {
     await sees(tab.getByRole('row', {name: /insert/i}), '4712');
 }
 
+/** @param {Tab} tab */
+async function chooseAnotherStream(tab) {
+    await visit(tab, '#/new-destination?purpose=endpoint');
+    await type(tab, 'Name', 'kept');
+    await tab.getByLabel('Stream', {exact: true}).selectOption('second');
+    await sees(tab, 'penstock webhooks add kept URL --stream second');
+    await sees(tab, 'public.parcels');
+}
+
 /**
  * The scenes share a tab, and the alert about the loss is raised while the others run, because that saves time.
  * @param {Tab} tab @param {Target} node @param {string} url of the database
@@ -111,5 +123,6 @@ export async function operate(tab, node, url) {
     await edit(tab, node);
     await rotateKey(tab, node);
     await crossAGap(tab, url);
+    await chooseAnotherStream(tab);
     await acceptLoss(tab, node);
 }

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import {json} from 'node:stream/consumers';
 import {api, PORT, serve, sql, until} from './programs.js';
 import {Project} from './project.js';
-import {assertAccessible, connectTo, generateKey, press, sees, snippet, tick, type, unfold, visit} from './tab.js';
+import {assertAccessible, connectTo, generateKey, press, sees, snippet, tick, type, visit} from './tab.js';
 
 /** @typedef {{tab: Tab, node: Target, url: string, context: import('node:test').TestContext}} Walk */
 
@@ -41,11 +41,11 @@ const follow = (database, ...steps) => async (tab, node, context) => {
 
 /** @param {Walk} walk */
 async function connectWithAnOlderSlot({tab, url}) {
-    await connectTo(tab, url, 'neondb');
     await sql(url, 'select pg_create_logical_replication_slot(\'sequin_slot\', \'pgoutput\')', VISIT,
         'create publication sequin_pub for table orders');
-    await unfold(tab, 'Use a slot or publication that I made myself');
-    await type(tab, 'Slot', 'sequin_slot');
+    await connectTo(tab, url, 'neondb');
+    await tick(tab, /^Use the slot sequin_slot/);
+    await sees(tab.locator('.notice'), 'Name the publication that you made for this slot.');
     await type(tab, 'Publication', 'sequin_pub');
     await sees(tab, '1 thing must be fixed first.');
     assert.equal(await tab.getByText('The database is ready.').count(), 0);

@@ -165,6 +165,8 @@ export const walk = {
         await visit(tab, '#/destinations/copy');
         const alert = tab.getByRole('listitem').filter({hasText: 'sink_held'});
         await sees(alert, 'Skip the event');
+        await sees(tab.getByRole('row', {name: /people/}), 'Not updated');
+        assert.equal(await tab.locator('main').getByText('people_id_check').count(), 1);
         await assertAccessible(tab);
         await press(alert, 'Skip the event of copy');
         await confirm(tab, 'Skip the event');

@@ -187,12 +187,17 @@ export const cancelVerification = (sink) => post(['sinks', sink, 'verification',
 export const skipSinkEvent = (sink, offset, transaction) =>
     post(['sinks', sink, 'skip'], words('sinks skip', [sink], {offset, transaction}), {offset, transaction});
 
-/** @type {(group: string, change: Api.Settings) => Api.Action<unknown>} */
-export function updateGroup(group, change) {
-    const unfiltered = change.filter !== undefined && Object.values(change.filter).every((part) => part === undefined);
-    return request('PATCH', ['groups', group], words('groups update', [group], {...settingOptions(change), 'no-filter': unfiltered}),
-        change);
+/** The options for the parts of a filter that differ. @param {Api.Filter} before @param {Api.Filter} after */
+function filterChanges(before, after) {
+    const parts = /** @type {const} */ (['tables', 'actions', 'where']);
+    const changed = parts.filter((part) => String(before[part] ?? '') !== String(after[part] ?? ''));
+    return {...Object.fromEntries(changed.map((part) => [`set-${part}`, after[part]])),
+        clear: changed.filter((part) => !after[part]?.length)};
 }
+
+/** @type {(group: {name: string, filter: Api.Filter}, change: Api.Settings) => Api.Action<unknown>} */
+export const updateGroup = ({name, filter}, change) => request('PATCH', ['groups', name], words('groups update', [name],
+    {...settingOptions({...change, filter: undefined}), ...filterChanges(filter, change.filter ?? filter)}), change);
 
 /** @param {Api.Group} group */
 const nounOf = (group) => (group.delivery === 'webhook' ? 'webhooks' : group.delivery === 'sink' ? 'sinks' : 'groups');

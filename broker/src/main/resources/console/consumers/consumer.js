@@ -71,7 +71,7 @@ function body(route, group, destination) {
             ]),
             !view && allows(me().scopes, 'monitor') && rangeSwitch(route)),
         view ? view() : [
-            destination && 'type' in destination && Verification({name: destination.name}),
+            destination && 'type' in destination && Verification({sink: destination}),
             Charts({route, group}),
             h('div.columns', settingsCard(group, edit),
                 destination && ('type' in destination ? sinkCard(destination) : endpointCard(destination))),

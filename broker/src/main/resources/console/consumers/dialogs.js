@@ -58,7 +58,8 @@ export function removalField({filter, mode, removes}, isSink, onChange) {
 }
 
 /** @param {Api.Group} group */
-const limitsOf = (group) => ({backoff: group.backoff ?? '', rate: String(group.max_rate ?? ''), inFlight: String(group.max_in_flight ?? '')});
+const limitsOf = (group) =>
+    ({backoff: group.backoff ?? '', rate: String(group.max_rate ?? ''), inFlight: String(group.max_in_flight ?? '')});
 
 /** @typedef {ReturnType<typeof limitsOf>} Limits */
 
@@ -71,11 +72,19 @@ const changedLimits = (fields, before) => ({
 
 /** @param {Limits} fields @param {(change: Partial<Limits>) => void} set */
 const limitFields = (fields, set) => fieldRow(
-    Field({label: 'Backoff', value: fields.backoff, onInput: (backoff) => set({backoff}), hint: 'Such as 5s. It doubles.'}),
-    Field({label: 'Messages a second', value: fields.rate, onInput: (rate) => set({rate}), placeholder: 'no limit',
+    Field({label: 'Backoff', value: fields.backoff, onInput: (backoff) => set({backoff}),
+        hint: 'Such as 5s. It doubles with each failure.'}),
+    Field({label: 'Messages a second', value: fields.rate, onInput: (rate) => set({rate}), placeholder: 'No limit',
         pattern: '[0-9]+([.][0-9]+)?'}),
-    Field({label: 'Limit in flight', value: fields.inFlight, onInput: (inFlight) => set({inFlight}), placeholder: 'no limit',
+    Field({label: 'Limit in flight', value: fields.inFlight, onInput: (inFlight) => set({inFlight}), placeholder: 'No limit',
         pattern: '[0-9]+'}));
+
+/** @param {Api.Group} group @param {Api.Filter} filter the new one */
+const filterEffects = (group, filter) => [
+    tidy(group.filter).tables && !filter.tables && notice('warn', `No table is ticked, so this change lets ${group.name} get all tables.`),
+    h('p.hint', 'A new filter applies to events that the group has not read yet. For older ones, seek back.',
+        group.delivery === 'sink' && ' A sink that keeps rows reads its tables again when the condition on them changes.'),
+];
 
 /** Sends only what was changed, so that the command shows just that. @type {Component<{group: Api.Group}>} */
 export const Settings = component(({group}) => {
@@ -90,7 +99,7 @@ export const Settings = component(({group}) => {
     const isReshaped = JSON.stringify(transform) !== JSON.stringify(transformOf(fieldsOf(group.transform)));
     /** @type {Api.Settings} */
     const change = {
-        ...(fields.filter !== before.filter && {filter: tidy(fields.filter)}),
+        ...(JSON.stringify(tidy(fields.filter)) !== JSON.stringify(tidy(before.filter)) && {filter: tidy(fields.filter)}),
         ...(fields.mode !== before.mode && {mode: fields.mode}),
         ...(fields.retention !== before.retention && {retention: fields.retention}),
         ...(fields.timeout !== before.timeout && {visibility_timeout: fields.timeout}),
@@ -99,7 +108,7 @@ export const Settings = component(({group}) => {
         ...changedLimits(fields, before),
         ...(isReshaped && {transform: transform ?? null}),
     };
-    const action = Object.keys(change).length > 0 ? actions.updateGroup(group.name, change) : undefined;
+    const action = Object.keys(change).length > 0 ? actions.updateGroup(group, change) : undefined;
     return actionForm({action, label: 'Save', done: () => `The settings of ${group.name} are saved.`},
         fieldRow(
             group.delivery === 'pull' && Field({label: 'Visibility timeout', value: fields.timeout, onInput: (timeout) => set({timeout})}),
@@ -113,8 +122,7 @@ export const Settings = component(({group}) => {
                     options: [['trim', 'Limits of time and size do not wait'], ['hold', 'Keeps its events']]})),
             filterFields(group.stream, published, fields.filter, (filter) => set({filter})),
             removalField(fields, group.delivery === 'sink', (removes) => set({removes})),
-            change.filter && h('p.hint', 'A new filter applies to events that the group has not read yet. For older ones, seek back.',
-                group.delivery === 'sink' && ' A sink that keeps rows reads its tables again when the condition on them changes.'),
+            change.filter && filterEffects(group, change.filter),
             (change.filter ?? change.mode) && FilterTrial({stream: group.stream, filter: fields.filter, settings: {mode: fields.mode}}),
             group.delivery !== 'pulse' && TransformFields({stream: group.stream, fields: fields.shape, onChange: (shape) => set({shape})}),
             change.transform && TransformTrial({stream: group.stream, filter: fields.filter, transform: change.transform}),

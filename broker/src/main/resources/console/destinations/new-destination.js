@@ -72,6 +72,6 @@ export const page = component(({route}) => {
             lead: 'Penstock writes the changes there by itself, and tries again until they have arrived.'}),
         card({}, Choice({label: 'What is it for?', value: purpose.name, onChange: (name) => amend({purpose: name}),
             options: PURPOSES.map(({name, title, meaning}) => [name, title, meaning])})),
-        loaded(useQuery(queries.sinkTypes()), (all) => WithStream({route,
-            view: (stream, choice) => Form({stream, choice, table: route.query.table, all, purpose, key: `${stream} ${purpose.name}`})})));
+        loaded(useQuery(queries.sinkTypes()), (all) => WithStream({route, kept: {purpose: purpose.name},
+            view: (stream, choice) => Form({stream, choice, table: route.query.table, all, purpose, key: purpose.name})})));
 });

@@ -71,28 +71,33 @@ const TABLE_STATES = {
     partial: {tone: 'info', word: 'Partial'}, current: {tone: 'good', word: 'Current'},
 };
 
-/** @param {Api.SinkVerification} verification */
-function tablesCard({tables, reconciling}) {
+/** @type {Status} A table is current only up to the position of its sink. */
+const NOT_UPDATED = {tone: 'warn', word: 'Not updated'};
+
+/** @param {Api.Sink} sink @param {Api.SinkVerification} verification */
+function tablesCard(sink, {tables, reconciling}) {
+    const isStopped = sink.state !== 'active' || Boolean(sink.held ?? sink.failing_since);
     const shown = Object.keys(TABLE_STATES).flatMap((state) => tables.filter((one) => one.state === state)).slice(0, SHOWN_TABLES);
     return tables.length > 0 && card({title: 'Tables', flush: true},
         reconciling && notice('info', progress(reconciling)),
         table('Tables of the copy', shown, (one) => one.table, [
             {title: 'Table', kind: 'wide', cell: ({table: name, reasons, obstacle}) => [h('span.name', isolated(name)),
                 reasons?.map((reason) => h('span.hint', prose(sentence(reason)))), obstacle && h('span.error', prose(sentence(obstacle)))]},
-            {title: 'State', cell: ({state}) => mark(TABLE_STATES[state])},
+            {title: 'State', cell: ({state}) => mark(isStopped && state === 'current' ? NOT_UPDATED : TABLE_STATES[state])},
             {title: 'Last found equal', kind: 'number', cell: ({equal_at: at}) => (at === null ? 'Never' : Time({at, ago: true}))},
         ]),
         tables.length > shown.length && pager(`These are ${shown.length} of ${count(tables.length)} tables. Current ones come last.`));
 }
 
-/** @type {Component<{name: string}>} */
-export const Verification = component(({name}) => {
+/** @type {Component<{sink: Api.Sink}>} */
+export const Verification = component(({sink}) => {
+    const {name} = sink;
     const {data} = useQuery(queries.sinkVerification(name), {everyMillis: 2000});
     if (!data || (data.obstacle !== null && data.last === null)) {
-        return data && tablesCard(data);
+        return data && tablesCard(sink, data);
     }
     const {equal_at: equalAt, running, last} = data;
-    return [tablesCard(data), card({title: 'Comparison with the source', actions: buttons(name, data)}, facts([
+    return [tablesCard(sink, data), card({title: 'Comparison with the source', actions: buttons(name, data)}, facts([
         ['Last verified as a whole', equalAt === null ? 'Never' : Time({at: equalAt, ago: true})],
         running !== null && ['Running', progress(running, `: ${found(running)}`)],
         last !== null && ['Last result', h('div.actions', badge(STATES[last.state]), Time({at: last.ended_at ?? last.started_at}),

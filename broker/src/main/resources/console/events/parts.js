@@ -93,10 +93,11 @@ export const cutNotice = ({cut}, downloadButton) => cut && notice('info',
 
 /**
  * Finds the stream of a page: the one in its address, else the first that the key may read.
- * A page that shows no rows sets `forView`, which lets in the scope view.
- * @type {Component<{route: Route, forView?: boolean, view: (stream: string, choice: Child) => Child}>}
+ * A page that shows no rows sets `forView`, which lets in the scope view. Choosing another stream drops the
+ * parameters of the address, such as an offset, except for those in `kept`.
+ * @type {Component<{route: Route, forView?: boolean, kept?: QueryValues, view: (stream: string, choice: Child) => Child}>}
  */
-export const WithStream = component(({route, forView, view}) => {
+export const WithStream = component(({route, forView, kept, view}) => {
     const refused = refusal(me(), forView ? ['view', 'read'] : ['read']);
     const state = useQuery(!refused && queries.streams());
     if (refused) {
@@ -111,7 +112,7 @@ export const WithStream = component(({route, forView, view}) => {
                 adminButton({label: 'Connect a database', look: 'primary', href: '#/connect'})));
         }
         return view(stream, names.length > 1 && Select({label: 'Stream', value: stream, options: names.map((name) => [name, name]),
-            onChange: (name) => go(href(route.segments, {stream: name}))}));
+            onChange: (name) => go(href(route.segments, {...kept, stream: name}))}));
     });
 });
 

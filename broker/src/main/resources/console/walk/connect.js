@@ -14,7 +14,7 @@ import {button} from '../ui/button.js';
 import {equivalent} from '../ui/code.js';
 import {checkbox, Field, fieldRow, form, NAME_PATTERN, toggled} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
-import {card, disclosure, empty, loaded, PageHead, problem, working} from '../ui/layout.js';
+import {card, disclosure, empty, loaded, notice, PageHead, problem, working} from '../ui/layout.js';
 import {useRunner} from '../ui/runner.js';
 import {helpLink, isolated} from '../ui/text.js';
 import {toast} from '../ui/toasts.js';
@@ -108,8 +108,8 @@ async function add(source) {
 
 /** @type {Component<{database: Named, slots: string[], onBack: () => void}>} */
 const TableChoice = component(({database, slots, onBack}) => {
-    const [{slot, publication, ticked, round}, set] =
-        useForm({slot: '', publication: '', ticked: /** @type {string[] | undefined} */ (undefined), round: 0});
+    const [{slot, publication, ticked, round, open}, set] =
+        useForm({slot: '', publication: '', ticked: /** @type {string[] | undefined} */ (undefined), round: 0, open: false});
     const own = {...database, slot: slot.trim() || undefined, publication: publication.trim() || undefined};
     const state = useQuery(actions.listTables({...database, publication: useSettled(own.publication, 800)}), {keep: true});
     const tables = ticked ?? state.data?.tables.filter((table) => table.published).map(({name}) => name) ?? [];
@@ -119,24 +119,30 @@ const TableChoice = component(({database, slots, onBack}) => {
     const [tried, setTried] = useState('');
     const attempt = JSON.stringify([source, round]);
     const refused = tried === attempt ? error : undefined;
+    // The check would fail, because Penstock cannot create a publication for a slot that exists.
+    const lacksPublication = slots.includes(slot) && !own.publication && !state.data?.tables.some((table) => table.published);
+    const missing = lacksPublication ? 'Name the publication that you made for this slot.'
+        : tables.length === 0 ? 'Tick at least one table first.' : undefined;
     const capture = () => run(() => add(source).finally(() => setTried(attempt)));
     return [
         card({flush: true}, loaded(state, (data) => (data.tables.length === 0
             ? empty('source', 'This database has no tables', 'Create one with a primary key, then go back and check again.')
             : Picker({tables: data.tables, chosen: tables, onChange: (chosen) => set({ticked: chosen})})))),
         card({}, form(capture,
-            slots.map((name) => checkbox(`Use the slot ${name}`, slot === name, (checked) => set({slot: checked ? name : ''}),
+            slots.map((name) => checkbox(`Use the slot ${name}`, slot === name, (checked) => set({slot: checked ? name : '', open: true}),
                 'Nobody reads it. Tick this if you made it for Penstock, and name its publication below.')),
-            disclosure('Use a slot or publication that I made myself', fieldRow(
-                Field({label: 'Slot', value: slot, onInput: (text) => set({slot: text}), code: true,
-                    hint: 'It must use the plugin pgoutput.'}),
-                Field({label: 'Publication', value: publication, onInput: (text) => set({publication: text, ticked: undefined}), code: true,
-                    hint: 'Its tables are ticked for you.'})), helpLink('slots', 'Help on slots')),
-            tables.length > 0 && [Verdict({database: source, refused, onFixed: again, key: `${round} ${refused}`}),
+            h('details', {open, onToggle: (event) => set({open: event.currentTarget.open})},
+                h('summary', 'Use a slot or publication that I made myself'), h('div.stack', fieldRow(
+                    Field({label: 'Slot', value: slot, onInput: (text) => set({slot: text}), code: true,
+                        hint: 'It must use the plugin pgoutput.'}),
+                    Field({label: 'Publication', value: publication, onInput: (text) => set({publication: text, ticked: undefined}),
+                        code: true, hint: 'Its tables are ticked for you.'})), helpLink('slots', 'Help on slots'))),
+            lacksPublication && notice('info', missing),
+            !missing && [Verdict({database: source, refused, onFixed: again, key: `${round} ${refused}`}),
                 disclosure('Show the equivalent command', equivalent(actions.addSource(source)))],
-            h('div.actions', button({label: 'Back', onClick: onBack}), tables.length > 0 && button({label: 'Check again', onClick: again}),
+            h('div.actions', button({label: 'Back', onClick: onBack}), !missing && button({label: 'Check again', onClick: again}),
                 adminButton({label: `Capture ${counted(tables.length, 'table')}`, look: 'primary', icon: 'arrow', busy,
-                    refusal: tables.length > 0 ? undefined : 'Tick at least one table first.'})))),
+                    refusal: missing})))),
     ];
 });
 

@@ -45,4 +45,4 @@ export const page = ({route}) => h('div.walk.broad',
     PageHead({title: 'Create a consumer group', help: 'groups',
         actions: button({label: 'Add a destination instead', href: href(['new-destination'], route.query)}),
         lead: 'Your program reads from it, and gets each event that it selects at least once.'}),
-    WithStream({route, view: (stream, choice) => NewConsumer({stream, choice, table: route.query.table, key: stream})}));
+    WithStream({route, view: (stream, choice) => NewConsumer({stream, choice, table: route.query.table})}));
