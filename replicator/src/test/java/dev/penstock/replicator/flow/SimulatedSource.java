@@ -50,8 +50,9 @@ public final class SimulatedSource {
         walsender.rows().requireComplete(walsender.expected(), table);
     }
 
+    /** Leaves out the mark of an ignored delay, which depends on the feature level and which the source does not send. */
     public static String line(ChangeEvent event) {
-        return event.position() + " " + EventText.line(event);
+        return event.position() + " " + EventText.line(event).replaceFirst(",\"ignored_delay\":\"[^\"]*\"", "");
     }
 
     public Lsn confirmed() {
