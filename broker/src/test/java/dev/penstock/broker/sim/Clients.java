@@ -223,7 +223,7 @@ final class Clients {
                         ? ""
                         : " " + delivery.event().schema() + "."
                                 + delivery.event().table());
-        String json = new String(delivery.event().json(), StandardCharsets.UTF_8);
+        String json = SimulatedSource.asSent(new String(delivery.event().json(), StandardCharsets.UTF_8));
         int record = line.indexOf(" {");
         int was = line.indexOf(" was=");
         boolean same = line.contains(", " + delivery.event().commitLsn() + ", ")

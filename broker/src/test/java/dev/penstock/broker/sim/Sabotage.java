@@ -16,7 +16,7 @@ enum Sabotage {
     /** The replicator hears "stored" as soon as it has proposed. */
     CONFIRM_EARLY("Postgres was told"),
     /** A bound that the log refused, because it stands elsewhere, is taken for accepted. */
-    MISMATCH_IS_ACCEPTED("Postgres was told", 54),
+    MISMATCH_IS_ACCEPTED("Postgres was told", 5),
     /** Raft counts what a member has received, whether or not it is on the disk. */
     COUNT_UNSYNCED("the made-up Raft is broken", 43),
 
@@ -40,7 +40,7 @@ enum Sabotage {
     /** Log time is advanced from the last applied stamp, which contains the time elapsed already. */
     CLOCK_RUNS_AWAY("before the lease on it ends", 1),
     /** Entries are applied with a stamp that is ahead, by up to a third of a second. */
-    STAMP_AHEAD("before the lease on it ends", 22),
+    STAMP_AHEAD("before the lease on it ends", 23),
 
     // ---- what holders do ----
     /** A client is told that it is done as soon as its ack is proposed: a change of leaders forgets it. */
@@ -70,7 +70,7 @@ enum Sabotage {
     /** The state does not say which keys wait. */
     FORGET_WAITING("goes out while an earlier one is waiting", 1),
     /** Of an ordered group, too, every receipt settles what it names. */
-    FORGET_DEADLINES("an ack by a receipt that is void", 17),
+    FORGET_DEADLINES("an ack by a receipt that is void", 19),
 
     // ---- queues ----
     /** What is reached before its time is delivered at once. */

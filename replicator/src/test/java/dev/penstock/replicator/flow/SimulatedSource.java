@@ -50,9 +50,13 @@ public final class SimulatedSource {
         walsender.rows().requireComplete(walsender.expected(), table);
     }
 
-    /** Leaves out the mark of an ignored delay, which depends on the feature level and which the source does not send. */
     public static String line(ChangeEvent event) {
-        return event.position() + " " + EventText.line(event).replaceFirst(",\"ignored_delay\":\"[^\"]*\"", "");
+        return event.position() + " " + asSent(EventText.line(event));
+    }
+
+    /** Leaves out the mark of an ignored delay, which depends on the feature level and which the source does not send. */
+    public static String asSent(String event) {
+        return event.contains("ignored_delay") ? event.replaceFirst(",\"ignored_delay\":\"[^\"]*\"", "") : event;
     }
 
     public Lsn confirmed() {

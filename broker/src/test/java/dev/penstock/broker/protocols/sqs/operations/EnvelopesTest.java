@@ -138,6 +138,10 @@ class EnvelopesTest extends OnTestNode {
                         .asText())
                 .startsWith("expected ");
         assertThat(message.at("/Attributes/MessageGroupId").asText()).isEqualTo("default");
-        assertThat(decided(content)).isEqualTo(decided("no envelope"));
+        assertThat(decided(content))
+                .usingRecursiveComparison()
+                .ignoringFields("marks")
+                .isEqualTo(decided("no envelope"));
+        assertThat(decided(content).marks()).containsOnlyKeys("malformed_envelope");
     }
 }
