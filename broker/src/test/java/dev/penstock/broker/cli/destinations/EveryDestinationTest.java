@@ -87,6 +87,17 @@ class EveryDestinationTest {
     }
 
     @Test
+    void shouldLimitAWebhookAndRefuseToLimitAnotherSink() {
+        run("groups update hook --max-rate 0.5 --backoff 2m");
+
+        assertThat(run("groups show hook")).containsPattern("max rate +0.5").containsPattern("backoff +120s");
+        assertThat(run("groups update hook --max-rate 0.0001", Optional.empty()).err())
+                .contains("three decimal places");
+        assertThat(run("groups update copy --max-rate 5", Optional.empty()).err())
+                .contains("'copy' is a sink");
+    }
+
+    @Test
     void shouldChangeOnePartOfAFilterAndAskBeforeItAddsTables() {
         for (String update : List.of("sinks update copy ", "webhooks update hook ", "groups update hook ")) {
             run(update + "--set-tables a.t --set-actions insert --clear where");

@@ -120,6 +120,7 @@ class HealthyMessagesTest {
 
         assertThat(workers.finishHealthy(HOUR)).isLessThan(10 * windowMillis);
 
+        assertThat(workers.delivery.activities().limitOf("g")).contains(GroupLimit.MAX_RATE);
         List<Delivery> all = workers.deliveries;
         for (int i = messages; i < all.size(); i++) {
             assertThat(all.get(i).atMillis() - all.get(i - messages).atMillis()).isGreaterThanOrEqualTo(windowMillis);
@@ -135,6 +136,7 @@ class HealthyMessagesTest {
 
         assertThat(workers.finishHealthy(HOUR)).isBetween(500L, 1_000L);
         assertThat(workers.mostInFlight).isEqualTo(4);
+        assertThat(workers.delivery.activities().limitOf("g")).contains(GroupLimit.MAX_IN_FLIGHT);
     }
 
     @Test

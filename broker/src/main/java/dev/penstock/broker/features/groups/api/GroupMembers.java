@@ -1,6 +1,8 @@
 package dev.penstock.broker.features.groups.api;
 
+import dev.penstock.broker.engine.settings.DeliveryLimits;
 import dev.penstock.broker.engine.settings.GroupSettings;
+import dev.penstock.broker.engine.settings.Setting;
 import dev.penstock.broker.engine.settings.SettingCodec;
 import dev.penstock.broker.engine.settings.SettingValues;
 import dev.penstock.broker.features.groups.GroupService;
@@ -23,6 +25,14 @@ public final class GroupMembers {
             SettingCodec codec,
             String name,
             Optional<GroupState> known) {
+        if (known.isPresent() && known.get().config().isSink()) {
+            for (Setting<?> limit : DeliveryLimits.SETTINGS) {
+                if (values.get(limit).isPresent()) {
+                    throw HttpFailure.invalid("'" + limit.name() + "' is a setting of groups and webhooks, but '" + name
+                            + "' is a sink, which leases no messages");
+                }
+            }
+        }
         GroupChange.Builder change = GroupSettings.releasedChange(values);
         filter.ifPresent(change::filter);
         TaggedFields stored = known.map(group -> group.config().settings()).orElse(TaggedFields.NONE);
