@@ -6939,7 +6939,7 @@ components:
           enum:
           - omit
           - stop
-          description: "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a source omits them, unless it was created before version 0.4.0."
+          description: "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a new source omits them."
         accept_decoding_bugs:
           type: boolean
           description: "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop sending them, when a publication or a table is altered beside an open transaction. Default: false."
@@ -7827,7 +7827,7 @@ components:
           enum:
           - omit
           - stop
-          description: "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a source omits them, unless it was created before version 0.4.0."
+          description: "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a new source omits them."
         accept_decoding_bugs:
           type: boolean
           description: "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop sending them, when a publication or a table is altered beside an open transaction. Default: false."
@@ -8944,7 +8944,7 @@ components:
           enum:
           - omit
           - stop
-          description: "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a source omits them, unless it was created before version 0.4.0."
+          description: "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a new source omits them."
         accept_decoding_bugs:
           type: boolean
           description: "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop sending them, when a publication or a table is altered beside an open transaction. Default: false."
@@ -13212,7 +13212,7 @@ components:
           enum:
           - omit
           - stop
-          description: "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a source omits them, unless it was created before version 0.4.0."
+          description: "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a new source omits them."
         accept_decoding_bugs:
           type: boolean
           description: "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop sending them, when a publication or a table is altered beside an open transaction."
@@ -14388,7 +14388,7 @@ components:
           - omit
           - stop
           - null
-          description: "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a source omits them, unless it was created before version 0.4.0. Null restores the default."
+          description: "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a new source omits them. Null restores the default."
         accept_decoding_bugs:
           type:
           - boolean

@@ -79,7 +79,7 @@ public record SourceSettings(
                 key = "large_values",
                 doc =
                         "What a change above 16 MiB does: `omit` [leaves out its largest values](events.md#large-values), and `stop`"
-                                + " stops the source. By default a source omits them, unless it was created before version 0.4.0.",
+                                + " stops the source. By default a new source omits them.",
                 pattern = "omit|stop",
                 patternInWords = "omit or stop",
                 change = ConfigKey.Change.RESTART)

@@ -38,7 +38,7 @@ public final class AddedSourceSettings {
             "large_values",
             oneOf("omit or stop", "omit", "stop"),
             "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a"
-                    + " source omits them, unless it was created before version 0.4.0.");
+                    + " new source omits them.");
 
     /** Also describes the option of the commands that take no other settings. */
     public static final String ABOUT_DECODING_BUGS =
