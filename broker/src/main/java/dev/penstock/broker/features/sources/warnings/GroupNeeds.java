@@ -63,7 +63,13 @@ public record GroupNeeds(List<String> tables, List<String> columns, List<String>
         TableFilter filter = today.tables();
         Published published = ofSource.seenBy(filter);
         Set<String> columns = new TreeSet<>();
-        addMissingKeyColumns(group.config().keyColumns(), published, columns);
+        addMissingKeyColumns(
+                group.config().keyColumns(),
+                (table, name) -> group.followsTables()
+                        ? today.namesIn(TableName.parse(table)).column(name)
+                        : name,
+                published,
+                columns);
         BinaryOperator<String> columnIn = (table, name) -> today.columnIn(TableName.parse(table), name);
         addMissing(filter, today.columns(), columnIn, published, columns);
         Set<String> oldValues = new TreeSet<>();
@@ -101,23 +107,21 @@ public record GroupNeeds(List<String> tables, List<String> columns, List<String>
         return filter.wants(TableName.parse(table));
     }
 
-    /** Unlike a filter, {@code key_columns} follow no rename. */
-    private static String asWritten(String table, String name) {
-        return name;
-    }
-
     /** As in a filter, it is enough if one of the tables that a pattern matches has the column. */
     private static void addMissingKeyColumns(
-            Map<String, List<String>> keyColumns, Published published, Set<String> missing) {
+            Map<String, List<String>> keyColumns,
+            BinaryOperator<String> columnIn,
+            Published published,
+            Set<String> missing) {
         keyColumns.forEach((key, names) -> KeyColumns.pattern(key)
                 .ifPresentOrElse(
                         pattern -> addMissing(
                                 new TableFilter(List.of(pattern.text())),
                                 Set.copyOf(names),
-                                GroupNeeds::asWritten,
+                                columnIn,
                                 published,
                                 missing),
-                        () -> addMissing(key, names, GroupNeeds::asWritten, published, missing)));
+                        () -> addMissing(key, names, columnIn, published, missing)));
     }
 
     /** A table that the group names must have all columns. Of the others one is enough: they may differ. */
