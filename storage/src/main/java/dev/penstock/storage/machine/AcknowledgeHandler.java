@@ -61,12 +61,6 @@ final class AcknowledgeHandler {
         if (c.delayMillis() < 0 || c.delayMillis() > GrantHandler.MAX_DELAY_MILLIS) {
             return Refusal.malformed("expected a delay of 0 to " + GrantHandler.MAX_DELAY_MILLIS + " ms");
         }
-        Group of = state.group(c.groupId());
-        if (of != null
-                && of.generation == c.generation()
-                && state.counters().featureLevel() >= LeasedRange.SINGLE_NACK_FEATURE_LEVEL) {
-            c.leases().forEach(lease -> ranges.takeOut(entry, of, lease.offset()));
-        }
         return each(
                 entry,
                 c.groupId(),

@@ -94,18 +94,6 @@ final class LeasedRanges {
         return UnsettledTable.get(entry.tx, group.id, group.generation, offset);
     }
 
-    /**
-     * Gives one message its row and leaves the others in their range, so that a failure does not make their acknowledgements expensive.
-     * The first message cannot leave alone, because the range's due row has its offset.
-     */
-    void takeOut(ApplyContext entry, Group group, long offset) {
-        Block block = block(entry, group, offset);
-        LeasedRange range = block.rangeOf(offset);
-        if (range != null && offset != range.firstGranted()) {
-            split(entry, block, List.of(range.without(~LeasedRange.bitOf(offset))));
-        }
-    }
-
     /** Splits the range of a due row, and returns its size; 0 if the row is not that of a range. */
     int splitDue(ApplyContext entry, Due due) {
         Block block = LeasedRangeTable.get(entry.tx, due.groupId(), due.generation(), due.offset());

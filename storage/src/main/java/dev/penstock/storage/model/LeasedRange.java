@@ -27,9 +27,6 @@ public record LeasedRange(
 
     public static final int ORDERED_FEATURE_LEVEL = 7;
 
-    /** From this level on a nack takes only its own messages out of their ranges. */
-    public static final int SINGLE_NACK_FEATURE_LEVEL = 8;
-
     /** An ordered group gets no ranges above this many leases, because each plan reads them all. Applying depends on it: never change. */
     public static final int MAX_ORDERED_LEASES = 8_192;
 

@@ -61,16 +61,6 @@ class LeasedRangesTest {
     }
 
     @Test
-    void shouldTakeOnlyAFailedMessageOutOfItsRange() {
-        ranges.apply(new Command.RaiseFeatureLevel(LeasedRange.SINGLE_NACK_FEATURE_LEVEL));
-        List<LeaseRef> leases = ranges.grant("g", 128, 1_000);
-
-        ranges.nack("g", List.of(leases.get(5), leases.get(64)), 0);
-
-        assertThat(Invariants.messagesInRanges(ranges.store)).isEqualTo(63);
-    }
-
-    @Test
     void shouldSplitOnlyTheRangesThatACommandReaches() {
         List<LeaseRef> leases = ranges.grant("g", 640, 1_000);
 
@@ -87,12 +77,8 @@ class LeasedRangesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5})
+    @ValueSource(longs = {1, 2, 3})
     void shouldGiveTheSameRepliesAndViewsAsRows(long seed) {
-        if (seed > 3) {
-            ranges.apply(new Command.RaiseFeatureLevel(LeasedRange.SINGLE_NACK_FEATURE_LEVEL));
-            rows.apply(new Command.Sweep(0));
-        }
         random.setSeed(seed);
         rows.checkEachStep = false;
         int withRanges = 0;
