@@ -111,9 +111,17 @@ public final class FilterWarnings {
             return Stream.of("in key_columns, "
                     + pattern.map(warnings::unmatched).orElseGet(() -> warnings.unpublished(TableName.parse(key))));
         }
+        boolean follows = selection.filter.followsTables();
         return columns.stream()
                 .map(column -> new RowMember(RowMember.Part.RECORD, column))
-                .filter(member -> tables.stream().noneMatch(table -> selection.has(table, member)))
+                .filter(member -> tables.stream()
+                        .noneMatch(table -> selection.has(
+                                table,
+                                follows
+                                        ? new RowMember(
+                                                RowMember.Part.RECORD,
+                                                selection.filter.namesIn(table).column(member.column()))
+                                        : member)))
                 .map(member ->
                         new ColumnWarnings(selection).missing("in key_columns, " + member.column(), member, tables));
     }
