@@ -19,8 +19,8 @@ import java.util.List;
  */
 final class Diagnosis {
 
-    private static final int MIN_PATIENCE = 10;
-    private static final int MAX_PATIENCE = 640;
+    private static final int MIN_THRESHOLD = 10;
+    private static final int MAX_THRESHOLD = 640;
     private static final long UNRELIABLE_MILLIS = 60_000;
     private static final long SLOW_MILLIS = 500;
 
@@ -36,7 +36,7 @@ final class Diagnosis {
     private int failures;
 
     /** This many failures raise a doubt. It grows with each doubt that was wrong, so that a long run of bad rows needs few probes. */
-    private int patience = MIN_PATIENCE;
+    private int threshold = MIN_THRESHOLD;
 
     private long workedMillis = Long.MIN_VALUE;
     private long unreliableUntilMillis = Long.MIN_VALUE;
@@ -80,11 +80,11 @@ final class Diagnosis {
     private void worked(boolean hadFailed, boolean isProbe, long sentMillis, long nowMillis) {
         if (hadFailed) {
             unreliableUntilMillis = nowMillis + UNRELIABLE_MILLIS;
-            patience = MIN_PATIENCE;
+            threshold = MIN_THRESHOLD;
         } else {
-            patience = isProbe && nowMillis >= unreliableUntilMillis
-                    ? Math.min(MAX_PATIENCE, 4 * patience)
-                    : Math.max(MIN_PATIENCE, patience * 9 / 10);
+            threshold = isProbe && nowMillis >= unreliableUntilMillis
+                    ? Math.min(MAX_THRESHOLD, 4 * threshold)
+                    : Math.max(MIN_THRESHOLD, threshold * 9 / 10);
         }
         failures = 0;
         newestProbed = -1;
@@ -110,7 +110,7 @@ final class Diagnosis {
     }
 
     boolean isInDoubt() {
-        return failures >= patience;
+        return failures >= threshold;
     }
 
     boolean hasFailures() {
