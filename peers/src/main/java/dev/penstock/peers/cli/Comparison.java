@@ -8,12 +8,14 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /** The program behind {@code peers/run}. It prints progress to standard error and the tables to standard output. */
@@ -58,8 +60,12 @@ public final class Comparison {
         for (Contender system : options.systems) {
             fetch(system);
         }
+        for (Contender system : options.systems) {
+            delete(options.output(system));
+        }
         long startNanos = System.nanoTime();
-        boolean complete = measure();
+        boolean complete = measure(RunOptions.Setup.PRODUCTION);
+        complete &= measure(RunOptions.Setup.PLAIN);
         tables.print(new Tables(columns()).markdown());
         tables.printf("- Between the turns the machine was %.0f %% busy, at the median.%n", idleLoad.medianPercent());
         tables.printf(
@@ -80,10 +86,18 @@ public final class Comparison {
         }
     }
 
-    private boolean measure() throws IOException, InterruptedException {
+    private static void delete(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(Files.createDirectories(directory))) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    private boolean measure(RunOptions.Setup setup) throws IOException, InterruptedException {
         List<SystemProcess> waiting = new ArrayList<>();
-        for (Contender system : options.systems) {
-            waiting.add(new SystemProcess(system, options, arguments, watchdog));
+        for (Contender system : options.systems(setup)) {
+            waiting.add(new SystemProcess(system, setup, options, arguments, watchdog));
         }
         boolean complete = true;
         while (!waiting.isEmpty()) {
@@ -103,7 +117,7 @@ public final class Comparison {
         List<Tables.Column> columns = new ArrayList<>();
         for (Contender system : Contender.values()) {
             Results results = options.results(system);
-            if (options.systems.contains(system) || (options.withEarlier && results.exist())) {
+            if ((options.systems.contains(system) || options.withEarlier) && results.exist()) {
                 columns.add(results.read());
             }
         }

@@ -11,7 +11,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -25,10 +27,9 @@ import picocli.CommandLine.Parameters;
         description = "Measures Penstock and its peers in turn, and prints Markdown tables. See peers/README.md.")
 final class RunOptions {
     enum Part {
+        PRODUCTION,
         DRAIN,
-        CHANGES,
         USES,
-        ORDER,
         WEBHOOKS,
         RESTART,
         FAILOVER;
@@ -39,11 +40,14 @@ final class RunOptions {
         }
     }
 
-    @Parameters(
-            paramLabel = "SYSTEM",
-            description =
-                    "Any of ${COMPLETION-CANDIDATES}. Default: penstock, kafka, kafka-fsync, kafka-plain, nats-fsync, rabbitmq and bare-loop.")
-    List<Contender> systems = List.of(
+    /** Each setup has servers of its own. The part production has the first, and all other parts share the second. */
+    enum Setup {
+        PRODUCTION,
+        PLAIN
+    }
+
+    private static final List<Contender> HEADLINE = List.of(Contender.PENSTOCK, Contender.KAFKA_PLAIN);
+    private static final List<Contender> FIELD = List.of(
             Contender.PENSTOCK,
             Contender.KAFKA,
             Contender.KAFKA_FSYNC,
@@ -51,37 +55,53 @@ final class RunOptions {
             Contender.NATS_FSYNC,
             Contender.RABBITMQ,
             Contender.BARE_LOOP);
+    private static final Set<String> PRODUCTION_ALIASES = Set.of("changes", "order");
+
+    @Parameters(
+            paramLabel = "SYSTEM",
+            description =
+                    "Any of ${COMPLETION-CANDIDATES}. Default: penstock and kafka-plain, and with other parts than"
+                            + " production also kafka, kafka-fsync, nats-fsync, rabbitmq and bare-loop.")
+    List<Contender> systems = List.of();
 
     @Option(
             names = "--parts",
             split = ",",
             paramLabel = "PART",
-            description = "Any of ${COMPLETION-CANDIDATES}. Default: all.")
-    List<Part> parts = List.of(Part.values());
+            description = "Any of ${COMPLETION-CANDIDATES}. Default: production, or all if a system lacks that part.")
+    List<Part> parts = List.of();
+
+    @Option(names = "--short", description = "Only show that it works: one short round on cold servers.")
+    boolean brief;
 
     @Option(
             names = "--warmup-seconds",
             paramLabel = "N",
-            description = "Longest wait for quiet compilers, for each kind of work. Default: ${DEFAULT-VALUE}.")
-    int warmupSeconds = 400;
+            description =
+                    "Longest wait for quiet compilers, for each kind of work. Default: 300 in production, else 400.")
+    @Nullable
+    Integer warmupSeconds;
 
     @Option(
             names = "--rounds",
             paramLabel = "N",
-            description = "Measured rounds of each kind of work. Default: ${DEFAULT-VALUE}.")
-    int rounds = 5;
+            description = "Measured rounds of each kind of work. Default: 3 in production, else 5.")
+    @Nullable
+    Integer rounds;
 
     @Option(
             names = "--round-seconds",
             paramLabel = "N",
-            description = "Time in which a backlog is meant to be drained. Default: ${DEFAULT-VALUE}.")
-    int roundSeconds = 3;
+            description = "Time in which a backlog is meant to be drained. Default: 10 in production, else 3.")
+    @Nullable
+    Integer roundSeconds;
 
     @Option(
             names = "--latency-seconds",
             paramLabel = "N",
-            description = "Length of a round of latency. Default: ${DEFAULT-VALUE}.")
-    int latencySeconds = 5;
+            description = "Length of a round at 200 and at 2,000 rows/s. Default: 8.")
+    @Nullable
+    Integer latencySeconds;
 
     @Option(
             names = "--restart-seconds",
@@ -122,10 +142,22 @@ final class RunOptions {
         RunOptions options = new RunOptions();
         CommandLine line = new CommandLine(options)
                 .registerConverter(Contender.class, name -> oneOf(List.of(Contender.values()), name))
-                .registerConverter(Part.class, name -> oneOf(List.of(Part.values()), name));
+                .registerConverter(
+                        Part.class,
+                        name -> PRODUCTION_ALIASES.contains(name)
+                                ? Part.PRODUCTION
+                                : oneOf(List.of(Part.values()), name));
         // Picocli would call a wrong name after a right one only "unmatched".
         List<String> unknown =
                 line.setUnmatchedArgumentsAllowed(true).parseArgs(arguments).unmatched();
+        if (options.parts.isEmpty()) {
+            options.parts = options.systems.stream().allMatch(Contender::isDeployable)
+                    ? List.of(Part.PRODUCTION)
+                    : List.of(Part.values());
+        }
+        if (options.systems.isEmpty()) {
+            options.systems = options.has(Setup.PLAIN) ? FIELD : HEADLINE;
+        }
         List<String> problems = options.problems();
         if (!unknown.isEmpty()) {
             problems.add(
@@ -139,13 +171,37 @@ final class RunOptions {
         return options;
     }
 
-    Timing timing() {
-        return new Timing(warmupSeconds, rounds, roundSeconds, latencySeconds, restartSeconds);
+    private boolean has(Setup setup) {
+        return parts.stream().anyMatch(part -> (part == Part.PRODUCTION) == (setup == Setup.PRODUCTION));
+    }
+
+    List<Contender> systems(Setup setup) {
+        return systems.stream()
+                .filter(system -> has(setup) && (setup == Setup.PLAIN || system.isDeployable()))
+                .toList();
+    }
+
+    Timing timing(Setup setup) {
+        boolean production = setup == Setup.PRODUCTION;
+        return new Timing(
+                choose(warmupSeconds, 0, production ? 300 : 400),
+                choose(rounds, 1, production ? 3 : 5),
+                choose(roundSeconds, 3, production ? 10 : 3),
+                choose(latencySeconds, 3, 8),
+                restartSeconds);
+    }
+
+    private int choose(@Nullable Integer given, int ifShort, int usual) {
+        return Objects.requireNonNullElse(given, brief ? ifShort : usual);
     }
 
     /** Holds the results and the logs of a system's last run. */
     Path output(Contender system) {
         return module.resolve("target/comparison").resolve(system.toString());
+    }
+
+    Path logs(Contender system, Setup setup) {
+        return output(system).resolve(setup.name().toLowerCase(Locale.ROOT));
     }
 
     Results results(Contender system) {
@@ -162,6 +218,9 @@ final class RunOptions {
         if (parts.contains(Part.RESTART) && !parts.contains(Part.DRAIN)) {
             problems.add("the part restart needs the part drain, which measures the warm rate");
         }
+        if (!has(Setup.PLAIN) && systems(Setup.PRODUCTION).isEmpty()) {
+            problems.add("the part production needs penstock or a kind of kafka, but got " + systems);
+        }
         if (Set.copyOf(systems).size() < systems.size()) {
             problems.add("expected each system once, but got " + systems);
         }
@@ -171,8 +230,8 @@ final class RunOptions {
         return problems;
     }
 
-    private static void checkRange(String option, int value, int min, int max, List<String> problems) {
-        if (value < min || value > max) {
+    private static void checkRange(String option, @Nullable Integer value, int min, int max, List<String> problems) {
+        if (value != null && (value < min || value > max)) {
             problems.add("expected " + min + " to " + max + " for " + option + ", but got " + value);
         }
     }

@@ -1,6 +1,7 @@
 package dev.penstock.peers.cli;
 
 import dev.penstock.cluster.process.Watchdog;
+import dev.penstock.peers.measure.Timing;
 import dev.penstock.peers.measure.Turns;
 import dev.penstock.peers.process.Jvm;
 import dev.penstock.peers.report.Results;
@@ -8,7 +9,6 @@ import dev.penstock.peers.systems.Contender;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,17 +33,15 @@ final class SystemProcess {
 
     private int step;
 
-    SystemProcess(Contender system, RunOptions options, List<String> arguments, Watchdog watchdog) throws IOException {
+    SystemProcess(
+            Contender system, RunOptions.Setup setup, RunOptions options, List<String> arguments, Watchdog watchdog)
+            throws IOException {
         this.watchdog = watchdog;
         this.results = options.results(system);
-        this.timeoutSeconds = 300 + 3L * (options.warmupSeconds + options.latencySeconds + options.restartSeconds);
-        this.output = Files.createDirectories(options.output(system));
-        try (DirectoryStream<Path> earlier = Files.newDirectoryStream(output)) {
-            for (Path file : earlier) {
-                Files.delete(file);
-            }
-        }
-        List<String> words = new ArrayList<>(List.of(SystemRun.class.getName(), system.name()));
+        Timing timing = options.timing(setup);
+        this.timeoutSeconds = 300 + 3L * (timing.warmupSeconds() + timing.latencySeconds() + timing.restartSeconds());
+        this.output = Files.createDirectories(options.logs(system, setup));
+        List<String> words = new ArrayList<>(List.of(SystemRun.class.getName(), system.name(), setup.name()));
         words.addAll(arguments);
         process = new ProcessBuilder(Jvm.command(CLIENT_JVM, words))
                 .redirectError(output.resolve("client.log").toFile())

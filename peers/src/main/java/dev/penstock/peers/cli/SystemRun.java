@@ -1,12 +1,14 @@
 package dev.penstock.peers.cli;
 
 import dev.penstock.peers.measure.Broker;
-import dev.penstock.peers.measure.Changes;
 import dev.penstock.peers.measure.Drain;
 import dev.penstock.peers.measure.Failover;
+import dev.penstock.peers.measure.Production;
 import dev.penstock.peers.measure.Restart;
 import dev.penstock.peers.measure.Timing;
 import dev.penstock.peers.measure.Turns;
+import dev.penstock.peers.measure.Webhooks;
+import dev.penstock.peers.process.Network;
 import dev.penstock.peers.process.Testbed;
 import dev.penstock.peers.report.Results;
 import dev.penstock.peers.report.Work;
@@ -19,7 +21,7 @@ import java.util.Objects;
  * Starts one system, measures it, and ends it. Each system gets a JVM of its own, so that no client inherits the compiled code or
  * the threads of another. A part that fails does not stop the next one.
  *
- * <p>Arguments: the constant of the {@link Contender}, then those of {@code peers/run}.
+ * <p>Arguments: the constants of the {@link Contender} and of the setup, then those of {@code peers/run}.
  */
 public final class SystemRun {
     /** The exit status if the results name a failure. */
@@ -43,19 +45,28 @@ public final class SystemRun {
 
     public static void main(String[] args) throws IOException {
         Contender system = Contender.valueOf(args[0]);
-        RunOptions options = RunOptions.parse(Arrays.copyOfRange(args, 1, args.length));
-        Testbed testbed = new Testbed(options.dataDirectory, options.output(system), system.ordinal());
+        RunOptions.Setup setup = RunOptions.Setup.valueOf(args[1]);
+        RunOptions options = RunOptions.parse(Arrays.copyOfRange(args, 2, args.length));
+        Testbed testbed = new Testbed(options.dataDirectory, options.logs(system, setup), system.ordinal());
         Runtime.getRuntime().addShutdownHook(new Thread(testbed::end));
         SystemRun run = new SystemRun(options, options.results(system));
         Turns.await(Turns.step(Turns.Stage.START, 0));
         run.results.progress("starting");
-        run.attempt("start", () -> run.measure(system.start(testbed, options.cache)));
+        run.attempt("start", () -> run.measure(system, setup, testbed));
         System.exit(run.failed ? PART_FAILED : 0);
     }
 
-    private void measure(Broker broker) throws Exception {
+    private void measure(Contender system, RunOptions.Setup setup, Testbed testbed) throws Exception {
+        Network network = setup == RunOptions.Setup.PRODUCTION ? Network.create(testbed) : null;
+        Broker broker = system.start(testbed, options.cache, network);
         results.remark(broker.description());
-        Timing timing = options.timing();
+        Timing timing = options.timing(setup);
+        if (network != null) {
+            part(
+                    RunOptions.Part.PRODUCTION,
+                    () -> new Production((Broker.Deployable) broker, network, results).measure(timing));
+            return;
+        }
         for (Work work : Work.values()) {
             if (broker.offers(work)) {
                 backlogs(work, broker, timing);
@@ -74,18 +85,11 @@ public final class SystemRun {
             case BY_10 -> part(RunOptions.Part.DRAIN, () -> warmRate = Drain.measure(work, broker, timing, results));
             case BY_500 -> part(RunOptions.Part.DRAIN, () -> Drain.measure(work, broker, timing, results));
             case BY_SDK -> part(RunOptions.Part.USES, () -> Drain.measure(work, broker, timing, results));
-            case CHANGES -> {
-                if (broker instanceof Broker.Capturing capturing) {
-                    part(RunOptions.Part.CHANGES, () -> Changes.measure(work, capturing, timing, results));
-                }
-            }
-            case BY_HANDLERS, BY_KEY ->
-                part(RunOptions.Part.ORDER, () -> Changes.measure(work, (Broker.Capturing) broker, timing, results));
             case WEBHOOK, WEBHOOK_BY_KEY ->
                 part(
                         RunOptions.Part.WEBHOOKS,
-                        broker instanceof Broker.Capturing capturing
-                                ? () -> Changes.measure(work, capturing, timing, results)
+                        broker instanceof Broker.Pushing pushing
+                                ? () -> Webhooks.measure(work, pushing, timing, results)
                                 : () -> Drain.measure(work, broker, timing, results));
         }
     }

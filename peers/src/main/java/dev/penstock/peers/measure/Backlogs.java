@@ -18,7 +18,7 @@ final class Backlogs implements AutoCloseable {
     private static final int MAX_MESSAGES = 400_000;
 
     /** Well below the time for which a walsender may be suspended. */
-    private static final int MAX_FILL_SECONDS = 8;
+    static final int MAX_FILL_SECONDS = 8;
 
     private final Work work;
     private final Broker broker;
@@ -66,38 +66,27 @@ final class Backlogs implements AutoCloseable {
     }
 
     /** The consumers leave meanwhile, because those of Kafka keep fetching. The new ones have joined when this returns. */
-    void awaitTurn(int step) throws Exception {
+    private void awaitTurn(int step) throws Exception {
         consumers.close();
-        broker.suspend();
         Turns.await(step);
-        broker.resume();
         consumers = new Consumers(broker, queue, work);
         double warmRate = rate;
         round("joining", 0);
         rate = warmRate;
     }
 
-    void checkAllAcknowledged() throws InterruptedException {
+    private void checkAllAcknowledged() throws InterruptedException {
         Await.until(
                 "the servers count all messages of " + queue + " as acknowledged",
                 20,
                 () -> broker.unacknowledged(queue) == 0);
     }
 
-    Consumers consumers() {
-        return consumers;
-    }
-
-    /** Reserves the next ids. */
-    Tally tally(int count) {
-        nextId += count;
-        return new Tally(nextId - count, count, System::nanoTime);
-    }
-
     private Map<Figure, Double> round(String purpose, double seconds) throws Exception {
         supply.hold();
         int count = fill(seconds);
-        Tally tally = tally(count);
+        Tally tally = new Tally(nextId, count, System::nanoTime);
+        nextId += count;
         Costs costs = new Costs(broker);
 
         long startNanos = System.nanoTime();

@@ -20,8 +20,13 @@ public interface Broker {
         return Optional.empty();
     }
 
+    /** Those of the servers that only read from Postgres. */
+    default List<ProcessHandle> connectors() {
+        return List.of();
+    }
+
     default boolean offers(Work work) {
-        return work == Work.BY_10 || work == Work.BY_500 || work == Work.CHANGES;
+        return work == Work.BY_10 || work == Work.BY_500;
     }
 
     /** Creates a queue whose consumers take {@code batch} messages at a time. */
@@ -43,11 +48,6 @@ public interface Broker {
         return OptionalLong.empty();
     }
 
-    /** Suspends the processes that would keep busy while other systems have their turns. */
-    default void suspend() throws Exception {}
-
-    default void resume() throws Exception {}
-
     /** A system that can lose a node. */
     interface Replicated extends Broker {
         ProcessHandle leaderOf(String queue) throws Exception;
@@ -61,14 +61,25 @@ public interface Broker {
         void start() throws Exception;
     }
 
-    /** A system that delivers the changes of a Postgres table. */
-    interface Capturing extends Broker {
+    /** A system that delivers the changes of a Postgres table, and so has the production setup. */
+    interface Deployable extends Broker {
         Postgres source() throws Exception;
 
-        /** Starts to capture an existing table, and returns the name under which its changes are received. */
-        String capture(String table) throws Exception;
+        /** Starts to capture an existing table. */
+        void publish(String table) throws Exception;
 
-        /** Ends the processes that only the capture needs. */
-        default void endCapture() {}
+        /** Creates a group, and returns the endless loop of its one consumer, which has connections of its own. */
+        Runnable subscribe(String table, String group, boolean ordered, Receiver.Listener listener) throws Exception;
+
+        /** Suspends the processes that would keep busy while other systems have their turns. */
+        default void suspend() throws Exception {}
+
+        default void resume() throws Exception {}
+    }
+
+    /** A system that sends the changes of a table to a webhook. */
+    interface Pushing extends Deployable {
+        /** Starts to send the table of this work, and returns the name under which its changes are received. */
+        String push(Work work) throws Exception;
     }
 }

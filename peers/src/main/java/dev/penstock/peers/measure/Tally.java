@@ -1,15 +1,15 @@
 package dev.penstock.peers.measure;
 
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.LongSupplier;
 
-/** Records when each message of a range of ids first arrived. Thread-safe. */
+/** Records which messages of a range of ids have arrived. Thread-safe. */
 final class Tally implements Receiver.Listener {
     private final long firstId;
     private final LongSupplier nanos;
-    private final AtomicLongArray arrivalNanos;
+    private final AtomicIntegerArray arrived;
     private final AtomicInteger distinct = new AtomicInteger();
     private final AtomicInteger repeated = new AtomicInteger();
     private final AtomicLong confirmedNanos = new AtomicLong(Long.MIN_VALUE);
@@ -18,13 +18,12 @@ final class Tally implements Receiver.Listener {
     Tally(long firstId, int count, LongSupplier nanos) {
         this.firstId = firstId;
         this.nanos = nanos;
-        this.arrivalNanos = new AtomicLongArray(count);
+        this.arrived = new AtomicIntegerArray(count);
     }
 
     @Override
     public void received(long id) {
-        boolean isNew =
-                id >= firstId && arrivalNanos.compareAndSet(Math.toIntExact(id - firstId), 0, nanos.getAsLong());
+        boolean isNew = id >= firstId && arrived.compareAndSet(Math.toIntExact(id - firstId), 0, 1);
         (isNew ? distinct : repeated).incrementAndGet();
     }
 
@@ -39,19 +38,11 @@ final class Tally implements Receiver.Listener {
     }
 
     boolean awaitsMore() {
-        return !abandoned && distinct.get() < arrivalNanos.length();
-    }
-
-    long firstId() {
-        return firstId;
+        return !abandoned && distinct.get() < arrived.length();
     }
 
     int distinct() {
         return distinct.get();
-    }
-
-    long arrivalNanos(int index) {
-        return arrivalNanos.get(index);
     }
 
     long lastConfirmedNanos() {
@@ -60,6 +51,6 @@ final class Tally implements Receiver.Listener {
 
     @Override
     public String toString() {
-        return distinct + " of " + arrivalNanos.length() + " messages (" + repeated + " repeated)";
+        return distinct + " of " + arrived.length() + " messages (" + repeated + " repeated)";
     }
 }

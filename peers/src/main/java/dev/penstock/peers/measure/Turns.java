@@ -14,9 +14,8 @@ public final class Turns {
     /** In the order in which they run. A restart leaves the nodes cold, and a fail-over leaves only two. */
     public enum Stage {
         START,
+        PRODUCTION,
         BACKLOGS,
-        LATENCY,
-        USES,
         RESTART,
         FAILOVER
     }
@@ -29,7 +28,7 @@ public final class Turns {
     }
 
     static int step(Work work, int round) {
-        return step(Work.USES.contains(work) ? Stage.USES : Stage.BACKLOGS, work.ordinal() * 1_000 + round);
+        return step(Stage.BACKLOGS, work.ordinal() * 1_000 + round);
     }
 
     public static void await(int step) throws IOException {

@@ -12,6 +12,9 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One Postgres with fsync, the same for Penstock, for Debezium and as a queue. Any thread may connect; the rest is for one thread. */
 public final class Postgres {
@@ -23,7 +26,7 @@ public final class Postgres {
     private final Connection control;
 
     /** @param walLevel {@code logical} for a source */
-    public Postgres(Testbed testbed, String walLevel) throws IOException, SQLException {
+    public Postgres(Testbed testbed, String walLevel, boolean tls) throws IOException, SQLException {
         this.testbed = testbed;
         server = new EmbeddedServer(
                 testbed.directory().resolve("postgres"),
@@ -32,7 +35,7 @@ public final class Postgres {
                 // With these limits no checkpoint falls into a measurement.
                 Map.of(
                         "ssl",
-                        "off",
+                        tls ? "on" : "off",
                         "wal_level",
                         walLevel,
                         "shared_buffers",
@@ -53,13 +56,26 @@ public final class Postgres {
     }
 
     public Connection connect() throws SQLException {
-        return DriverManager.getConnection(server.jdbcUrl());
+        return DriverManager.getConnection(server.jdbcUrl() + "&sslmode=disable&ApplicationName=peers");
+    }
+
+    /** Returns the local ports of the connections that {@link #connect} has made. */
+    public Set<Integer> ownPorts() throws SQLException {
+        String ports = value(
+                        "select string_agg(client_port::text, ',') from pg_stat_activity where application_name = 'peers'")
+                .orElseThrow();
+        return Stream.of(ports.split(",", -1)).map(Integer::valueOf).collect(Collectors.toSet());
     }
 
     public ProcessHandle postmaster() throws SQLException {
         return ProcessHandle.of(Long.parseLong(value("select pg_backend_pid()").orElseThrow()))
                 .flatMap(ProcessHandle::parent)
                 .orElseThrow();
+    }
+
+    public boolean streams() throws SQLException {
+        return value("select 1 from pg_stat_replication where state = 'streaming'")
+                .isPresent();
     }
 
     public String version() throws SQLException {

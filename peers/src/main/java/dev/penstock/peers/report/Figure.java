@@ -11,10 +11,21 @@ public record Figure(String key, String title, Better better) {
     public static final Figure MEMORY = cost("memory", "resident memory of all servers, MiB");
     public static final Figure STORED = cost("disk.stored", "kept on the disk of each node, bytes/message");
 
-    public static final Figure LATENCY_P50 = cost("latency.p50", "INSERT to consumer, p50, ms");
-    public static final Figure LATENCY_P99 = cost("latency.p99", "INSERT to consumer, p99, ms");
-    public static final Figure LATENCY_LOAD =
-            new Figure("latency.load", "INSERT to consumer, measured at rows/s", Better.NEITHER);
+    public static final Figure HIGHEST_RATE = new Figure("rate", "rows/s to each of five groups", Better.HIGHER);
+    public static final Figure WRITTEN = context("written", "rows/s that the writers reached");
+    public static final Figure DELAY = cost("delay", "delay, median, ms");
+    public static final Figure DELAY_P99 = cost("delay.p99", "delay, 99th percentile, ms");
+    public static final Figure DELAY_ORDERED = cost("delay.ordered", "delay in the ordered groups, median, ms");
+    public static final Figure DELAY_UNORDERED = cost("delay.unordered", "delay in the other groups, median, ms");
+    public static final Figure SERVER_CORES = context("cores.servers", "all servers, % of a core");
+    public static final Figure CONNECTOR_CPU = cost("cpu.connector", "processor time of Kafka Connect, µs/message");
+    public static final Figure COMPILER_CPU =
+            context("cpu.compilers", "the compilers' part of all servers, µs/message");
+    public static final Figure SOURCE_CPU = context("cpu.source", "Postgres and the writers, µs/message");
+    public static final Figure RELAY_CORES = context("cores.relay", "the relay, % of a core");
+    public static final Figure RELAY_LATE = context("relay.late", "the relay's mean excess delay each way, µs");
+    public static final Figure MACHINE = context("machine", "the whole machine, % busy");
+
     public static final Figure FAILOVER_GAP = cost("failover.gap", "Longest gap after SIGKILL of the leader, s");
 
     public static final Figure UNTIL_READY = cost("restart.ready", "from the start until ready, s");
@@ -33,6 +44,15 @@ public record Figure(String key, String title, Better better) {
 
     private static Figure cost(String key, String title) {
         return new Figure(key, title, Better.LOWER);
+    }
+
+    private static Figure context(String key, String title) {
+        return new Figure(key, title, Better.NEITHER);
+    }
+
+    /** This figure for one load of the production setup, where a message is a row that goes to all groups. */
+    public Figure of(Load load) {
+        return new Figure(load + "." + key, title.replace("/message", "/row"), better);
     }
 
     /** This figure for one kind of backlog. */

@@ -22,6 +22,25 @@ public final class Tables {
             Figure.CLIENT_CPU,
             Figure.MEMORY,
             Figure.STORED);
+    private static final List<Figure> OF_EACH_LOAD = List.of(
+            Figure.HIGHEST_RATE,
+            Figure.WRITTEN,
+            Figure.DELAY,
+            Figure.DELAY_P99,
+            Figure.DELAY_ORDERED,
+            Figure.DELAY_UNORDERED,
+            Figure.SERVER_CORES,
+            Figure.SERVER_CPU,
+            Figure.LEADER_CPU,
+            Figure.FOLLOWER_CPU,
+            Figure.CONNECTOR_CPU,
+            Figure.COMPILER_CPU,
+            Figure.CLIENT_CPU,
+            Figure.MEMORY,
+            Figure.SOURCE_CPU,
+            Figure.RELAY_CORES,
+            Figure.RELAY_LATE,
+            Figure.MACHINE);
 
     private final List<Column> columns;
 
@@ -49,18 +68,17 @@ public final class Tables {
 
     public String markdown() {
         StringBuilder text = new StringBuilder();
+        for (Load load : Load.values()) {
+            text.append(table(
+                    load.title,
+                    OF_EACH_LOAD.stream().map(figure -> figure.of(load)).toList()));
+        }
         text.append(table(
                 "Work",
                 List.of(
-                        rate(Work.CHANGES),
-                        Figure.LATENCY_P50,
-                        Figure.LATENCY_P99,
-                        Figure.LATENCY_LOAD,
                         rate(Work.BY_10),
                         rate(Work.BY_500),
                         rate(Work.BY_SDK),
-                        rate(Work.BY_HANDLERS),
-                        rate(Work.BY_KEY),
                         rate(Work.WEBHOOK),
                         rate(Work.WEBHOOK_BY_KEY),
                         Figure.FAILOVER_GAP)));

@@ -1,20 +1,12 @@
 package dev.penstock.peers.report;
 
-import java.util.List;
-
 /** The kinds of backlog that are drained, in the order in which they are measured. */
 public enum Work {
     BY_10("by10", "16 consumers, 10 at a time", 16, 10),
     BY_500("by500", "4 consumers, 500 at a time", 4, 500),
-    CHANGES("changes", "Postgres backlog to acknowledged", 4, 500),
     BY_SDK("sdk", "16 consumers with the AWS SDK, 10 at a time", 16, 10),
-    BY_HANDLERS("handlers", "Postgres backlog to 10 handlers, 100 at a time", 1, 100),
-    BY_KEY("ordered", "Postgres backlog to 10 handlers, 100 at a time, ordered by key", 1, 100),
     WEBHOOK("webhook", "Postgres backlog to a webhook, one row a request", 1, 1),
     WEBHOOK_BY_KEY("webhook_ordered", "Postgres backlog to a webhook, ordered by key", 1, 1);
-
-    /** Further ways to consume from Penstock. */
-    public static final List<Work> USES = List.of(BY_SDK, BY_HANDLERS, BY_KEY, WEBHOOK, WEBHOOK_BY_KEY);
 
     /** Names its queue or table, and its figures. */
     public final String id;

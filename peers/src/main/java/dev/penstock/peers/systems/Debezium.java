@@ -3,6 +3,7 @@ package dev.penstock.peers.systems;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.cluster.postgres.EmbeddedServer;
 import dev.penstock.peers.measure.Bodies;
+import dev.penstock.peers.process.Network;
 import dev.penstock.peers.process.Postgres;
 import dev.penstock.peers.process.Testbed;
 import java.io.IOException;
@@ -40,7 +41,7 @@ final class Debezium {
             database.user=postgres
             database.password=none
             database.dbname=%s
-            database.sslmode=disable
+            database.sslmode=require
             topic.prefix=shop
             plugin.name=pgoutput
             slot.name=%3$s
@@ -60,25 +61,25 @@ final class Debezium {
         return io.debezium.connector.postgresql.Module.version();
     }
 
-    static ProcessHandle start(Testbed testbed, KafkaNodes kafka, Postgres postgres, String table) throws Exception {
+    static ProcessHandle start(Testbed testbed, KafkaNodes kafka, Network network, Postgres postgres, String table)
+            throws Exception {
         // Its connection has to outlast the turns of the other systems, in which it is suspended.
         postgres.execute("alter role postgres set wal_sender_timeout = 0");
         postgres.execute("create publication " + table + " for table " + table);
         postgres.execute("select pg_create_logical_replication_slot('" + table + "', 'pgoutput')");
         String worker = testbed.file(
                 "worker.properties",
-                WORKER.formatted(kafka.bootstrap(), testbed.ports(1).get(0), table));
+                WORKER.formatted(kafka.bootstrap(), testbed.ports(1).get(0), table)
+                        + kafka.securityLines("")
+                        + kafka.securityLines("producer."));
         String connector = testbed.file(
-                "connector.properties", CONNECTOR.formatted(postgres.server().port(), EmbeddedServer.DATABASE, table));
+                "connector.properties",
+                CONNECTOR.formatted(network.toPostgres(postgres), EmbeddedServer.DATABASE, table));
         ProcessHandle connect = testbed.serve(
                 "connect",
                 KafkaNodes.command(
                         testbed, "256m", "2g", "org.apache.kafka.connect.cli.ConnectStandalone", worker, connector));
-        testbed.awaitReady(
-                "Debezium streams",
-                180,
-                () -> postgres.value("select 1 from pg_stat_replication where state = 'streaming'")
-                        .isPresent());
+        testbed.awaitReady("Debezium streams", 180, postgres::streams);
         return connect;
     }
 

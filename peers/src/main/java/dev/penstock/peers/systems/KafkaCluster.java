@@ -5,37 +5,46 @@ import dev.penstock.peers.measure.Bodies;
 import dev.penstock.peers.measure.Broker;
 import dev.penstock.peers.measure.Receiver;
 import dev.penstock.peers.measure.Supply;
+import dev.penstock.peers.process.Network;
 import dev.penstock.peers.process.Postgres;
 import dev.penstock.peers.process.Testbed;
-import dev.penstock.peers.report.Work;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ToLongFunction;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
-/** Kafka, with Debezium for changes. Each topic has one partition with three replicas, and a group of the same name. */
-final class KafkaCluster implements Broker.Replicated, Broker.Capturing {
+/** Kafka, with Debezium for changes. Each topic has one partition with three replicas. A queue has a group of the same name. */
+final class KafkaCluster implements Broker.Replicated, Broker.Deployable {
     enum Variant {
         SHARE_GROUP("share group; no fsync"),
         SHARE_GROUP_WITH_FSYNC("share group; fsync of each batch"),
@@ -52,13 +61,17 @@ final class KafkaCluster implements Broker.Replicated, Broker.Capturing {
     private final Variant variant;
     private final KafkaNodes nodes;
     private final Admin admin;
+    private final @Nullable Network network;
+    private final Set<String> shareGroups = new HashSet<>();
+    private @Nullable String captured;
     private @Nullable Postgres postgres;
     private @Nullable ProcessHandle connect;
 
-    KafkaCluster(Testbed testbed, Variant variant) throws IOException, InterruptedException {
+    KafkaCluster(Testbed testbed, @Nullable Network network, Variant variant) throws IOException, InterruptedException {
         this.testbed = testbed;
         this.variant = variant;
-        nodes = KafkaNodes.start(testbed, variant == Variant.SHARE_GROUP_WITH_FSYNC);
+        this.network = network;
+        nodes = KafkaNodes.start(testbed, network, variant == Variant.SHARE_GROUP_WITH_FSYNC);
         admin = Admin.create(clientSettings(Map.of()));
         testbed.awaitReady(
                 "three brokers answer",
@@ -69,6 +82,7 @@ final class KafkaCluster implements Broker.Replicated, Broker.Capturing {
     private Map<String, Object> clientSettings(Map<String, Object> more) {
         Map<String, Object> settings =
                 new HashMap<>(Map.of("bootstrap.servers", nodes.bootstrap(), "enable.metrics.push", false));
+        settings.putAll(nodes.security());
         settings.putAll(more);
         return settings;
     }
@@ -83,11 +97,17 @@ final class KafkaCluster implements Broker.Replicated, Broker.Capturing {
 
     @Override
     public List<ProcessHandle> servers() {
-        List<ProcessHandle> all = new ArrayList<>(nodes.processes());
-        if (connect != null) {
-            all.add(connect);
-        }
-        return all;
+        return Stream.concat(nodes.processes().stream(), connectors().stream()).toList();
+    }
+
+    @Override
+    public List<ProcessHandle> connectors() {
+        return connect == null ? List.of() : List.of(connect);
+    }
+
+    @Override
+    public Optional<ProcessHandle> leader() throws Exception {
+        return captured == null ? Optional.empty() : Optional.of(leaderOf(captured));
     }
 
     @Override
@@ -99,6 +119,9 @@ final class KafkaCluster implements Broker.Replicated, Broker.Capturing {
     @Override
     public Supply createQueue(String name, int batch) throws Exception {
         createTopic(name);
+        if (variant != Variant.PLAIN_GROUP) {
+            createShareGroup(name);
+        }
         int batchBytes = 61 + batch * (Bodies.SIZE + 10); // a header, and a frame for each record
         Map<String, Object> settings =
                 clientSettings(Map.of("acks", "all", "linger.ms", 1000, "batch.size", batchBytes));
@@ -125,17 +148,42 @@ final class KafkaCluster implements Broker.Replicated, Broker.Capturing {
     @Override
     public Postgres source() throws IOException, SQLException {
         if (postgres == null) {
-            postgres = new Postgres(testbed, "logical");
+            postgres = new Postgres(testbed, "logical", true);
         }
         return postgres;
     }
 
     @Override
-    public String capture(String table) throws Exception {
-        String topic = Debezium.TOPIC_PREFIX + table;
-        createTopic(topic);
-        connect = Debezium.start(testbed, nodes, source(), table);
-        return topic;
+    public void publish(String table) throws Exception {
+        captured = Debezium.TOPIC_PREFIX + table;
+        createTopic(captured);
+        connect = Debezium.start(testbed, nodes, Objects.requireNonNull(network), source(), table);
+    }
+
+    /** The consumers have Kafka's defaults, with which polling also acknowledges. Only a plain group keeps the order. */
+    @Override
+    public Runnable subscribe(String table, String group, boolean ordered, Receiver.Listener listener)
+            throws Exception {
+        List<String> topics = List.of(Debezium.TOPIC_PREFIX + table);
+        Map<String, Object> settings = clientSettings(Map.of("group.id", group));
+        Function<Duration, ConsumerRecords<byte[], byte[]>> poll;
+        if (ordered || variant == Variant.PLAIN_GROUP) {
+            settings.put("auto.offset.reset", "earliest");
+            var consumer = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+            consumer.subscribe(topics);
+            poll = consumer::poll;
+        } else {
+            createShareGroup(group);
+            var consumer = new KafkaShareConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+            consumer.subscribe(topics);
+            poll = consumer::poll;
+        }
+        return () -> {
+            while (true) {
+                poll.apply(Duration.ofSeconds(1))
+                        .forEach(record -> listener.received(Debezium.idInChange(record.value())));
+            }
+        };
     }
 
     /** An idle Debezium polls so often that it takes a fifth of a core. */
@@ -154,35 +202,18 @@ final class KafkaCluster implements Broker.Replicated, Broker.Capturing {
     }
 
     @Override
-    public void endCapture() {
-        if (connect != null) {
-            connect.destroyForcibly();
-            connect = null;
-        }
-    }
-
-    /** Only a plain group keeps the order of each row. */
-    @Override
-    public boolean offers(Work work) {
-        return work == Work.BY_KEY ? variant == Variant.PLAIN_GROUP : !Work.USES.contains(work);
-    }
-
-    @Override
     public Receiver receiver(String name, int batch) {
-        ToLongFunction<byte[]> idOf = name.startsWith(Debezium.TOPIC_PREFIX) ? Debezium::idInChange : Bodies::id;
-        // Changes are polled in batches of Kafka's default size, whatever Penstock's consumer takes.
-        int records = name.startsWith(Debezium.TOPIC_PREFIX) ? Work.CHANGES.batch : batch;
         Map<String, Object> settings = clientSettings(
-                Map.of("group.id", name, "max.poll.records", records, "fetch.max.wait.ms", Receiver.WAIT_MILLIS));
+                Map.of("group.id", name, "max.poll.records", batch, "fetch.max.wait.ms", Receiver.WAIT_MILLIS));
         return variant == Variant.PLAIN_GROUP
-                ? new KafkaPlainReceiver(name, settings, idOf)
-                : new KafkaShareReceiver(name, settings, idOf);
+                ? new KafkaPlainReceiver(name, settings)
+                : new KafkaShareReceiver(name, settings);
     }
 
     @Override
     public long unacknowledged(String name) throws Exception {
-        TopicPartition partition = new TopicPartition(name, 0);
-        if (variant == Variant.PLAIN_GROUP) {
+        TopicPartition partition = new TopicPartition(captured == null ? name : captured, 0);
+        if (!shareGroups.contains(name)) {
             var end = admin.listOffsets(Map.of(partition, OffsetSpec.latest())).all();
             var committed = admin.listConsumerGroupOffsets(name).partitionsToOffsetAndMetadata();
             return entry(end, partition).offset() - entry(committed, partition).offset();
@@ -201,14 +232,18 @@ final class KafkaCluster implements Broker.Replicated, Broker.Capturing {
                 .findFirst();
     }
 
-    private void createTopic(String name) throws Exception {
-        admin.createTopics(List.of(new NewTopic(name, 1, (short) 3))).all().get();
+    private void createShareGroup(String name) throws Exception {
+        shareGroups.add(name);
         admin.incrementalAlterConfigs(Map.of(
                         new ConfigResource(ConfigResource.Type.GROUP, name),
                         List.of(new AlterConfigOp(
                                 new ConfigEntry("share.auto.offset.reset", "earliest"), AlterConfigOp.OpType.SET))))
                 .all()
                 .get();
+    }
+
+    private void createTopic(String name) throws Exception {
+        admin.createTopics(List.of(new NewTopic(name, 1, (short) 3))).all().get();
         Await.until(
                 "three replicas are in sync", 30, () -> partition(name).isr().size() == 3);
     }

@@ -1,11 +1,11 @@
 package dev.penstock.peers.systems;
 
+import dev.penstock.peers.measure.Bodies;
 import dev.penstock.peers.measure.Receiver;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToLongFunction;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -13,11 +13,9 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 /** Commits after each batch without waiting. Only one consumer of each partition gets anything. */
 final class KafkaPlainReceiver implements Receiver {
     private final KafkaConsumer<byte[], byte[]> consumer;
-    private final ToLongFunction<byte[]> idOf;
     private boolean uncommitted;
 
-    KafkaPlainReceiver(String topic, Map<String, Object> common, ToLongFunction<byte[]> idOf) {
-        this.idOf = idOf;
+    KafkaPlainReceiver(String topic, Map<String, Object> common) {
         Map<String, Object> settings = new HashMap<>(common);
         settings.putAll(
                 Map.of("enable.auto.commit", false, "auto.offset.reset", "earliest", "group.protocol", "consumer"));
@@ -28,7 +26,7 @@ final class KafkaPlainReceiver implements Receiver {
     @Override
     public void step(Listener listener) {
         ConsumerRecords<byte[], byte[]> records = consumer.poll(Duration.ofMillis(WAIT_MILLIS));
-        records.forEach(record -> listener.received(idOf.applyAsLong(record.value())));
+        records.forEach(record -> listener.received(Bodies.id(record.value())));
         if (!records.isEmpty()) {
             consumer.commitAsync();
             uncommitted = true;

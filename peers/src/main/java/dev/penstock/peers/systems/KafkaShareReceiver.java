@@ -1,11 +1,11 @@
 package dev.penstock.peers.systems;
 
+import dev.penstock.peers.measure.Bodies;
 import dev.penstock.peers.measure.Receiver;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToLongFunction;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
@@ -18,13 +18,11 @@ final class KafkaShareReceiver implements Receiver {
     private static final int MAX_COMMITS = 5000;
 
     private final KafkaShareConsumer<byte[], byte[]> consumer;
-    private final ToLongFunction<byte[]> idOf;
     private Listener listener = id -> {};
     private long unconfirmed;
     private @Nullable Exception refusal;
 
-    KafkaShareReceiver(String topic, Map<String, Object> common, ToLongFunction<byte[]> idOf) {
-        this.idOf = idOf;
+    KafkaShareReceiver(String topic, Map<String, Object> common) {
         Map<String, Object> settings = new HashMap<>(common);
         settings.put("share.acknowledgement.mode", "explicit");
         consumer = new KafkaShareConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
@@ -47,7 +45,7 @@ final class KafkaShareReceiver implements Receiver {
 
     private void poll(int waitMillis) throws Exception {
         for (ConsumerRecord<byte[], byte[]> record : consumer.poll(Duration.ofMillis(waitMillis))) {
-            listener.received(idOf.applyAsLong(record.value()));
+            listener.received(Bodies.id(record.value()));
             consumer.acknowledge(record, AcknowledgeType.ACCEPT);
             unconfirmed++;
         }

@@ -5,20 +5,28 @@ import dev.penstock.client.GroupInfo;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.cluster.measure.Await;
 import dev.penstock.cluster.postgres.DemoDatabase;
+import dev.penstock.cluster.postgres.EmbeddedServer;
+import dev.penstock.cluster.process.BrokerProgram;
+import dev.penstock.cluster.process.ClusterPlan;
 import dev.penstock.cluster.process.NodeSpec;
 import dev.penstock.cluster.rig.ClusterRig;
 import dev.penstock.peers.measure.Bodies;
 import dev.penstock.peers.measure.Broker;
 import dev.penstock.peers.measure.Receiver;
 import dev.penstock.peers.measure.Supply;
+import dev.penstock.peers.process.Network;
 import dev.penstock.peers.process.Postgres;
 import dev.penstock.peers.process.Testbed;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
@@ -36,10 +44,11 @@ abstract class PenstockCluster implements Broker.Replicated {
     final ClusterRig rig;
     final List<URI> urls;
     final PenstockClient client;
+    private final ClientOptions options;
     private final List<SqsClient> sdks;
 
-    PenstockCluster(Testbed testbed) throws Exception {
-        postgres = new Postgres(testbed, "logical");
+    PenstockCluster(Testbed testbed, @Nullable Network network) throws Exception {
+        postgres = new Postgres(testbed, "logical", network != null);
         ClusterRig.Settings settings = new ClusterRig.Settings(
                 testbed.directory(),
                 postgres.server(),
@@ -50,16 +59,63 @@ abstract class PenstockCluster implements Broker.Replicated {
                 List.of("create table unused (id bigint primary key)"),
                 List.of("webhooks: { allowed_networks: [127.0.0.1] }"),
                 false);
-        rig = ClusterRig.prepare(settings, testbed.watchdog());
+        rig = network == null
+                ? ClusterRig.prepare(settings, testbed.watchdog())
+                : ClusterRig.prepare(
+                        settings,
+                        distantNodes(settings, network),
+                        "postgresql://penstock@127.0.0.1:%d/%s?sslmode=require"
+                                .formatted(network.toPostgres(postgres), EmbeddedServer.DATABASE),
+                        testbed.watchdog());
         for (NodeSpec node : rig.plan().nodes()) {
             testbed.keepLog(node.id(), node.log());
         }
-        rig.start();
+        rig.cluster().startAll();
         urls = rig.plan().nodes().stream()
-                .map(node -> URI.create("http://" + node.httpAddress()))
+                .map(node -> URI.create((network == null ? "http://" : "https://") + node.httpAddress()))
                 .toList();
-        client = new PenstockClient(urls, rig.plan().key().token(), ClientOptions.defaults());
-        sdks = urls.stream().map(this::sqs).toList();
+        options = network == null
+                ? ClientOptions.defaults()
+                : ClientOptions.defaults().withCaFile(network.authority());
+        client = connect();
+        sdks = network == null ? urls.stream().map(this::sqs).toList() : List.of();
+        Await.until(
+                "three nodes are in step and stream from Postgres",
+                240,
+                () -> postgres.streams()
+                        && client.cluster().nodes().stream().allMatch(node -> Boolean.TRUE.equals(node.inStep())));
+    }
+
+    /** The files name only the ports of the relay. The environment tells each node where it really listens. */
+    private static List<NodeSpec> distantNodes(ClusterRig.Settings settings, Network network) throws IOException {
+        List<NodeSpec> nodes = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            String id = "n" + (i + 1);
+            int http = settings.ports().get(2 * i);
+            int raft = settings.ports().get(2 * i + 1);
+            Path files = network.certificates().resolve(id);
+            List<String> command = new ArrayList<>(List.of(
+                    "env",
+                    "PENSTOCK_HTTP__BIND=127.0.0.1:" + http,
+                    "PENSTOCK_HTTP__TLS__CERTIFICATE_FILE=" + files.resolve("http.crt"),
+                    "PENSTOCK_HTTP__TLS__KEY_FILE=" + files.resolve("http.key"),
+                    "PENSTOCK_RAFT__BIND=127.0.0.1:" + raft,
+                    "PENSTOCK_RAFT__TLS__CERTIFICATE_FILE=" + files.resolve("raft.crt"),
+                    "PENSTOCK_RAFT__TLS__KEY_FILE=" + files.resolve("raft.key"),
+                    "PENSTOCK_RAFT__TLS__CA_FILE=" + network.authority()));
+            command.addAll(BrokerProgram.command());
+            nodes.add(ClusterPlan.node(
+                    id,
+                    network.toNode(http),
+                    network.toNode(raft),
+                    settings.directory().resolve(id),
+                    command));
+        }
+        return nodes;
+    }
+
+    final PenstockClient connect() {
+        return new PenstockClient(urls, rig.plan().key().token(), options);
     }
 
     final Receiver sdkReceiver(String queue, int batch) throws InterruptedException {
@@ -72,8 +128,8 @@ abstract class PenstockCluster implements Broker.Replicated {
     }
 
     @Override
-    public Optional<ProcessHandle> leader() throws InterruptedException {
-        return Optional.of(process(rig.leader()));
+    public Optional<ProcessHandle> leader() {
+        return Optional.ofNullable(client.cluster().leader()).map(this::process);
     }
 
     @Override

@@ -13,17 +13,14 @@ final class PenstockConsumer implements Receiver {
     private final PenstockClient client;
     private final String group;
     private final ConsumeOptions options;
-    private final String member;
     private @Nullable Running running;
 
     private record Running(GroupConsumer consumer, FutureTask<Void> outcome) {}
 
-    /** @param member the member of an event's row that holds the body */
-    PenstockConsumer(PenstockClient client, String group, ConsumeOptions options, String member) {
+    PenstockConsumer(PenstockClient client, String group, ConsumeOptions options) {
         this.client = client;
         this.group = group;
         this.options = options;
-        this.member = member;
     }
 
     @Override
@@ -32,7 +29,7 @@ final class PenstockConsumer implements Receiver {
             GroupConsumer consumer = client.consumer(
                     group,
                     message -> listener.received(
-                            Bodies.id(message.event().row().path(member).asText())),
+                            Bodies.id(message.event().row().path("content").asText())),
                     options);
             running = new Running(consumer, new FutureTask<>(consumer, null));
             new Thread(running.outcome).start();

@@ -2,8 +2,10 @@ package dev.penstock.peers.systems;
 
 import dev.penstock.client.ConsumeOptions;
 import dev.penstock.client.GroupSpec;
+import dev.penstock.peers.measure.Bodies;
 import dev.penstock.peers.measure.Broker;
 import dev.penstock.peers.measure.Receiver;
+import dev.penstock.peers.process.Network;
 import dev.penstock.peers.process.Postgres;
 import dev.penstock.peers.process.Testbed;
 import dev.penstock.peers.report.Work;
@@ -11,18 +13,16 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** Penstock with its Java client, and with the other consumers of {@link Work#USES}. */
-final class PenstockNative extends PenstockCluster implements Broker.Capturing, Broker.Restartable {
-    private final Set<String> tables = new HashSet<>();
+/** Penstock with its Java client, the AWS SDK and webhooks. */
+final class PenstockNative extends PenstockCluster implements Broker.Pushing, Broker.Restartable {
     private final Map<String, WebhookEndpoint> endpoints = new HashMap<>();
 
-    PenstockNative(Testbed testbed) throws Exception {
-        super(testbed);
+    PenstockNative(Testbed testbed, @Nullable Network network) throws Exception {
+        super(testbed, network);
     }
 
     @Override
@@ -36,24 +36,40 @@ final class PenstockNative extends PenstockCluster implements Broker.Capturing, 
     }
 
     @Override
-    public String capture(String table) throws SQLException, IOException {
+    public void publish(String table) throws SQLException {
         postgres.execute("alter publication " + rig.names().publication() + " add table " + table);
-        GroupSpec group = GroupSpec.named(table).ofTables(List.of("public." + table));
-        group = table.equals(Work.BY_KEY.id) || table.equals(Work.WEBHOOK_BY_KEY.id) ? group.inOrder() : group;
-        if (table.equals(Work.WEBHOOK.id) || table.equals(Work.WEBHOOK_BY_KEY.id)) {
-            WebhookEndpoint endpoint = new WebhookEndpoint(() -> unacknowledged(table) == 0);
-            endpoints.put(table, endpoint);
-            client.sinks().create(group, "webhook", Map.of("url", endpoint.url()));
-        } else {
-            client.createGroup(group);
-        }
-        tables.add(table);
-        return table;
+    }
+
+    /** The loop has the options that the manual shows. */
+    @Override
+    public Runnable subscribe(String table, String group, boolean ordered, Receiver.Listener listener) {
+        client.createGroup(group(group, table, ordered));
+        return connect()
+                .consumer(
+                        group,
+                        message -> listener.received(
+                                Bodies.id(message.event().row().path("body").asText())),
+                        ConsumeOptions.defaults().concurrency(10));
+    }
+
+    @Override
+    public String push(Work work) throws SQLException, IOException {
+        publish(work.id);
+        WebhookEndpoint endpoint = new WebhookEndpoint(() -> unacknowledged(work.id) == 0);
+        endpoints.put(work.id, endpoint);
+        client.sinks()
+                .create(group(work.id, work.id, work == Work.WEBHOOK_BY_KEY), "webhook", Map.of("url", endpoint.url()));
+        return work.id;
+    }
+
+    private static GroupSpec group(String name, String table, boolean ordered) {
+        GroupSpec group = GroupSpec.named(name).ofTables(List.of("public." + table));
+        return ordered ? group.inOrder() : group;
     }
 
     @Override
     public Receiver receiver(String name, int batch) {
-        return new PenstockReceiver(client, name, batch, bodyMember(name));
+        return new PenstockReceiver(client, name, batch);
     }
 
     @Override
@@ -64,18 +80,12 @@ final class PenstockNative extends PenstockCluster implements Broker.Capturing, 
         if (name.equals(Work.BY_SDK.id)) {
             return sdkReceiver(name, batch);
         }
-        int handlers = name.equals(Work.BY_KEY.id) || name.equals(Work.BY_HANDLERS.id) ? 10 : 1;
-        return new PenstockConsumer(
-                client, name, ConsumeOptions.defaults().batch(batch).concurrency(handlers), bodyMember(name));
+        return new PenstockConsumer(client, name, ConsumeOptions.defaults().batch(batch));
     }
 
     @Override
     public boolean offers(Work work) {
         return true;
-    }
-
-    private String bodyMember(String name) {
-        return tables.contains(name) ? "body" : "content";
     }
 
     @Override

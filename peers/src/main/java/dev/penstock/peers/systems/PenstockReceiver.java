@@ -15,15 +15,12 @@ final class PenstockReceiver implements Receiver {
     private final PenstockClient client;
     private final String group;
     private final ReceiveOptions options;
-    private final String member;
     private List<String> receipts = List.of();
 
-    /** @param member the member of an event's row that holds the body */
-    PenstockReceiver(PenstockClient client, String group, int batch, String member) {
+    PenstockReceiver(PenstockClient client, String group, int batch) {
         this.client = client;
         this.group = group;
         this.options = ReceiveOptions.upTo(batch).waiting(Duration.ofMillis(WAIT_MILLIS));
-        this.member = member;
     }
 
     @Override
@@ -32,7 +29,7 @@ final class PenstockReceiver implements Receiver {
         List<String> sent = receipts;
         receipts = received.receipts();
         for (Message message : received.messages()) {
-            listener.received(Bodies.id(message.event().row().path(member).asText()));
+            listener.received(Bodies.id(message.event().row().path("content").asText()));
         }
         check(sent, received.ackResults(), listener);
     }

@@ -9,7 +9,7 @@ import software.amazon.awssdk.core.util.VersionInfo;
 final class PenstockSqs extends PenstockCluster {
 
     PenstockSqs(Testbed testbed) throws Exception {
-        super(testbed);
+        super(testbed, null);
     }
 
     @Override

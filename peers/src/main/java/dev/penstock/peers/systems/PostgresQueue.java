@@ -16,7 +16,7 @@ final class PostgresQueue implements Broker {
     private final Postgres postgres;
 
     PostgresQueue(Testbed testbed) throws IOException, SQLException {
-        postgres = new Postgres(testbed, "replica");
+        postgres = new Postgres(testbed, "replica", false);
     }
 
     @Override

@@ -20,6 +20,24 @@ class RunOptionsTest {
     }
 
     @Test
+    void shouldRunOnlyTheHeadlineByDefault() throws IOException {
+        RunOptions options = RunOptions.parse();
+
+        assertThat(options.systems(RunOptions.Setup.PRODUCTION))
+                .containsExactly(Contender.PENSTOCK, Contender.KAFKA_PLAIN);
+        assertThat(options.systems(RunOptions.Setup.PLAIN)).isEmpty();
+    }
+
+    @Test
+    void shouldAcceptReleasedCommandLines() throws IOException {
+        RunOptions options = RunOptions.parse("penstock", "bare-loop", "--parts", "changes,order,webhooks");
+
+        assertThat(options.systems(RunOptions.Setup.PRODUCTION)).containsExactly(Contender.PENSTOCK);
+        assertThat(options.systems(RunOptions.Setup.PLAIN)).containsExactly(Contender.PENSTOCK, Contender.BARE_LOOP);
+        assertThat(RunOptions.parse("nats").parts).contains(RunOptions.Part.DRAIN, RunOptions.Part.FAILOVER);
+    }
+
+    @Test
     void shouldListTheSystemsIfOneIsUnknown() {
         assertThatThrownBy(() -> RunOptions.parse("rabbit")).hasMessageContainingAll("rabbitmq", "'rabbit'");
         assertThatThrownBy(() -> RunOptions.parse("kafka", "rabbit")).hasMessageContainingAll("rabbitmq", "'rabbit'");

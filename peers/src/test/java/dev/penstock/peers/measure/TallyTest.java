@@ -17,7 +17,6 @@ class TallyTest {
         LongStream.of(10, 10, 9).forEach(tally::received);
 
         assertThat(tally.awaitsMore()).isTrue();
-        assertThat(tally.arrivalNanos(0)).isEqualTo(1);
         assertThat(tally).hasToString("1 of 2 messages (2 repeated)");
 
         tally.received(11);

@@ -16,11 +16,11 @@ class TablesTest {
     void shouldGiveRatiosAboveOneWherePenstockIsBetter(@TempDir Path ours, @TempDir Path theirs) throws IOException {
         Results penstock = new Results("penstock", ours);
         penstock.put(Figure.RATE.of(Work.BY_10), 10_000);
-        penstock.put(Figure.LATENCY_P50, 10);
+        penstock.put(Figure.DELAY.of(Load.ORDINARY), 10);
         penstock.put(Figure.UNTIL_HALF, "not within 90");
         Results kafka = new Results("kafka", theirs);
         kafka.put(Figure.RATE.of(Work.BY_10), 20_000);
-        kafka.put(Figure.LATENCY_P50, 40);
+        kafka.put(Figure.DELAY.of(Load.ORDINARY), 40);
         penstock.put(Figure.RATE.of(Work.BY_10), 30_000);
         kafka.put(Figure.RATE.of(Work.BY_10), 15_000);
         kafka.put(Figure.FAILOVER_GAP, 9);
@@ -29,9 +29,12 @@ class TablesTest {
         String markdown = new Tables(List.of(penstock.read(), kafka.read())).markdown();
 
         assertThat(markdown).isEqualTo("""
+                | At 200 rows/s | penstock | kafka |
+                | --- | ---: | ---: |
+                | delay, median, ms | 10.0 | 40.0 (4.00) |
+
                 | Work | penstock | kafka |
                 | --- | ---: | ---: |
-                | INSERT to consumer, p50, ms | 10.0 | 40.0 (4.00) |
                 | 16 consumers, 10 at a time, messages/s | 20,000 | 17,500 (1.25; 0.50 to 2.00) |
                 | Longest gap after SIGKILL of the leader, s | - | 9.0 |
 

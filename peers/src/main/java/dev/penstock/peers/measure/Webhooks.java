@@ -6,14 +6,14 @@ import dev.penstock.peers.report.Work;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 
-/** Measures the way of rows from a Postgres table to consumers: first the rate of a backlog, then the latency. Stateless. */
-public final class Changes {
+/** Measures the way of a backlog from a Postgres table to a webhook. Stateless. */
+public final class Webhooks {
 
     private static final int ROWS_PER_TRANSACTION = 100;
 
-    private Changes() {}
+    private Webhooks() {}
 
-    public static void measure(Work work, Broker.Capturing broker, Timing timing, Results results) throws Exception {
+    public static void measure(Work work, Broker.Pushing broker, Timing timing, Results results) throws Exception {
         Turns.await(Turns.step(work, 0));
         Postgres postgres = broker.source();
         // A vacuum would fall into the turn of any system.
@@ -21,13 +21,8 @@ public final class Changes {
                 + " (id bigint primary key, body text not null) with (autovacuum_enabled = off)");
         try (Connection connection = postgres.connect();
                 Backlogs rounds = new Backlogs(
-                        work, broker, broker.capture(work.id), backlog(work.id, postgres, connection), results)) {
+                        work, broker, broker.push(work), backlog(work.id, postgres, connection), results)) {
             rounds.measure(timing);
-            if (work == Work.CHANGES) {
-                new Latency(postgres, work.id, rounds).measure(broker, timing, results);
-            }
-        } finally {
-            broker.endCapture();
         }
     }
 
