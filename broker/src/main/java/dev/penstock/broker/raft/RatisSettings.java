@@ -160,8 +160,9 @@ final class RatisSettings {
         keys.put("raft.server.write.byte-limit", String.valueOf(48 * MIB));
         // [60 s] Exactly-once lives in our machine; every proposal has a call id of its own and is never retried.
         keys.put("raft.server.retrycache.expirytime", "5s");
-        // [0 = none] Entries in one AppendEntries: with 1 MiB entries this bounds a send to a lagging follower.
-        keys.put("raft.server.log.appender.buffer.element-limit", "16");
+        // [0 = none] Entries in one AppendEntries; the byte limit bounds large ones. Single rows make small
+        // entries, of which a follower that is 20 ms away gets 25,000 a second.
+        keys.put("raft.server.log.appender.buffer.element-limit", "64");
         keys.put("raft.server.log.appender.wait-time.min", "1ms");
         // [1ms x 10, 1s x 20, 5s x 1000] How long a leader leaves a follower that failed alone. Five seconds without a
         // heartbeat would make one that is back stand for election; and after the last number Ratis does not wait at
@@ -192,7 +193,7 @@ final class RatisSettings {
         keys.put("raft.grpc.flow.control.window", String.valueOf(8 * MIB));
         // Must exceed the appender's limit by 1 MB.
         keys.put("raft.grpc.message.size.max", String.valueOf(64 * MIB));
-        // [8] With 16 entries of 1 MiB each this is 64 MiB to a lagging follower at most.
+        // [8] A lagging follower gets this many requests in a round trip, as far as the window above allows.
         keys.put("raft.grpc.server.leader.outstanding.appends.max", "8");
         keys.put("raft.grpc.server.heartbeat.channel", "true");
         // [3 s, 8] Their product is how long an appender hangs if its follower crashes while a snapshot is sent,
