@@ -1648,7 +1648,7 @@ paths:
         schema:
           type: integer
           minimum: 1
-          maximum: 1000
+          maximum: 10000
         required: false
       - name: wait
         in: query

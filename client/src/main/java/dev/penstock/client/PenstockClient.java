@@ -327,7 +327,7 @@ public final class PenstockClient {
      * Reads events of a stream.
      *
      * @param at the offset of the first event, such as {@code next} of the previous page; null = the earliest
-     * @param limit 1 to 1,000
+     * @param limit 1 to 10,000; a page also ends at 4 MiB
      * @param wait time to wait for the first event
      */
     public EventPage events(String stream, @Nullable String at, int limit, Duration wait) {

@@ -64,22 +64,33 @@ public final class Codecs {
     }
 
     /** The number of items in a page, as a parameter of a query. */
-    public static final class Limit implements Codec<Integer> {
+    public static class Limit implements Codec<Integer> {
 
-        private static final int MAX = 1_000;
+        int max() {
+            return 1_000;
+        }
 
         @Override
         public ObjectNode schema(Schemas schemas) {
-            return Schemas.type("integer").put("minimum", 1).put("maximum", MAX);
+            return Schemas.type("integer").put("minimum", 1).put("maximum", max());
         }
 
         @Override
         public Integer read(JsonNode json, String name) {
-            int limit = json.asText().matches("[0-9]{1,4}") ? json.asInt() : 0;
-            if (limit < 1 || limit > MAX) {
-                throw HttpFailure.invalid("expected a limit from 1 to " + MAX);
+            int limit = json.asText().matches("[0-9]{1,5}") ? json.asInt() : 0;
+            if (limit < 1 || limit > max()) {
+                throw HttpFailure.invalid("expected a limit from 1 to " + max());
             }
             return limit;
+        }
+    }
+
+    /** The limit of a page of a replay, which costs its reader a round trip. As a rule the bytes end such a page first. */
+    public static final class ReplayLimit extends Limit {
+
+        @Override
+        int max() {
+            return 10_000;
         }
     }
 

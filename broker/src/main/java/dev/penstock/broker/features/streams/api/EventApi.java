@@ -79,7 +79,7 @@ record EventApi(
             @As(Codecs.Offset.class)
             Optional<Long> offset,
 
-            @Default("100") @As(Codecs.Limit.class) int limit,
+            @Default("100") @As(Codecs.ReplayLimit.class) int limit,
 
             @Doc("The longest wait for the first event, at most 60s. A search waits only until the stream grows.")
             @JsonProperty("wait")

@@ -171,7 +171,7 @@ class StreamsApiTest extends OnTestNode {
                 "?offset=x",
                 "?offset=",
                 "?limit=0",
-                "?limit=1001",
+                "?limit=10001",
                 "?limit=x",
                 "?wait=61s",
                 "?wait=x",
