@@ -132,6 +132,19 @@ class WebhookDeliveryTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldUseAllConnectionsInEachRoundTripToADistantEndpoint(boolean ordered) {
+        create(ordered ? ORDERED : UNORDERED, 1, 16);
+        insert(16 * 20);
+
+        for (int roundTrip = 0; roundTrip < 20; roundTrip++) {
+            assertThat(sent).hasSize(16);
+            pass(20);
+            respondToAll();
+        }
+    }
+
     @Test
     void shouldReadAResponseAsItsRequestWasSent() {
         create(UNORDERED, 10, 4);
