@@ -1,8 +1,5 @@
 import {MAX_RECEIPTS} from './groups.js';
 
-/** The longest wait of an acknowledgement for a receive that takes it along. */
-const LINGER_MILLIS = 100;
-
 /** Receipts that are to be acknowledged. Those that come while a request is under way share the next one. */
 export class Acks {
     readonly #send: (receipts: string[]) => Promise<void>;
@@ -12,26 +9,34 @@ export class Acks {
     #linger: ReturnType<typeof setTimeout> | undefined;
     #sending: Promise<void> | undefined;
 
-    /** @param send makes a request of their own, and never rejects */
-    constructor(send: (receipts: string[]) => Promise<void>) {
+    /**
+     * @param lingerMillis the longest wait for a receive that is expected
+     * @param send makes a request of their own, and never rejects
+     */
+    constructor(private readonly lingerMillis: number, send: (receipts: string[]) => Promise<void>) {
         this.#send = send;
     }
 
     add(receipt: string): void {
         this.#receipts.push(receipt);
         if (this.#expectsReceive) {
-            this.#linger ??= setTimeout(() => { this.#flush(); }, LINGER_MILLIS);
+            this.#linger ??= setTimeout(() => { this.#flush(); }, this.lingerMillis);
         } else {
             this.#flush();
         }
     }
 
-    /** Says whether a receive will soon call `take`. */
+    /** Says whether a receive will follow soon, which calls `take` or ends the wait. */
     expectReceive(soon: boolean): void {
         this.#expectsReceive = soon;
         if (!soon) {
             this.#flush();
         }
+    }
+
+    /** Whether a request of their own is in flight. */
+    get isSending(): boolean {
+        return this.#sending !== undefined;
     }
 
     /** Removes the oldest receipts. A caller that fails to acknowledge them adds them again. */

@@ -2,10 +2,9 @@ import {redeliveryMillis} from './backoff.js';
 import type {ChangeEvent} from './events.js';
 import type {GroupRequests} from './groups.js';
 import {Leases, type Lane, type Lease, type Message} from './leases.js';
+import {MAX_BATCH} from './pace.js';
 import type {OnRetry} from './transport.js';
 import {endsWithin, isAborted, onAbort, Watchdog} from './watchdog.js';
-
-const MAX_BATCH = 1_000;
 
 /** 24 days, which is about the longest time that a timer takes. */
 const MAX_TIMEOUT_MILLIS = 24 * 86_400_000;

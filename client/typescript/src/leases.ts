@@ -31,6 +31,12 @@ const STALLED_MILLIS = 1_000;
 /** The precision of these limits. */
 const WATCH_MILLIS = 100;
 
+/** The longest wait of an acknowledgement for a receive that takes it along. */
+const LINGER_MILLIS = 100;
+
+/** The longest wait of a lane's acknowledgement for the rest of its batch. It is short, because other consumers may be waiting for the row. */
+const GATHER_MILLIS = 10;
+
 /** An event under a lease. */
 export interface Message<E = ChangeEvent> {
     readonly event: E;
@@ -87,9 +93,9 @@ export class Leases<E> {
     readonly #closed = new AbortController();
     readonly #options: RequestOptions;
     readonly #settling = new Set<Promise<unknown>>();
-    readonly #acks = new Acks((receipts) => this.#acknowledge(receipts));
+    readonly #acks = new Acks(LINGER_MILLIS, (receipts) => this.#acknowledge(receipts));
     /** No receive carries these, so they keep their order. An earlier change that stayed unacknowledged would come again, and be the last. */
-    readonly #acksInOrder = new Acks((receipts) => this.#acknowledge(receipts));
+    readonly #acksInOrder = new Acks(GATHER_MILLIS, (receipts) => this.#acknowledge(receipts));
     readonly #ahead: ReadAhead<Batch<E>>;
     readonly #last: LastDeliveries;
     #extending = Promise.resolve();
@@ -120,11 +126,16 @@ export class Leases<E> {
         const now = performance.now();
         const stalled = [...this.#begun.values()].filter((begunAt) => now - begunAt >= STALLED_MILLIS).length;
         const max = this.#pace.size(free, handlers - stalled, this.#batch);
-        this.#acks.expectReceive(this.#pace.isQuick && !this.#last.isAlone && this.#ahead.ask(max, now));
+        const credit = this.#pace.credit(handlers - stalled, this.#batch);
+        const isQuick = this.#pace.isQuick && !this.#last.isAlone;
+        this.#acksInOrder.expectReceive(false);
+        this.#acks.expectReceive(isQuick && this.#ahead.ask(max, credit, this.#acksInOrder.isSending, now));
         const {lanes, asked} = await (this.#ahead.hasNext ? this.#ahead.next(signal) : this.#poll(max, signal)) ?? {lanes: [], asked: max};
         const messages = lanes.reduce((count, lane) => count + lane.length, 0);
         this.#wasFull = messages === asked;
         this.#ahead.received(messages, asked, performance.now());
+        // If the first acknowledgement left alone, the others would wait a round trip for it, and so would the next changes of their rows.
+        this.#acksInOrder.expectReceive(isQuick && messages > 1);
         return lanes;
     }
 

@@ -9,6 +9,14 @@ const SAMPLES_PER_OUTLIER = 16;
 /** Each handled message vouches for this many, because the first few say little about the rest. */
 const GROWTH = 10;
 
+/** The most messages that a node gives to one receive. */
+export const MAX_BATCH = 1_000;
+
+const MIN_CREDIT = 2;
+
+/** A node closes a socket that has more receives without a response. */
+const MAX_CREDIT = 4;
+
 /** Sizes a consumer's receives by the time that its handlers have taken of late. */
 export class Pace {
     readonly #samples = new Float64Array(SAMPLES);
@@ -23,8 +31,21 @@ export class Pace {
      * @param working handlers that are free or will be soon
      */
     size(free: number, working: number, batch: number): number {
+        return Math.min(batch, Math.max(1, free, this.#capacity(working)));
+    }
+
+    /**
+     * How many receives may be in flight or wait for the handlers. Further ones make up for the size that a node allows a receive,
+     * but not for a smaller batch that the user has chosen.
+     */
+    credit(working: number, batch: number): number {
+        const receives = batch < MAX_BATCH ? 0 : Math.floor(MIN_CREDIT * this.#capacity(working) / batch);
+        return Math.max(MIN_CREDIT, Math.min(MAX_CREDIT, receives));
+    }
+
+    #capacity(working: number): number {
         // Infinity times 0 is NaN.
-        return Math.min(batch, Math.max(1, free, Math.min(working * this.#rounds() || 0, GROWTH * this.#count)));
+        return Math.min(working * this.#rounds() || 0, GROWTH * this.#count);
     }
 
     /** Whether messages may wait for a handler. */

@@ -1,9 +1,6 @@
 import {RequestSocket} from './socket.js';
 import {onAbort} from './watchdog.js';
 
-/** Receives that are in flight or wait for the handlers. */
-const CREDIT = 2;
-
 /** Without a backlog, the socket is used while messages come less than this time apart. */
 const RECENT_MILLIS = 100;
 
@@ -48,14 +45,17 @@ export class ReadAhead<B> {
     }
 
     /**
-     * After a full batch, sends as many receives as the credit allows. One that waits goes alone, because a follower lets others pass it.
+     * After a full batch, sends as many receives as the credit allows. They do not wait, because a follower lets others pass one that
+     * does. The exception is a receive that leaves beside acknowledgements of lanes, because these may free its messages.
      * Returns whether the socket is in use.
      */
-    ask(size: number, now: number): boolean {
+    ask(size: number, credit: number, isBesideAcks: boolean, now: number): boolean {
         // Whoever asks for single messages wants none to wait.
         const socket = size > 1 && this.#isBusy && (this.#hasBacklog || now < this.#recentUntil) ? this.#openSocket(now) : undefined;
-        while (socket !== undefined && this.#pending.length < (this.#hasBacklog ? CREDIT : 1)) {
-            this.#pending.push(this.receive(socket, size, this.#hasBacklog ? 0 : WAIT_MILLIS));
+        let waits = isBesideAcks || !this.#hasBacklog;
+        while (socket !== undefined && this.#pending.length < (this.#hasBacklog ? credit : 1)) {
+            this.#pending.push(this.receive(socket, size, waits ? WAIT_MILLIS : 0));
+            waits = false;
         }
         return socket !== undefined;
     }

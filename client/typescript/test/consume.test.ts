@@ -160,6 +160,16 @@ for (const ordering of ['none', 'key']) {
     });
 }
 
+test('acknowledges the changes of a row that came together in one round trip', async (context) => {
+    const {client, asked, log} = await group(context, [1, 2, 3, 4, 5], '30s', 'key', [0, 0, 0, 0]);
+    const stop = new AbortController();
+    asked.once('idle', () => { stop.abort(); });
+
+    await client.consume('work', () => undefined, {signal: stop.signal});
+
+    assert.deepEqual(log.filter((request) => request.startsWith('ack')).sort(), ['ack r1', 'ack r2 r3 r4 r5']);
+});
+
 test('has one listener at the signal that stops many consumers', async (context) => {
     const {client, asked} = await group(context, []);
     const stop = new AbortController();

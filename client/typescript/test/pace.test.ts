@@ -16,6 +16,13 @@ test('asks for what the handlers can begin soon', () => {
     assert.equal(new Pace().size(Infinity, Infinity, 7), 7);
 });
 
+test('allows more receives only if the largest are too small', () => {
+    const paces = [handled(500, 0), handled(150, 0), handled(10, 0), handled(500, 1)];
+
+    assert.deepEqual(paces.map((pace) => pace.credit(4, 1_000)), [4, 3, 2, 2]);
+    assert.equal(handled(500, 0).credit(4, 999), 2);
+});
+
 test('ignores rare slow messages, and follows more of them', () => {
     const pace = handled(100, 1);
 

@@ -24,7 +24,7 @@ public record ConsumeOptions(
         Consumer<Message> onLost,
         Duration timeout) {
 
-    private static final int MAX_BATCH = 1_000;
+    static final int MAX_BATCH = 1_000;
     private static final Duration MAX_TIMEOUT = Duration.ofDays(24);
 
     public ConsumeOptions {

@@ -176,7 +176,7 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
             while (ready.isEmpty() && (!retries.isOver() || ahead.hasNext())) {
                 int demand = workers.demand(batch);
                 if (!retries.isOver()) {
-                    ahead.ask(demand, workers.areQuick(), nanoTime.getAsLong());
+                    ahead.ask(demand, workers.credit(batch), workers.areQuick(), nanoTime.getAsLong());
                 }
                 int asked = ahead.hasNext() ? ahead.nextSize() : demand;
                 Received received = ahead.hasNext() ? ahead.next() : receive(demand);

@@ -37,6 +37,9 @@ final class Leases {
     /** Longest wait of an acknowledgement for a receive that takes it along. */
     private static final long LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** Longest wait of a lane's acknowledgement for the rest of its batch. It is short, because other consumers may be waiting for the row. */
+    private static final long GATHER_MILLIS = 10;
+
     /** A long poll that takes longer may be stuck, so its acknowledgements are repeated in a request of their own. */
     private static final long UNCONFIRMED_MILLIS = 1_000;
 
@@ -52,11 +55,9 @@ final class Leases {
     private final Consumer<Message> onLost;
     private final LongSupplier nanoTime;
     private final Nacks nacks;
+    private final OrderedAcks inOrder;
     private final BlockingQueue<String> unwanted = new LinkedBlockingQueue<>();
     private final Map<String, Held> held = new ConcurrentHashMap<>();
-
-    /** Receipts whose acknowledgements neither wait for a receive nor overtake each other. */
-    private final BlockingQueue<String> finishedInOrder = new LinkedBlockingQueue<>();
 
     /**
      * @param certainUntilNanos the lease does not run out before this time
@@ -97,6 +98,7 @@ final class Leases {
         this.onLost = onLost;
         this.nanoTime = nanoTime;
         this.nacks = new Nacks(requests, this::nack);
+        this.inOrder = new OrderedAcks(GATHER_MILLIS, requests, this::acknowledge);
         requests.setRemoveOnCancelPolicy(true);
         requests.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         // Three times within a lease, so that one attempt may fail.
@@ -133,14 +135,12 @@ final class Leases {
 
     /** If a later change of a row were acknowledged and an earlier one not, that one would come again and be the last. */
     void ackInOrder(String receipt) {
-        finishedInOrder.add(receipt);
-        requests.execute(() -> {
-            List<String> receipts = new ArrayList<>();
-            if (finishedInOrder.drainTo(receipts, MAX_RECEIPTS) > 0) {
-                receipts.forEach(held::remove);
-                attempt(() -> client.ackAsync(group, receipts));
-            }
-        });
+        inOrder.add(receipt);
+    }
+
+    /** Sends the acknowledgements of lanes, and later ones at once. Returns whether there were any since the last call. */
+    boolean flushInOrder() {
+        return inOrder.flush();
     }
 
     /** Releases those of the messages that no handler has begun, uncounted. */
@@ -202,6 +202,7 @@ final class Leases {
     /** Lets acknowledgements wait for the next receive, which saves them a request of their own. */
     synchronized void expectReceive() {
         expectsReceive = true;
+        inOrder.gather();
     }
 
     private synchronized long lingerNanos() {
@@ -229,7 +230,11 @@ final class Leases {
 
     /** Acknowledges the messages finished so far. Not in a loop: leases have to be extended between two requests. */
     private void acknowledge() {
-        List<String> receipts = takeFinished(Integer.MAX_VALUE);
+        acknowledge(takeFinished(Integer.MAX_VALUE));
+    }
+
+    private void acknowledge(List<String> receipts) {
+        receipts.forEach(held::remove);
         for (int from = 0; from < receipts.size(); from += MAX_RECEIPTS) {
             List<String> some = receipts.subList(from, Math.min(receipts.size(), from + MAX_RECEIPTS));
             attempt(() -> client.ackAsync(group, some));
@@ -354,6 +359,7 @@ final class Leases {
 
     /** Sends the last acknowledgements, and releases all other messages uncounted. */
     void close() {
+        inOrder.flush();
         requests.execute(() -> {
             acknowledge();
             List<String> left = held.keySet().stream().limit(MAX_RECEIPTS).toList();

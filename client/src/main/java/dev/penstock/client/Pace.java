@@ -17,6 +17,11 @@ final class Pace {
     /** Each handled message vouches for this many, because the first few say little about the rest. */
     private static final int GROWTH = 10;
 
+    private static final int MIN_CREDIT = 2;
+
+    /** A node closes a socket that has more receives without a response. */
+    private static final int MAX_CREDIT = 4;
+
     private final long[] samples = new long[SAMPLES];
     private long count;
 
@@ -29,7 +34,20 @@ final class Pace {
      * @param working handlers that are free or will be soon
      */
     synchronized int size(int free, int working, int batch) {
-        return (int) Math.min(batch, Math.max(Math.max(1, free), Math.min(working * rounds(), GROWTH * count)));
+        return (int) Math.min(batch, Math.max(Math.max(1, free), capacity(working)));
+    }
+
+    /**
+     * Returns how many receives may be in flight or wait for the handlers. Further ones make up for the size that a node
+     * allows a receive, but not for a smaller batch that the user has chosen.
+     */
+    synchronized int credit(int working, int batch) {
+        long receives = batch < ConsumeOptions.MAX_BATCH ? 0 : MIN_CREDIT * capacity(working) / batch;
+        return (int) Math.max(MIN_CREDIT, Math.min(MAX_CREDIT, receives));
+    }
+
+    private long capacity(int working) {
+        return Math.min(working * rounds(), GROWTH * count);
     }
 
     /** Returns whether messages may wait for a handler. */

@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReadAhead {
 
-    /** Receives that are in flight or wait for the handlers. */
-    private static final int CREDIT = 2;
-
     /** Without a backlog, the socket is used while messages come less than this time apart. */
     private static final long RECENT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -67,13 +64,18 @@ final class ReadAhead {
         }
     }
 
-    /** After a full batch, sends as many receives as the credit allows. One that waits goes alone, because a follower lets others pass it. */
-    void ask(int size, boolean areHandlersQuick, long nowNanos) {
+    /**
+     * After a full batch, sends as many receives as the credit allows. They do not wait, because a follower lets others pass one that
+     * does. The exception is a receive that leaves beside acknowledgements of lanes, because these may free its messages.
+     */
+    void ask(int size, int credit, boolean areHandlersQuick, long nowNanos) {
+        boolean waits = leases.flushInOrder() || !hasBacklog;
         // Whoever asks for single messages wants none to wait.
         isQuick = size > 1 && areHandlersQuick && (hasBacklog || isRecent(nowNanos));
         ReceiveSocket open = isQuick && isBusy && !lastDeliveries.isAlone() ? openSocket(nowNanos) : null;
-        ReceiveOptions wanted = new ReceiveOptions(size, hasBacklog ? Duration.ZERO : WAIT, leases.length(), List.of());
-        while (open != null && pending.size() < (hasBacklog ? CREDIT : 1)) {
+        while (open != null && pending.size() < (hasBacklog ? credit : 1)) {
+            ReceiveOptions wanted = new ReceiveOptions(size, waits ? WAIT : Duration.ZERO, leases.length(), List.of());
+            waits = false;
             pending.add(new Pending(size, leases.carry(open, lastDeliveries.withholding(wanted))));
         }
     }

@@ -62,6 +62,10 @@ final class Workers {
         return pace.size(options.concurrency() - occupied.get(), options.concurrency() - stalled, batch);
     }
 
+    int credit(int batch) {
+        return pace.credit(options.concurrency() - stalled, batch);
+    }
+
     boolean areQuick() {
         return pace.isQuick();
     }

@@ -25,6 +25,14 @@ class PaceTest {
         assertThat(pace.size(3, 4, 1_000)).isEqualTo(size);
     }
 
+    @ParameterizedTest
+    @CsvSource({"500, 0, 1000, 4", "150, 0, 1000, 3", "10, 0, 1000, 2", "500, 1, 1000, 2", "500, 0, 999, 2"})
+    void shouldAllowMoreReceivesOnlyIfTheLargestAreTooSmall(int messages, long millis, int batch, int credit) {
+        handled(messages, millis);
+
+        assertThat(pace.credit(4, batch)).isEqualTo(credit);
+    }
+
     @Test
     void shouldIgnoreRareSlowMessagesAndFollowMoreOfThem() {
         handled(100, 1);

@@ -40,7 +40,7 @@ class ReadAheadTest {
         ReadAhead ahead = new ReadAhead(this::connect, leases, new LastDeliveries(0));
 
         ahead.received(received, batch, 0);
-        ahead.ask(batch, isQuick, 0);
+        ahead.ask(batch, 2, isQuick, 0);
 
         assertThat(sockets).hasSize(connections);
     }
@@ -53,9 +53,9 @@ class ReadAheadTest {
         InMemorySocket connection = new InMemorySocket();
         ahead.received(3, 10, 0);
         ahead.received(3, 10, 0);
-        ahead.ask(10, true, 0);
+        ahead.ask(10, 2, true, 0);
         sockets.get(0).onOpen(connection);
-        ahead.ask(10, true, 0);
+        ahead.ask(10, 2, true, 0);
         assertThat(connection.sent).singleElement().asString().contains("\"wait\":\"PT0.05S\"");
 
         // when
@@ -63,10 +63,41 @@ class ReadAheadTest {
         var unused = sockets.get(0).onBinary(connection, StandardCharsets.UTF_8.encode(response), true);
         long nowNanos = Duration.ofMillis(millis).toNanos();
         ahead.received(ahead.next().messages().size(), 10, nowNanos);
-        ahead.ask(10, true, nowNanos);
+        ahead.ask(10, 2, true, nowNanos);
 
         // then
         assertThat(ahead.hasNext()).isEqualTo(goesOn);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void shouldUseItsCreditInOneRoundTripAndWaitOnlyForTheRowsThatItFrees(boolean hadLanes) {
+        node.responses(200, "{\"results\":[]}");
+        ReadAhead ahead = new ReadAhead(this::connect, leases, new LastDeliveries(0));
+        InMemorySocket connection = new InMemorySocket();
+        ahead.received(1_000, 1_000, 0);
+        ahead.ask(1_000, 4, true, 0);
+        sockets.get(0).onOpen(connection);
+        if (hadLanes) {
+            leases.ackInOrder("r1");
+        }
+
+        ahead.ask(1_000, 4, true, 0);
+
+        assertThat(connection.sent)
+                .map(request -> request.contains("PT0.05S"))
+                .containsExactly(hadLanes, false, false, false);
+    }
+
+    @Test
+    void shouldSendGatheredAcknowledgementsWhenItEnds() {
+        node.responses(200, "{\"results\":[]}");
+        leases.expectReceive();
+        leases.ackInOrder("r1");
+
+        leases.close();
+
+        assertThat(node.asked()).containsExactly("POST /v1/groups/work/ack {\"receipts\":[\"r1\"]}");
     }
 
     @Test
@@ -76,7 +107,7 @@ class ReadAheadTest {
         for (int second = 0; second < 30; second++) {
             long now = Duration.ofSeconds(second).toNanos();
             ahead.received(10, 10, now);
-            ahead.ask(10, true, now);
+            ahead.ask(10, 2, true, now);
             assertThat(ahead.hasNext()).isFalse();
             sockets.forEach(ReceiveSocket::close);
         }

@@ -45,7 +45,7 @@ public final class InMemoryGroups implements MessageWriter, AutoCloseable {
     /** Shows 1.5 s more than the log. */
     public final MovedClock clock = new MovedClock(Clock.fixed(Instant.ofEpochMilli(2_500), ZoneOffset.UTC));
 
-    public final GroupService service = ServedGroups.over(log, clock, 1_000);
+    public final GroupService service;
     private final BatchCache batches = new BatchCache(1 << 20);
     public final SendService sending = new SendService(
             this,
@@ -69,6 +69,11 @@ public final class InMemoryGroups implements MessageWriter, AutoCloseable {
     private int xid;
 
     public InMemoryGroups() {
+        this(1_000);
+    }
+
+    public InMemoryGroups(int maxInFlight) {
+        service = ServedGroups.over(log, clock, maxInFlight);
         log.submit(List.of(new Command.RaiseFeatureLevel(CommandCodec.FEATURE_LEVEL)))
                 .join();
     }
