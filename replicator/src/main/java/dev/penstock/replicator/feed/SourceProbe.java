@@ -67,8 +67,14 @@ public interface SourceProbe extends AutoCloseable {
      * @param pid 0 if nobody reads the slot
      * @param waitsFor type and name of its wait event, such as {@code IO/WALRead}; empty while it computes
      * @param missingStandbys slots in synchronized_standby_slots without a standby, if this slot waits for these
+     * @param spilledBytes grows while it decodes a transaction that exceeds {@code logical_decoding_work_mem}
      */
-    record WalSender(int pid, String waitsFor, List<String> missingStandbys) {
+    record WalSender(int pid, String waitsFor, List<String> missingStandbys, long spilledBytes) {
+
+        public WalSender(int pid, String waitsFor, List<String> missingStandbys) {
+            this(pid, waitsFor, missingStandbys, 0);
+        }
+
         public WalSender {
             missingStandbys = List.copyOf(missingStandbys);
         }

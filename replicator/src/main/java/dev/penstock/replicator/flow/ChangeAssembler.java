@@ -50,6 +50,7 @@ final class ChangeAssembler {
     private final Markers markers;
     private final CurrentContext context;
     private final BiFunction<String, QueueMessage, Map<String, String>> messageMarks;
+    private final LargeTransactionWatch large = new LargeTransactionWatch();
     private final Interval types = new Interval();
     private final Interval unparsedTypes = new Interval();
     private boolean inTransaction;
@@ -90,6 +91,10 @@ final class ChangeAssembler {
 
     boolean inTransaction() {
         return inTransaction;
+    }
+
+    LargeTransactionWatch largeTransactions() {
+        return large;
     }
 
     /** Number of announced tables, see {@link RelationCache#announced}. */
@@ -153,7 +158,7 @@ final class ChangeAssembler {
                         table.relation().schema(), table.relation().name())) {
                     backfills.truncated(table, xid);
                 }
-                if (advance()) {
+                if (advance(nowNanos)) {
                     versions.truncated(table, xid);
                     versions.before(table, at, commitMicros, xid, nowNanos);
                     batches.add(context.addTo(table.truncate(at, commitMicros, xid)), nowNanos);
@@ -167,7 +172,7 @@ final class ChangeAssembler {
 
     private void row(PgOutputMessage.RowChange change, long nowNanos) throws SourceFault, MalformedMessageException {
         TableRenderer announced = relations.table(change.relation());
-        if (!advance()) {
+        if (!advance(nowNanos)) {
             return;
         }
         try {
@@ -219,6 +224,7 @@ final class ChangeAssembler {
         xid = begin.xid();
         ordinal = -1;
         marker = null;
+        large.begin(nowNanos);
         backfills.delivered(xid);
     }
 
@@ -228,6 +234,7 @@ final class ChangeAssembler {
                     + ", but got that of " + commit.commitLsn());
         }
         inTransaction = false;
+        large.commit();
         context.clear();
         batches.endTransaction(commit.endLsn(), nowNanos);
         if (marker != null && ordinal < 0) {
@@ -249,7 +256,7 @@ final class ChangeAssembler {
         if (message.transactional()) {
             boolean isEvent = context.read(message);
             // A context takes an ordinal too, so that positions and ids are the same at every feature level.
-            if (advance() && isEvent) {
+            if (advance(nowNanos) && isEvent) {
                 addMessage(message, at, commitMicros, xid, nowNanos);
             }
             return;
@@ -303,11 +310,12 @@ final class ChangeAssembler {
     }
 
     /** Counts one more event of the transaction; true if the log does not have it yet. */
-    private boolean advance() throws MalformedMessageException {
+    private boolean advance(long nowNanos) throws MalformedMessageException {
         if (!inTransaction) {
             throw new MalformedMessageException("expected the beginning of a transaction before its first change");
         }
         ordinal++;
+        large.arrived(xid, ordinal + 1, nowNanos);
         at = new SourcePosition(at.epoch(), at.commitLsn(), ordinal);
         return order.isNew(at);
     }

@@ -184,7 +184,7 @@ final class StreamingRun {
         String stall = stall(seen, !readable || gotData, nowNanos);
         board.streaming(
                 stall,
-                watches.coverage().note(),
+                note(seen),
                 flushed,
                 keepaliveEnd,
                 lastCommitMicros,
@@ -226,6 +226,13 @@ final class StreamingRun {
             throw new SourceFault.Retry(
                     "publication_missing", "the publication is gone, or another one than the source began with");
         }
+    }
+
+    /** What operators should know although the stream works, else empty. */
+    private String note(HealthWatch.@Nullable Seen seen) {
+        String large = changes.largeTransactions().note(seen, written());
+        String coverage = watches.coverage().note();
+        return large.isEmpty() ? coverage : large + (coverage.isEmpty() ? "" : "; " + coverage);
     }
 
     /** Cause of a stalled stream, else empty. */

@@ -42,7 +42,8 @@ final class PgProbe implements SourceProbe {
                 pg_catalog.current_setting('synchronized_standby_slots', true), ',')), ' "') as slot) named
             where pg_catalog.to_jsonb(s) ->> 'failover' = 'true' and named.slot <> '' and not exists (
               select 1 from pg_catalog.pg_replication_slots p where p.slot_name = named.slot and p.active)),
-          case when s.safe_wal_size < 0 then 0 else coalesce(s.safe_wal_size, -1) end
+          case when s.safe_wal_size < 0 then 0 else coalesce(s.safe_wal_size, -1) end,
+          (select spill_bytes from pg_catalog.pg_stat_get_replication_slot(cast(s.slot_name as text)))
         from (select pg_catalog.pg_is_in_recovery() as standby,
             case when pg_catalog.pg_is_in_recovery() then pg_catalog.pg_last_wal_replay_lsn()
               else pg_catalog.pg_current_wal_flush_lsn() end as walend) here
@@ -103,7 +104,11 @@ final class PgProbe implements SourceProbe {
                         SlotAdmin.facts(settings, open),
                         unknown ? -1 : retained,
                         row.getLong(8),
-                        new WalSender(row.getInt(5), row.getString(6), List.of((String[]) missing.getArray())));
+                        new WalSender(
+                                row.getInt(5),
+                                row.getString(6),
+                                List.of((String[]) missing.getArray()),
+                                row.getLong(9)));
             }
         } catch (SQLException e) {
             close();
