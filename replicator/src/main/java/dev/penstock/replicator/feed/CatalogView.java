@@ -38,6 +38,13 @@ public record CatalogView(
         return Optional.ofNullable(tables.get(oid));
     }
 
+    /** Returns this view without all other tables. */
+    public CatalogView only(int oid) {
+        Map<Integer, TableShape> one =
+                table(oid).map(table -> Map.of(oid, table)).orElse(Map.of());
+        return new CatalogView(snapshot, walEnd, micros, databaseOid, one, types, composites);
+    }
+
     /** Returns nothing if the type has been dropped. */
     public Optional<ColumnType> typeOf(Relation.Column column) {
         return Optional.ofNullable(types.get(TypeUse.of(column)));

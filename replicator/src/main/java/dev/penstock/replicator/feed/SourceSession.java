@@ -70,6 +70,14 @@ public interface SourceSession extends AutoCloseable {
     /** Reads these tables with the types of their columns, and the types of some announced columns. */
     CatalogView describe(Set<Integer> oids, List<Relation.Column> announced) throws SourceFault;
 
+    /** Describes one table as it is now, or as it was at some moment after this transaction. */
+    default CatalogView describeAfter(int xid, Relation relation) throws SourceFault {
+        return describe(Set.of(relation.oid()), relation.columns());
+    }
+
+    /** Makes all further descriptions newer than this call, because the caller has learnt of an alteration in another way. */
+    default void forgetViews() {}
+
     /** Cuts the connections. Never blocks, never throws. */
     @Override
     void close();

@@ -222,6 +222,7 @@ final class RelationCache {
         if (types.entrySet().containsAll(now.entrySet())) {
             return false;
         }
+        session.forgetViews();
         types.putAll(now);
         for (TableRenderer table : List.copyOf(tables.values())) {
             if (table.relation().columns().stream().anyMatch(column -> types.containsKey(column.type()))) {

@@ -8,18 +8,15 @@ import dev.penstock.replicator.feed.SourceSession;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.pgoutput.TypeDefinition;
 import dev.penstock.replicator.postgres.catalog.PgCatalog;
-import dev.penstock.replicator.postgres.catalog.PgTableShapes;
 import dev.penstock.replicator.postgres.connection.PgConnections;
 import dev.penstock.replicator.postgres.connection.PgSettings;
 import dev.penstock.replicator.postgres.connection.ServerIdentity;
-import dev.penstock.replicator.postgres.connection.SqlFaults;
 import dev.penstock.replicator.postgres.publication.PgPublication;
 import dev.penstock.replicator.postgres.slot.CreationLimit;
 import dev.penstock.replicator.postgres.slot.SlotAdmin;
 import dev.penstock.replicator.postgres.slot.SlotReader;
 import dev.penstock.storage.model.Lsn;
 import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +36,7 @@ final class PgSession implements SourceSession {
     private final Connection replication;
     private final Consumer<Connection> forget;
     private final PgCatalog catalog;
-    private final PgTableShapes shapes;
+
     private final PgPublication publication;
     private final SlotAdmin slots;
 
@@ -54,7 +51,6 @@ final class PgSession implements SourceSession {
         this.replication = replication;
         this.forget = forget;
         this.catalog = new PgCatalog(settings, admin);
-        this.shapes = new PgTableShapes(admin, settings.publication(), PgTableShapes.Sizes.OF_PUBLISHED);
         this.publication = new PgPublication(settings, admin);
         this.slots = new SlotAdmin(settings, admin, replication, creationLimit);
     }
@@ -70,11 +66,17 @@ final class PgSession implements SourceSession {
 
     @Override
     public CatalogView describe(Set<Integer> oids, List<Relation.Column> announced) throws SourceFault {
-        try {
-            return shapes.describe(oids, announced);
-        } catch (SQLException e) {
-            throw SqlFaults.of(e, settings, "looking up the columns of a table");
-        }
+        return catalog.describe(oids, announced);
+    }
+
+    @Override
+    public CatalogView describeAfter(int xid, Relation relation) throws SourceFault {
+        return catalog.describeAfter(xid, relation);
+    }
+
+    @Override
+    public void forgetViews() {
+        catalog.forgetViews();
     }
 
     @Override

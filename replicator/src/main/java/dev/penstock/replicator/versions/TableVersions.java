@@ -85,7 +85,7 @@ public final class TableVersions {
             throws SourceFault {
         if (table.version() == TableVersion.NONE && areStored()) {
             Relation relation = table.relation();
-            CatalogView view = describe(relation);
+            CatalogView view = session.describeAfter(xid, relation);
             Sighting seen = new Sighting(relation, table.keyColumns(), view, at.commitLsn(), commitMicros, xid);
             Migration migration = known.compare(seen);
             table.setVersion(apply(migration, at, commitMicros, xid, nowNanos).number());
@@ -99,10 +99,6 @@ public final class TableVersions {
     /** Tells of a truncate in the stream, which explains the new files of the table's partitions. */
     public void truncated(TableRenderer table, int xid) {
         known.truncated(table.relation().oid(), xid);
-    }
-
-    private CatalogView describe(Relation relation) throws SourceFault {
-        return session.describe(Set.of(relation.oid()), relation.columns());
     }
 
     /** A new partition or copy can have a column under a new name before any row of the older tables has announced that rename. */
@@ -128,9 +124,13 @@ public final class TableVersions {
         if (!areStored()) {
             return OptionalInt.of(TableVersion.NONE);
         }
-        session.awaitSeen(marker.xid, MARKER_SEEN_NANOS);
-        Migration migration = known.compare(new Sighting(
-                relation, key, describe(relation), marker.at.commitLsn(), marker.commitMicros, marker.xid));
+        CatalogView view = session.describeAfter(marker.xid, relation);
+        if (!view.snapshot().sees(marker.xid)) {
+            session.awaitSeen(marker.xid, MARKER_SEEN_NANOS);
+            view = session.describeAfter(marker.xid, relation);
+        }
+        Migration migration = known.compare(
+                new Sighting(relation, key, view, marker.at.commitLsn(), marker.commitMicros, marker.xid));
         if (!migration.needsVersion()) {
             return OptionalInt.of(known.keep(migration).number());
         }
@@ -141,7 +141,8 @@ public final class TableVersions {
 
     /** Returns the most that any reader of the slot can have added to the log for this announcement, whenever it asked the catalog. */
     public News newsOf(TableRenderer table, int xid) throws SourceFault {
-        CatalogView view = describe(table.relation());
+        CatalogView view = session.describe(
+                Set.of(table.relation().oid()), table.relation().columns());
         Sighting announced =
                 new Sighting(table.relation(), table.keyColumns(), view, view.walEnd(), view.micros(), xid);
         return news(Stream.concat(
@@ -195,6 +196,7 @@ public final class TableVersions {
 
     /** Compares a view with the versions. It adds nothing to the log, because the stream may not have reached the view yet. */
     public News compare(CatalogView view, Set<Integer> asked) {
+        session.forgetViews();
         List<Migration> migrations = new ArrayList<>();
         for (TableShape table : tablesOf(view)) {
             Migration migration = known.compare(Sighting.inCatalog(table, view, view.walEnd()));
@@ -257,6 +259,7 @@ public final class TableVersions {
 
     /** Stores the names of a view at once, wherever the stream is. */
     public void storePreviews(CatalogView view, long nowNanos) {
+        session.forgetViews();
         for (TableShape table : tablesOf(view)) {
             preview(table, view).ifPresent(this::add);
             batches.closeVersionsIfMany(nowNanos);

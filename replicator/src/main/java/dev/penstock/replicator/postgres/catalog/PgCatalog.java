@@ -1,5 +1,6 @@
 package dev.penstock.replicator.postgres.catalog;
 
+import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession.KeyFacts;
@@ -16,7 +17,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -85,40 +86,59 @@ public final class PgCatalog {
 
     private final PgSettings settings;
     private final Connection admin;
-    private final PgTableShapes tables;
+    private final RecentViews views;
     private long lookedNanos = System.nanoTime() - LOOK_NANOS;
 
     public PgCatalog(PgSettings settings, Connection admin) {
         this.settings = settings;
         this.admin = admin;
-        this.tables = new PgTableShapes(admin, settings.publication());
+        this.views = new RecentViews(admin, settings.publication());
     }
 
     /** Waits until the catalog shows the effects of the transaction, or the time limit is over. */
     public Snapshot awaitSeen(int xid, long nanos) throws SourceFault {
         long begun = System.nanoTime();
-        Snapshot now = snapshot();
+        Snapshot now = snapshotFor(xid);
         while (!now.sees(xid) && System.nanoTime() - begun < nanos) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
-            now = snapshot();
+            now = snapshotFor(xid);
         }
         return now;
     }
 
-    private Snapshot snapshot() throws SourceFault {
-        try (Statement statement = admin.createStatement();
-                ResultSet row = statement.executeQuery("select cast(pg_catalog.pg_current_snapshot() as text)")) {
-            row.next();
-            return Snapshot.parse(row.getString(1));
+    private Snapshot snapshotFor(int xid) throws SourceFault {
+        try {
+            return views.snapshotFor(xid);
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "looking up which transactions are over");
         }
     }
 
+    public CatalogView describe(Set<Integer> oids, List<Relation.Column> announced) throws SourceFault {
+        try {
+            return views.present(oids, announced);
+        } catch (SQLException e) {
+            throw SqlFaults.of(e, settings, "looking up the columns of tables");
+        }
+    }
+
+    public CatalogView describeAfter(int xid, Relation relation) throws SourceFault {
+        try {
+            views.advanceTo(xid);
+            return views.of(relation);
+        } catch (SQLException e) {
+            throw SqlFaults.of(e, settings, "looking up the columns of a table");
+        }
+    }
+
+    public void forgetViews() {
+        views.forget();
+    }
+
     /** Returns the key with the names that the relation has, because columns may have been renamed after the change. */
     public Optional<KeyFacts> keys(Relation relation) throws SourceFault {
         try {
-            return tables.table(relation.oid()).map(table -> keyIn(relation, table));
+            return views.of(relation).table(relation.oid()).map(table -> keyIn(relation, table));
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "looking up the key of a table");
         }

@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -33,6 +34,30 @@ public final class Queries {
             }
             return all;
         }
+    }
+
+    /** Sends statements in one round trip, and returns the values of all their rows, one after the other. */
+    public static List<String> script(Connection connection, String statements) throws SQLException {
+        List<String> values = new ArrayList<>();
+        try (Statement statement = connection.createStatement()) {
+            statement.setEscapeProcessing(false);
+            for (boolean hasRows = statement.execute(statements);
+                    hasRows || statement.getUpdateCount() >= 0;
+                    hasRows = statement.getMoreResults()) {
+                ResultSet row = statement.getResultSet();
+                while (hasRows && row.next()) {
+                    for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+                        values.add(row.getString(i));
+                    }
+                }
+            }
+        }
+        return values;
+    }
+
+    /** Returns a text as SQL, for a connection with {@code standard_conforming_strings}. */
+    public static String literal(String text) {
+        return "'" + text.replace("'", "''") + "'";
     }
 
     public static List<String> texts(ResultSet row, int column) throws SQLException {
