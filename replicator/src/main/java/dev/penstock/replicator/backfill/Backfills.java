@@ -22,9 +22,7 @@ import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.ForeignText;
 import dev.penstock.storage.model.SourcePosition;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,8 +51,8 @@ import org.slf4j.LoggerFactory;
  * <p>The snapshot decides whether a change precedes a row, never LSNs: with synchronous replication a commit is sent before
  * other sessions see it. Rows and cursor are appended atomically, so that the next leader continues from there.
  *
- * <p>Several chunks run at the same time, each with a snapshot and a message of its own. The next chunk of a table is read while this one waits
- * for its message and for the log, and is dropped unless this one is stored whole.
+ * <p>Several chunks run at the same time, each with a message of its own. The next chunk of a table is read while this one waits
+ * for its message and for the log, and is dropped unless this one is stored whole. From a distant server one read brings several chunks.
  *
  * <p>The replicator's thread calls; another one reads the rows.
  */
@@ -78,16 +76,13 @@ public final class Backfills implements AutoCloseable {
     /** Time after which a missing message is sent again, with rows read again. */
     private static final long LOST_NANOS = TimeUnit.SECONDS.toNanos(120);
 
-    /** Limit of chunks under way. */
-    private static final int MOST_WORKS = 6;
+    /** Limit of reads under way. */
+    private static final int MOST_READS = 6;
 
-    /** Limit of those that are not the first of their table: the rows and changes of large tables must not fill the memory. */
-    private static final int MOST_LATER_WORKS = 3;
+    /** At this {@linkplain TableRead#weight weight} only first reads begin: the rows and changes of large tables must not fill the memory. */
+    private static final int FULL_WEIGHT = 3;
 
     private static final String BEHIND = "waits for the source to read the changes before it: the source is behind";
-
-    private static final int FIRST_ROWS = 200;
-    private static final int MOST_ROWS = 10_000;
 
     private final ReplicatedLog log;
     private final AsyncRowReader reader;
@@ -107,8 +102,7 @@ public final class Backfills implements AutoCloseable {
 
     private final BackfillScheduler turns;
     private final BackfillWaits waits = new BackfillWaits();
-    /** Number of rows that fit into a chunk, by backfill. */
-    private final Map<Long, Integer> rowsWanted = new HashMap<>();
+    private final ReadSizes sizes = new ReadSizes();
 
     /** Above all transactions that an earlier connection can have delivered, where commits wait for standbys. */
     private long firstXid = -1;
@@ -153,7 +147,7 @@ public final class Backfills implements AutoCloseable {
     /** True if a running chunk needs the changes of the table. */
     public boolean watches(String schema, String table) {
         for (ChunkWork work : works) {
-            if (work.touched.isOf(schema, table)) {
+            if (work.read.touched.isOf(schema, table)) {
                 return true;
             }
         }
@@ -162,17 +156,24 @@ public final class Backfills implements AutoCloseable {
 
     /** Records a change, see {@link TouchedKeys#changed}. */
     public void changed(ChangeEvent event, byte[] keyBefore, TableRenderer table, @Nullable Tuple updated) {
-        worksOf(table).forEach(work -> work.touched.changed(event, keyBefore, table, updated));
+        readsOf(table).forEach(read -> read.touched.changed(event, keyBefore, table, updated));
     }
 
     public void truncated(TableRenderer table, int xid) {
-        worksOf(table).forEach(work -> work.touched.truncated(xid));
+        readsOf(table).forEach(read -> read.touched.truncated(xid));
     }
 
-    private Stream<ChunkWork> worksOf(TableRenderer table) {
-        return works.stream()
-                .filter(work -> work.touched.isOf(
-                        table.relation().schema(), table.relation().name()));
+    private Stream<TableRead> reads() {
+        return works.stream().map(work -> work.read).distinct();
+    }
+
+    private boolean hasRoom() {
+        return works.isEmpty() || reads().count() <= MOST_READS / 2;
+    }
+
+    private Stream<TableRead> readsOf(TableRenderer table) {
+        return reads().filter(read ->
+                read.touched.isOf(table.relation().schema(), table.relation().name()));
     }
 
     public boolean awaits(String marker) {
@@ -183,14 +184,14 @@ public final class Backfills implements AutoCloseable {
     public void markerArrived(String marker, TableVersions.Marker place, long nowNanos) throws SourceFault {
         // The message of an earlier leader or of an abandoned chunk matches none.
         for (ChunkWork work : List.copyOf(works)) {
-            if (work.stored == null && work.rows.isDone() && marker.equals(work.marker())) {
+            if (work.stored == null && work.read.marked != null && marker.equals(work.marker())) {
                 take(work, place, nowNanos);
             }
         }
     }
 
     private void take(ChunkWork now, TableVersions.Marker place, long nowNanos) throws SourceFault {
-        ReadRows rows = now.rows.join();
+        ReadRows rows = now.rows();
         TouchedKeys.Evaluated evaluated = now.evaluate(rows);
         if (evaluated.count() == 0) {
             again(now, nowNanos, RETRY_NANOS);
@@ -245,6 +246,7 @@ public final class Backfills implements AutoCloseable {
     }
 
     private void dropChunksAfter(ChunkWork now) {
+        sizes.shrink(now.of);
         works.removeIf(
                 work -> work.of.id() == now.of.id() && work.of.chunks() > now.of.chunks() && work.stored == null);
         works.stream()
@@ -262,7 +264,7 @@ public final class Backfills implements AutoCloseable {
             }
         }
         // Starts several at once: a look at the backfills costs as much as a small chunk.
-        if (works.size() <= MOST_WORKS / 2 && nowNanos - notBeforeNanos >= 0) {
+        if (hasRoom() && nowNanos - notBeforeNanos >= 0) {
             begin(nowNanos);
         }
     }
@@ -272,12 +274,12 @@ public final class Backfills implements AutoCloseable {
             if (now.stored.isDone()) {
                 afterStored(now, now.stored, nowNanos);
             }
-        } else if (now.marked == null) {
-            if (now.rows.isDone()) {
+        } else if (now.read.marked == null) {
+            if (now.read.result.isDone()) {
                 afterRead(now, nowNanos);
             }
-        } else if (now.marked.isDone()) {
-            afterMark(now, now.marked, nowNanos);
+        } else if (now.read.marked.isDone()) {
+            afterMark(now, now.read.marked, nowNanos);
         }
     }
 
@@ -288,7 +290,7 @@ public final class Backfills implements AutoCloseable {
 
     /** Time until the next step if nothing wakes the caller. */
     public long restNanos(long nowNanos) {
-        return works.size() <= MOST_WORKS / 2 ? notBeforeNanos - nowNanos : Long.MAX_VALUE;
+        return hasRoom() ? notBeforeNanos - nowNanos : Long.MAX_VALUE;
     }
 
     private void begin(long nowNanos) {
@@ -296,12 +298,13 @@ public final class Backfills implements AutoCloseable {
                 .filter(one -> one.phase() == Phase.RUNNING && !isOfDocuments(one))
                 .toList();
         List<Long> ids = running.stream().map(BackfillState::id).toList();
+        sizes.keepOnly(ids);
         waits.keepOnly(ids);
         keyless.keepOnly(ids);
         if (running.isEmpty() && works.isEmpty()) {
             reader.disconnect();
         }
-        while (works.size() < MOST_WORKS) {
+        while (reads().count() < MOST_READS) {
             List<BackfillState> free =
                     running.stream().flatMap(one -> nextChunk(one).stream()).toList();
             Optional<BackfillState> next = turns.next(free, nowNanos);
@@ -326,38 +329,35 @@ public final class Backfills implements AutoCloseable {
     private Optional<BackfillState> nextChunk(BackfillState stored) {
         Optional<BackfillState> next = Optional.of(stored);
         for (ChunkWork work : works) {
-            next = work.of.id() == stored.id() ? work.next : next;
+            next = work.of.id() == stored.id() ? work.next.filter(one -> work.read.allowsReadAhead()) : next;
         }
-        return next.filter(one ->
-                one.chunks() == 0 || works.stream().filter(ChunkWork::isLater).count() < MOST_LATER_WORKS);
+        return next.filter(
+                one -> one.chunks() == 0 || reads().mapToInt(TableRead::weight).sum() < FULL_WEIGHT);
     }
 
     private void begin(BackfillState of, long nowNanos) {
-        int most = Math.min(rowsWanted.getOrDefault(of.id(), FIRST_ROWS), turns.mostRows(of));
-        RowReader.Request request = new RowReader.Request(
-                of.schema(), of.table(), of.where(), new String(of.cursor(), StandardCharsets.UTF_8), most);
-        ChunkWork begun = new ChunkWork(of, request, delivered.untilNow(), nowNanos);
-        works.add(begun);
-        begun.keyless = keyless.next(of);
-        begun.rows = reader.submit(rows -> begun.read(rows, forms, limit));
+        TableRead read = new TableRead(
+                of, sizes.request(of, turns.mostRows(of)), delivered.untilNow(), keyless.next(of), nowNanos);
+        works.add(new ChunkWork(of, read));
+        read.result = reader.submit(rows -> read.run(rows, forms, limit));
     }
 
     private void afterRead(ChunkWork now, long nowNanos) {
         ReadRows rows;
         try {
-            rows = now.rows.join();
+            rows = now.rows();
         } catch (CompletionException e) {
             failed(now, e, nowNanos);
             return;
         }
-        now.readNanos = nowNanos;
-        if (now.keyless.filter(KeylessRun::isPlaced).isEmpty() && !isTrusted(now, rows)) {
+        now.read.readNanos = nowNanos;
+        if (now.read.keyless.filter(KeylessRun::isPlaced).isEmpty() && !isTrusted(now, rows)) {
             waits.begin(now.of.id(), unseen(rows.of().snapshot()), nowNanos);
             again(now, nowNanos, RETRY_NANOS);
             return;
         }
         waits.end(now.of.id());
-        adapt(now.of, rows);
+        sizes.adapt(now.of, now.read.result.join());
         if (rows.events().isEmpty() && !isNext(now, false)) {
             // Without a batch it must wait until the chunk before it is stored.
             if (works.stream().noneMatch(work -> work.next.filter(now::beginsAt).isPresent())) {
@@ -370,8 +370,11 @@ public final class Backfills implements AutoCloseable {
             Outcomes.wake(now.stored, wake);
             return;
         }
-        now.marked = reader.submit(open -> open.mark(now.request, rows.of().shape(), now.marker()));
-        now.continueAfter(rows);
+        List<ChunkWork> chunks = now.split();
+        works.addAll(chunks.subList(1, chunks.size()));
+        List<String> markers = chunks.stream().map(ChunkWork::marker).toList();
+        now.read.marked =
+                reader.submit(open -> open.mark(now.read.request, rows.of().shape(), markers));
         beginSoon(nowNanos);
     }
 
@@ -385,7 +388,7 @@ public final class Backfills implements AutoCloseable {
             firstXid = rows.of().nextXid();
         }
         Snapshot snapshot = rows.of().snapshot();
-        return snapshot.xmin() >= firstXid && now.before.areSeenBy(snapshot);
+        return snapshot.xmin() >= firstXid && now.read.before.areSeenBy(snapshot);
     }
 
     private static String unseen(Snapshot snapshot) {
@@ -395,20 +398,12 @@ public final class Backfills implements AutoCloseable {
                 + "' shows who has it open, or pg_prepared_xacts";
     }
 
-    private void adapt(BackfillState of, ReadRows rows) {
-        if (!rows.events().isEmpty()) {
-            // A little less than fits: rows beyond a full chunk are read in vain.
-            long fit = ReadRows.MAX_BYTES * 99L / 100 * rows.events().size() / Math.max(1, rows.bytes());
-            rowsWanted.put(of.id(), (int) Math.max(1, Math.min(MOST_ROWS, fit)));
-        }
-    }
-
     private void afterMark(ChunkWork now, CompletableFuture<Boolean> marked, long nowNanos) {
         try {
             if (!marked.join()) {
-                now.keyless.ifPresent(KeylessRun::spoil);
+                now.read.keyless.ifPresent(KeylessRun::spoil);
                 again(now, nowNanos, RETRY_NANOS); // the table was altered since
-            } else if (nowNanos - now.readNanos > LOST_NANOS) {
+            } else if (nowNanos - now.read.readNanos > LOST_NANOS) {
                 again(now, nowNanos, 0);
             } else {
                 waits.begin(now.of.id(), BEHIND, nowNanos);
@@ -427,9 +422,9 @@ public final class Backfills implements AutoCloseable {
         }
         lastProblem = "";
         waits.stored(now.of.id());
-        long rows = now.rows.join().events().size();
+        now.read.storedRows += now.rows().events().size();
         end(now, nowNanos);
-        turns.took(now.of, rows, now.begunNanos);
+        turns.took(now.of, now.read.storedRows, now.read.begunNanos);
     }
 
     private void failed(ChunkWork now, CompletionException e, long nowNanos) {

@@ -57,7 +57,9 @@ final class KeylessRun {
 
     private final long firstChunk;
     private long chunk;
-    private int rowsOfChunk;
+
+    /** The number of rows in each chunk of the last read, which began with {@link #chunk}. */
+    private List<Integer> rowsOfChunks = List.of();
 
     KeylessRun(BackfillState of, int groupId) {
         this.groupId = groupId;
@@ -110,8 +112,8 @@ final class KeylessRun {
         return Math.max(row.bytes().length, row.textBytes());
     }
 
-    /** Reads a chunk, on the reading thread. The first one is the truncate, unless the table turns out to have a key. */
-    ReadRows read(ChunkWork work, RowReader reader, NumberForms forms, EventLimit limit)
+    /** Reads chunks, on the reading thread. The first one is the truncate, unless the table turns out to have a key. */
+    List<ReadRows> read(TableRead work, RowReader reader, NumberForms forms, EventLimit limit)
             throws SourceFault, BackfillRefused {
         RowReader.Rows rows = last;
         if (rows == null) {
@@ -126,12 +128,14 @@ final class KeylessRun {
                             EventSubject.table(table.schema(), table.table(), List.of()))
                     .barrier(true)
                     .build();
-            return new ReadRows(held.get(), List.of(truncate), "", false);
+            return List.of(new ReadRows(held.get(), List.of(truncate), "", false));
         }
         if (work.of.chunks() > chunk) {
-            unsent.subList(0, rowsOfChunk).clear();
+            rowsOfChunks.stream()
+                    .limit(work.of.chunks() - chunk)
+                    .forEach(stored -> unsent.subList(0, stored).clear());
             chunk = work.of.chunks();
-            rowsOfChunk = 0;
+            rowsOfChunks = List.of();
         }
         if (unsent.isEmpty() && !rows.complete()) {
             rows = reader.fetch(work.request, rows);
@@ -139,14 +143,16 @@ final class KeylessRun {
             last = rows.with(List.of(), rows.complete());
         }
         int count = Math.min(unsent.size(), work.request.maxRows());
-        ReadRows rendered = ReadRows.render(
+        List<ReadRows> rendered = ReadRows.render(
                 work.request,
                 rows.with(unsent.subList(0, count), rows.complete() && count == unsent.size()),
                 forms,
                 limit);
-        rowsOfChunk = rendered.events().size();
+        rowsOfChunks = rendered.stream().map(one -> one.events().size()).toList();
         // Without a stored cursor, the next leader begins again.
-        return new ReadRows(rendered.of(), rendered.events(), "", rendered.complete());
+        return rendered.stream()
+                .map(one -> new ReadRows(one.of(), one.events(), "", one.complete()))
+                .toList();
     }
 
     /** Is called when the message of a chunk arrives. The result is empty if the pass has to begin again. */

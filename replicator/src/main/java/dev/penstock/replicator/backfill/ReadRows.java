@@ -16,7 +16,7 @@ import java.util.List;
 /**
  * Rendered rows of a table, as many as fit into one batch.
  *
- * @param of result of the read, which may have more rows
+ * @param of result of the read from the first of these rows on, which may have more rows
  * @param cursor position behind the last row, and behind rows that a condition excluded there
  * @param complete true if no row follows
  */
@@ -29,7 +29,27 @@ record ReadRows(RowReader.Rows of, List<ChangeEvent> events, String cursor, bool
         events = List.copyOf(events);
     }
 
-    static ReadRows render(RowReader.Request request, RowReader.Rows rows, NumberForms forms, EventLimit limit)
+    /** Limit of a chunk's rows. */
+    static final int MOST_ROWS = 10_000;
+
+    /** Returns at least one chunk, and at most as many as were requested. Rows beyond these are left out. */
+    static List<ReadRows> render(RowReader.Request request, RowReader.Rows rows, NumberForms forms, EventLimit limit)
+            throws BackfillRefused {
+        List<ReadRows> chunks = new ArrayList<>();
+        boolean isFull = !rows.complete() && rows.end().isEmpty();
+        RowReader.Rows rest = rows;
+        do {
+            int left = rest.tuples().size();
+            int share = isFull ? 1 + (left - 1) / (request.chunks() - chunks.size()) : MOST_ROWS;
+            ReadRows chunk = renderFirst(share, request, rest, forms, limit);
+            chunks.add(chunk);
+            rest = rest.with(rest.tuples().subList(chunk.events.size(), left), rest.complete());
+        } while (!rest.tuples().isEmpty() && chunks.size() < request.chunks());
+        return chunks;
+    }
+
+    private static ReadRows renderFirst(
+            int most, RowReader.Request request, RowReader.Rows rows, NumberForms forms, EventLimit limit)
             throws BackfillRefused {
         try {
             TableRenderer renderer = new TableRenderer(
@@ -40,9 +60,10 @@ record ReadRows(RowReader.Rows of, List<ChangeEvent> events, String cursor, bool
                             forms,
                             new JsonBytes(limit.maxBytes()))
                     .omittingIf(limit::omitsValues);
-            List<ChangeEvent> events = new ArrayList<>(rows.tuples().size());
+            List<ChangeEvent> events = new ArrayList<>();
             long bytes = 0;
-            for (var tuple : rows.tuples()) {
+            for (var tuple :
+                    rows.tuples().subList(0, Math.min(most, rows.tuples().size()))) {
                 ChangeEvent event = renderer.read(tuple);
                 bytes += event.renderedBytes();
                 if (bytes > MAX_BYTES && !events.isEmpty()) {

@@ -125,18 +125,16 @@ final class BackfillLane implements Lane {
         return cursor.table() == root.oid() && cursor.columns().equals(root.key()) ? cursor.values() : List.of();
     }
 
-    private void send(BackfillState backfill, List<ChangeEvent> events, long estimate)
-            throws SourceFault, BackfillRefused {
+    private void send(BackfillState backfill, List<ChangeEvent> events, long estimate) {
         Run run = runOf(backfill);
         ReplicatedLog log = ports.log();
         ReplicatedLog.Chunk chunk =
                 new ReplicatedLog.Chunk(backfill.id(), run.chunks++, run.cursor, events.size(), estimate, run.isOver);
         ports.outbox()
-                .send(
+                .add(
                         events.isEmpty()
                                 ? new Write.Advance(() -> log.advance(chunk))
                                 : new Write.Events(
-                                        table, events, backfill.groupId(), batch -> log.append(chunk, batch)),
-                        ports.source());
+                                        table, events, backfill.groupId(), batch -> log.append(chunk, batch)));
     }
 }

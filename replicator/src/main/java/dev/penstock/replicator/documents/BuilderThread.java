@@ -92,7 +92,7 @@ final class BuilderThread {
                     builder = new Builder(state.get(), ports, chunkSize);
                 }
                 restNanos = builder.turn(state.get(), today, System.nanoTime());
-                ports.source().end();
+                outbox().flush(ports.source());
                 outbox().await(ports.largeTurn().isMine() || builder.holdsManyLinks());
             } catch (BackfillRefused refused) {
                 if (hasOtherNames(state.get().definition(), today)) {

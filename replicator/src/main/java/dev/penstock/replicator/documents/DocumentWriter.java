@@ -59,8 +59,7 @@ final class DocumentWriter {
 
     /** Sends full batches together with their states, and returns the last one. */
     private List<ChangeEvent> events(
-            List<DocumentSource.Document> documents, IntFunction<Action> actions, boolean resends)
-            throws SourceFault, BackfillRefused {
+            List<DocumentSource.Document> documents, IntFunction<Action> actions, boolean resends) {
         List<ChangeEvent> events = new ArrayList<>();
         long bytes = 0;
         for (int i = 0; i < documents.size(); i++) {

@@ -6,6 +6,8 @@ import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.model.ChangeEvent;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -34,32 +36,45 @@ final class Outbox {
     private final AtomicLong unconfirmedBytes = new AtomicLong();
 
     private final Semaphore outcomes = new Semaphore(0);
+
+    /** The markers that are not committed yet. Only the builder's thread uses it. */
+    private final List<String> unmarked = new ArrayList<>();
+
     private volatile boolean failed;
 
     Outbox(Runnable wakeSource) {
         this.wakeSource = wakeSource;
     }
 
-    /** Ends the source's transaction, adds the write, and commits its marker. */
+    /** Adds the write, and does a {@link #flush}. */
     void send(Write write, DocumentSource source) throws SourceFault, BackfillRefused {
-        source.end();
+        add(write);
+        flush(source);
+    }
+
+    /** Adds a write whose marker shares the round trip of the next flush. */
+    void add(Write write) {
         if (write instanceof Write.Advance) {
-            add(write, "");
+            enqueue(write, "");
             wakeSource.run();
-            return;
-        }
-        String marker = "documents:" + UUID.randomUUID();
-        add(write, marker);
-        try {
-            source.mark(marker);
-        } catch (SourceFault | BackfillRefused | RuntimeException e) {
-            failed = true;
-            wakeSource.run();
-            throw e;
+        } else {
+            String marker = "documents:" + UUID.randomUUID();
+            enqueue(write, marker);
+            unmarked.add(marker);
         }
     }
 
-    private synchronized void add(Write write, String marker) {
+    /** Ends the source's transaction, and commits the markers of all writes. */
+    void flush(DocumentSource source) throws SourceFault, BackfillRefused {
+        if (unmarked.isEmpty()) {
+            source.end();
+        } else {
+            source.mark(List.copyOf(unmarked));
+            unmarked.clear();
+        }
+    }
+
+    private synchronized void enqueue(Write write, String marker) {
         long bytes = MIN_BYTES
                 + (write instanceof Write.Events documents
                         ? documents.events().stream()
@@ -86,6 +101,11 @@ final class Outbox {
 
     /** Waits until no write is under way, and then takes new ones. */
     void reset() throws InterruptedException {
+        if (!unmarked.isEmpty()) {
+            unmarked.clear();
+            failed = true;
+            wakeSource.run();
+        }
         awaitAtMost(0);
         failed = false;
     }

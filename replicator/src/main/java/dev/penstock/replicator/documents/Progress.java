@@ -264,29 +264,25 @@ final class Progress {
         List<LinkPage> pages = sent.take();
         pages.addAll(links);
         if (!events.isEmpty() || !pages.isEmpty() || isUnsaved()) {
-            send(events, current(), pages);
+            ports.outbox().send(write(events, current(), pages), ports.source());
         }
     }
 
     /** Stores a batch that is not the last one of its step. */
-    void savePart(List<ChangeEvent> events) throws SourceFault, BackfillRefused {
+    void savePart(List<ChangeEvent> events) {
         List<LinkPage> pages = sent.take();
         if (!events.isEmpty()) {
-            send(events, saved, pages);
+            ports.outbox().add(write(events, saved, pages));
         }
     }
 
-    private void send(List<ChangeEvent> events, DocumentProgress next, List<LinkPage> pages)
-            throws SourceFault, BackfillRefused {
+    private Write write(List<ChangeEvent> events, DocumentProgress next, List<LinkPage> pages) {
         DocumentLog log = ports.documents();
         DocumentLog.Step step = new DocumentLog.Step(table.table(), id, saved.token(), next.withToken(newId()), pages);
         saved = step.progress();
-        ports.outbox()
-                .send(
-                        events.isEmpty()
-                                ? new Write.Advance(() -> log.advance(step))
-                                : new Write.Events(table, events, 0, batch -> log.append(step, batch)),
-                        ports.source());
+        return events.isEmpty()
+                ? new Write.Advance(() -> log.advance(step))
+                : new Write.Events(table, events, 0, batch -> log.append(step, batch));
     }
 
     private DocumentProgress current() {

@@ -75,8 +75,8 @@ public interface DocumentSource extends AutoCloseable {
      */
     List<Document> read(List<List<String>> keys, IntConsumer beforeRead) throws SourceFault, BackfillRefused;
 
-    /** Commits a transaction with only this {@linkplain RowReader#MARKER_PREFIX marker}. */
-    void mark(String content) throws SourceFault, BackfillRefused;
+    /** Ends the transaction, and commits each {@linkplain RowReader#MARKER_PREFIX marker} in one of its own. */
+    void mark(List<String> contents) throws SourceFault, BackfillRefused;
 
     /** Cuts the connection. It never blocks, and any thread may call it. */
     @Override

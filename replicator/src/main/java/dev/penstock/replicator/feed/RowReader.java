@@ -4,6 +4,7 @@ import dev.penstock.replicator.feed.SourceSession.KeyFacts;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.pgoutput.Tuple;
 import dev.penstock.replicator.pgoutput.TypeDefinition;
+import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,8 +28,18 @@ public interface RowReader extends AutoCloseable {
      * @param where SQL condition; empty = all rows
      * @param cursor position from {@link Rows#cursorAt}; empty = the first row
      * @param maxRows limit
+     * @param chunks how many chunks the rows may fill
      */
-    record Request(String schema, String table, String where, String cursor, int maxRows) {}
+    record Request(String schema, String table, String where, String cursor, int maxRows, int chunks) {
+
+        public Request(String schema, String table, String where, String cursor, int maxRows) {
+            this(schema, table, where, cursor, maxRows, 1);
+        }
+
+        public TableName name() {
+            return new TableName(schema, table);
+        }
+    }
 
     /**
      * @param snapshot transactions that the rows show
@@ -89,10 +100,13 @@ public interface RowReader extends AutoCloseable {
     }
 
     /**
-     * Commits a transaction with only this message: the stream has passed the rows once it delivers the message.
-     * Returns false, and commits nothing, if the table's shape has changed.
+     * Commits each message in a transaction of its own: the stream has passed the rows once it delivers their message.
+     * Returns false, and commits no further one, if the table's shape has changed.
      */
-    boolean mark(Request request, String shape, String content) throws SourceFault, BackfillRefused;
+    boolean mark(Request request, String shape, List<String> contents) throws SourceFault, BackfillRefused;
+
+    /** Returns how many chunks a read should have, so that its round trips matter little. That is 1 for a server nearby. */
+    int chunksPerRead();
 
     /** Cuts the connection. Never blocks, never throws; from any thread. */
     @Override

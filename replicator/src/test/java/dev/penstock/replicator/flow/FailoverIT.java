@@ -323,7 +323,7 @@ class FailoverIT {
 
         try (RowReader rows = new PgServer(Replicator.settings(ofStandby, 1)).rows()) {
             assertThatThrownBy(() -> rows.mark(
-                            request, rows.read(request, snapshot -> true).shape(), "marker"))
+                            request, rows.read(request, snapshot -> true).shape(), List.of("marker")))
                     .isInstanceOf(BackfillRefused.class)
                     .hasMessageContaining("standby");
         }

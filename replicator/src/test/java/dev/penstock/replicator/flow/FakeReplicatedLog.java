@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -111,6 +112,9 @@ class FakeReplicatedLog implements ReplicatedLog {
     }
 
     volatile int featureLevel = TransactionContext.FEATURE_LEVEL;
+
+    /** The group that takes backfills of tables without a key. */
+    volatile OptionalInt copy = OptionalInt.empty();
 
     @Override
     public int featureLevel() {
@@ -366,6 +370,11 @@ class FakeReplicatedLog implements ReplicatedLog {
     @Override
     public CompletableFuture<Outcome> advance(Chunk chunk) {
         return transport.carry(() -> applyPass(chunk));
+    }
+
+    @Override
+    public OptionalInt copyFor(BackfillState backfill) {
+        return copy;
     }
 
     private synchronized Outcome applyPass(Chunk chunk) {

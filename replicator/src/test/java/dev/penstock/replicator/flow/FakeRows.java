@@ -81,7 +81,21 @@ final class FakeRows {
             }
 
             @Override
-            public boolean mark(Request request, String shape, String content) throws SourceFault {
+            public int chunksPerRead() {
+                return 1 + random.nextInt(4);
+            }
+
+            @Override
+            public boolean mark(Request request, String shape, List<String> contents) throws SourceFault {
+                for (String content : contents) {
+                    if (!commit(content)) {
+                        return false;
+                    }
+                }
+                return true;
+            }
+
+            private boolean commit(String content) throws SourceFault {
                 int fate = random.nextInt(30);
                 if (fate == 0) {
                     return false;

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.model.ChangeEvent;
+import dev.penstock.testkit.DelayRelay;
 import dev.penstock.testkit.TestPostgres;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -120,6 +122,16 @@ final class SourceHarness implements AutoCloseable {
                 "c1u5ter-of-tests",
                 "n1",
                 limits);
+    }
+
+    /** Opens a way to the server with a round trip of 20 ms. */
+    DelayRelay relay() throws IOException {
+        return new DelayRelay(postgres.port(), Duration.ofMillis(20));
+    }
+
+    SourceConfig configThrough(DelayRelay relay) {
+        return config().withAccount(
+                        new PostgresAddress("localhost", relay.port()).jdbcUrl(database), ROLE, () -> PASSWORD);
     }
 
     /** Publishes these tables and runs a replicator until it streams. */

@@ -13,6 +13,7 @@ import dev.penstock.replicator.postgres.connection.Queries;
 import dev.penstock.replicator.postgres.connection.SqlFaults;
 import dev.penstock.replicator.postgres.rows.CopyText;
 import dev.penstock.replicator.postgres.rows.PgRowReader;
+import dev.penstock.replicator.postgres.rows.ReadingSql;
 import dev.penstock.replicator.render.NumberForms;
 import dev.penstock.storage.json.EventTooLargeException;
 import dev.penstock.storage.model.DocumentDefinition;
@@ -21,14 +22,10 @@ import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
 import java.io.IOException;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.regex.Matcher;
@@ -49,29 +46,6 @@ public final class PgDocuments implements DocumentSource {
     private static final String SETTINGS =
             "set jit = off; set synchronous_commit = local; set max_parallel_workers_per_gather = 0";
 
-    /** The snapshot, and a digest of the rows of the catalog on which a plan rests. Each alteration gives one a new {@code xmin}. */
-    private static final String LOOK = """
-            with named as (select cast(cast(cast(? as text[]) as regclass[]) as oid[]) as oids, cast(? as oid[]) as types),
-            tree as (select *, oids || array(select cast(relid as oid) from unnest(oids) t, pg_partition_tree(t)) as parts from named)
-            select cast(pg_current_snapshot() as text), (
-                select concat(oids, count(*), ':', sum(hashtext(cast(xmin as text)))) from (
-                    select xmin from pg_class where oid = any (parts)
-                    union all select xmin from pg_index where indrelid = any (parts)
-                    union all select xmin from pg_inherits where inhparent = any (oids)
-                    union all select xmin from pg_attribute
-                        where attrelid = any (oids || array(select typrelid from pg_type where oid = any (types))) and attnum > 0
-                    union all select xmin from pg_type where oid = any (types)
-                    union all select xmin from pg_enum where enumtypid = any (types)
-                    union all select xmin from pg_publication_rel
-                        where prrelid = any (parts || array(select cast(relid as oid) from unnest(oids) t, pg_partition_ancestors(t)))
-                    union all select xmin from pg_publication %s) altered)
-            from tree
-            """;
-
-    private static final String SCHEMAS = "union all select xmin from pg_publication_namespace";
-    private static final int PUBLISHES_SCHEMAS = 15;
-    private static final String NEXT_XID =
-            "select case when current_setting('synchronous_standby_names') = '' then '0' else cast(pg_current_xact_id() as text) end";
     private static final String HAS_COLUMN =
             "select from pg_attribute where attrelid = to_regclass(?) and attname = any (?)";
 
@@ -127,25 +101,14 @@ public final class PgDocuments implements DocumentSource {
                 .toList();
         return ask(connection -> {
             // The locks precede the snapshots, to which a table that is rewritten later would look empty.
-            execute(
-                    connection,
-                    names.stream()
-                            .map(name -> "; select from " + name + " limit 0")
-                            .collect(Collectors.joining("", "begin isolation level read committed read only", "")));
+            String locks = names.stream()
+                    .map(name -> "select from " + name + " limit 0; ")
+                    .collect(Collectors.joining());
+            List<String> look = Queries.script(
+                    connection, "begin isolation level read committed read only; " + locks + ReadingSql.look(names));
             inTransaction = true;
-            boolean hasSchemas = connection.getMetaData().getDatabaseMajorVersion() >= PUBLISHES_SCHEMAS;
-            try (PreparedStatement statement = connection.prepareStatement(LOOK.formatted(hasSchemas ? SCHEMAS : ""))) {
-                statement.setObject(1, names.toArray(String[]::new));
-                statement.setString(
-                        2,
-                        Queries.array(
-                                prepared == null ? Set.of() : plan().types().keySet()));
-                try (ResultSet row = statement.executeQuery()) {
-                    row.next();
-                    prepare(connection, definition, row.getString(2));
-                    return new Look(plan(), Snapshot.parse(row.getString(1)));
-                }
-            }
+            prepare(connection, definition, look.get(1));
+            return new Look(plan(), Snapshot.parse(look.get(0)));
         });
     }
 
@@ -156,7 +119,7 @@ public final class PgDocuments implements DocumentSource {
                 || !plan().root().tree().equals(definition.root())) {
             DocumentSql sql = new DocumentPlanner(settings, connection).plan(definition);
             // This finds a missing privilege or operator before any row changes.
-            execute(connection, sql.documents(List.of(), 0));
+            Queries.script(connection, sql.documents(List.of(), 0));
             prepared = new Prepared(digest, sql, new DocumentRenderer(sql.plan(), forms, maxEventBytes));
         }
     }
@@ -192,13 +155,13 @@ public final class PgDocuments implements DocumentSource {
     public void end() throws SourceFault, BackfillRefused {
         if (inTransaction) {
             inTransaction = false;
-            ask(connection -> execute(connection, "rollback"));
+            ask(connection -> Queries.script(connection, "rollback"));
         }
     }
 
     @Override
     public long nextXid() throws SourceFault, BackfillRefused {
-        return Long.parseLong(firstColumn(NEXT_XID).get(0));
+        return Long.parseLong(valuesOf(ReadingSql.NEXT_XID).get(0));
     }
 
     @Override
@@ -218,7 +181,7 @@ public final class PgDocuments implements DocumentSource {
         if (!sql().hasIndexesAbove(plan().tables().get(roots.table()))) {
             return roots.values();
         }
-        return firstColumn(sql().frequentValues(roots, documents)).stream()
+        return valuesOf(sql().frequentValues(roots, documents)).stream()
                 .map(number -> roots.values().get(Integer.parseInt(number) - 1))
                 .toList();
     }
@@ -227,7 +190,7 @@ public final class PgDocuments implements DocumentSource {
     public long estimate(Roots roots) throws SourceFault, BackfillRefused {
         // The driver would split a user's condition into statements, so that is only ever sent within COPY.
         String keys = sql().keys(Roots.joinedTo(roots.table(), roots.values()));
-        Matcher rows = ESTIMATE.matcher(firstColumn("explain " + keys).get(0));
+        Matcher rows = ESTIMATE.matcher(valuesOf("explain " + keys).get(0));
         return rows.find() ? Long.parseLong(rows.group(1)) : 0;
     }
 
@@ -298,30 +261,16 @@ public final class PgDocuments implements DocumentSource {
     }
 
     @Override
-    public void mark(String content) throws SourceFault, BackfillRefused {
-        ask(connection -> {
-            PgRowReader.emit(connection, content);
-            return content;
-        });
+    public void mark(List<String> contents) throws SourceFault, BackfillRefused {
+        String all = contents.stream()
+                .map(content -> "begin; " + ReadingSql.mark(content) + "; commit")
+                .collect(Collectors.joining("; ", inTransaction ? "rollback; " : "", ""));
+        inTransaction = false;
+        ask(connection -> Queries.script(connection, all));
     }
 
-    private List<String> firstColumn(String query) throws SourceFault, BackfillRefused {
-        return ask(connection -> execute(connection, query));
-    }
-
-    /** Returns the first column of the first result. */
-    private static List<String> execute(Connection connection, String sql) throws SQLException {
-        List<String> values = new ArrayList<>();
-        try (Statement statement = connection.createStatement()) {
-            statement.setEscapeProcessing(false);
-            if (statement.execute(sql)) {
-                ResultSet row = statement.getResultSet();
-                while (row.next()) {
-                    values.add(row.getString(1));
-                }
-            }
-        }
-        return values;
+    private List<String> valuesOf(String query) throws SourceFault, BackfillRefused {
+        return ask(connection -> Queries.script(connection, query));
     }
 
     private static CopyOut copy(Connection connection, String query) throws SQLException {
@@ -377,7 +326,7 @@ public final class PgDocuments implements DocumentSource {
         if (connection == null) {
             connection = opening.connect();
             open = connection;
-            execute(connection, SETTINGS);
+            Queries.script(connection, SETTINGS + "; " + ReadingSql.preparation(connection));
         }
         if (closed) {
             throw new SourceFault.Retry("closed", "the source is being closed");

@@ -7,7 +7,6 @@ import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.pgoutput.BoundedTuple;
 import dev.penstock.replicator.pgoutput.Tuple;
 import dev.penstock.replicator.postgres.connection.PendingFrame;
-import dev.penstock.replicator.postgres.connection.PgSettings;
 import dev.penstock.replicator.postgres.connection.SqlFaults;
 import dev.penstock.storage.model.TableName;
 import java.io.ByteArrayOutputStream;
@@ -34,14 +33,13 @@ final class HeldRows {
     private static final int FETCH_BYTES = 2 << 20;
     private static final int MAX_COPY_MILLIS = 3_600_000;
 
-    private final PgSettings settings;
     /** Has a connection of its own, because that for other tables is cut whenever it reads too much. */
     private final PgRowReader reader;
     /** How many rows are sure to fit into {@link #FETCH_BYTES}, by the name of the cursor. */
     private final Map<String, Long> fetchSizes = new HashMap<>();
 
-    HeldRows(PgSettings settings, PgRowReader reader) {
-        this.settings = settings;
+    HeldRows(PgRowReader reader) {
+
         this.reader = reader;
     }
 
@@ -53,9 +51,8 @@ final class HeldRows {
         int usualMillis = connection.getNetworkTimeout();
         try (Statement statement = connection.createStatement()) {
             try {
-                PgRowReader.Seen seen = reader.begin(statement, name, isNewEnough);
-                TableLookup.DatabaseState table =
-                        new TableLookup(settings, connection).forScan().find(request.schema(), request.table());
+                TableTransactions.Seen seen = reader.transactions().begin(request.name(), isNewEnough);
+                TableLookup.DatabaseState table = seen.table();
                 if (!table.keyColumns().isEmpty()) {
                     return Optional.empty();
                 }

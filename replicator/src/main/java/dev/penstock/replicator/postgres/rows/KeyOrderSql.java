@@ -1,6 +1,7 @@
 package dev.penstock.replicator.postgres.rows;
 
 import dev.penstock.replicator.feed.RowCursor;
+import dev.penstock.replicator.postgres.connection.Queries;
 import dev.penstock.replicator.postgres.connection.SqlFaults;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -35,8 +36,7 @@ public record KeyOrderSql(List<Column> columns) {
                 return "pg_catalog.convert_from(cast('\\x" + value.substring(RowCursor.BYTES.length())
                         + "' as bytea), '" + NO_ENCODING + "')";
             }
-            // With standard strings only the quote is special.
-            return "'" + value.replace("'", "''") + "'";
+            return Queries.literal(value);
         }
     }
 

@@ -88,10 +88,7 @@ public final class LargeValueReader implements AutoCloseable {
                         new Present(
                                 names,
                                 new TableLookup(settings, reader.connection())
-                                        .forScan()
-                                        .find(
-                                                names.table().schema(),
-                                                names.table().table())));
+                                        .find(names.table(), version.origin().oid())));
             } catch (BackfillRefused e) {
                 throw new Unreadable(String.valueOf(e.getMessage()));
             }

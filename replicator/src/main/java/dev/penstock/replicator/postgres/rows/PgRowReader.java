@@ -6,23 +6,18 @@ import dev.penstock.replicator.feed.RowReader;
 import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.pgoutput.Tuple;
+import dev.penstock.replicator.postgres.connection.Distance;
 import dev.penstock.replicator.postgres.connection.PendingFrame;
 import dev.penstock.replicator.postgres.connection.PgConnections;
 import dev.penstock.replicator.postgres.connection.PgSettings;
+import dev.penstock.replicator.postgres.connection.Queries;
 import dev.penstock.replicator.postgres.connection.SqlFaults;
 import java.io.IOException;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -38,51 +33,25 @@ import org.postgresql.util.PSQLState;
 public final class PgRowReader implements RowReader {
 
     /**
-     * Size limit of the returned rows; a single larger one passes. The connection is cut to discard the rest: a
+     * The returned rows may have this size for each chunk, and once more; a single larger one passes.
+     * The connection is cut to discard the rest: a
      * statement can only be canceled from outside, perhaps after its end.
      */
-    private static final int MAX_BYTES = 1 << 20;
+    private static final int CHUNK_BYTES = 512 << 10;
 
     /** Classes of SQLSTATE for invalid values, constraints, and errors raised by functions. */
     private static final List<String> OF_VALUES = List.of("22", "23", "38", "P0");
 
     /**
-     * Limit of rows that a statement with a condition examines: it might otherwise read a whole table for a few rows,
+     * Limit of rows that a statement with a condition examines for each chunk: it might otherwise read a whole table for a few rows,
      * exceed the time limit, and start again.
      */
     private static final int MAX_EXAMINED = 20_000;
 
-    private static final String BEGIN_MARKING = "begin isolation level read committed";
-    private static final String BEGIN_READING = "begin isolation level repeatable read read only";
+    /** A read and its markers take four round trips, which should be less than the work on its chunks. */
+    private static final int ROUND_TRIP_MILLIS_PER_CHUNK = 2;
 
-    /**
-     * Limit of snapshots taken for one that is new enough: a commit is sent once it is on disk, a moment before
-     * sessions see it.
-     */
-    private static final int MOST_SNAPSHOTS = 10;
-
-    private static final long BETWEEN_SNAPSHOTS_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
-
-    /**
-     * The end of a snapshot is behind the last finished transaction; one that waits for a standby may lie in between.
-     */
-    private static final String SNAPSHOT = """
-            select cast(pg_catalog.pg_current_snapshot() as text),
-              case when pg_catalog.current_setting('synchronous_standby_names') = '' then 0
-                else cast(cast(pg_catalog.pg_current_xact_id() as text) as bigint) end
-            """;
-
-    /**
-     * The table's file in the snapshot, and the current one. They differ if the table was rewritten between snapshot
-     * and lock: then it looks empty.
-     */
-    private static final String REWRITTEN = """
-            select coalesce(pg_catalog.bool_or(c.relfilenode <> pg_catalog.pg_relation_filenode(c.oid)), false)
-            from (select cast(? as pg_catalog.regclass)
-              union select relid from pg_catalog.pg_partition_tree(cast(? as pg_catalog.regclass))) t(oid)
-            join pg_catalog.pg_class c on c.oid = t.oid
-            where c.relfilenode <> 0
-            """;
+    private static final int MOST_CHUNKS = 8;
 
     private final PgSettings settings;
     private final Opening opening;
@@ -92,8 +61,8 @@ public final class PgRowReader implements RowReader {
     private boolean closed;
     private boolean scans;
 
-    /** Tables of which the role may read some columns only. */
-    private final Set<String> lockedByQuery = new HashSet<>();
+    private @Nullable TableTransactions transactions;
+    private final Distance distance = new Distance();
 
     public interface Opening {
         Connection connect() throws SourceFault;
@@ -106,7 +75,7 @@ public final class PgRowReader implements RowReader {
         this.forget = forget;
     }
 
-    /** See {@link TableLookup#forScan}. */
+    /** Makes it accept tables whose rows a backfill could not match with their changes. */
     PgRowReader forScan() {
         scans = true;
         return this;
@@ -119,6 +88,7 @@ public final class PgRowReader implements RowReader {
             }
         }
         Connection connected = opening.connect();
+        transactions = null;
         synchronized (this) {
             open = connected;
             if (closed) {
@@ -127,6 +97,20 @@ public final class PgRowReader implements RowReader {
             }
             return connected;
         }
+    }
+
+    TableTransactions transactions() throws SourceFault, SQLException {
+        Connection connection = connection();
+        if (transactions == null) {
+            timed(connection, "select");
+            transactions = new TableTransactions(settings, connection);
+        }
+        return transactions;
+    }
+
+    @Override
+    public int chunksPerRead() {
+        return (int) Math.min(MOST_CHUNKS, 1 + distance.roundTripMillis() / ROUND_TRIP_MILLIS_PER_CHUNK);
     }
 
     private synchronized void cut() {
@@ -142,15 +126,17 @@ public final class PgRowReader implements RowReader {
         String name = SqlFaults.quoted(request.schema()) + "." + SqlFaults.quoted(request.table());
         Connection connection = connection();
         boolean whole = false;
-        try (Statement statement = connection.createStatement()) {
+        try {
             try {
-                Seen seen = begin(statement, name, isNewEnough);
-                TableLookup lookup = new TableLookup(settings, connection);
-                TableLookup.DatabaseState table =
-                        (scans ? lookup.forScan() : lookup).find(request.schema(), request.table());
+                TableTransactions.Seen seen = transactions().begin(request.name(), isNewEnough);
+                TableLookup.DatabaseState table = seen.table();
+                if (!scans) {
+                    TableLookup.requireMatchable(table.found());
+                }
                 String end = end(connection, name, table, request);
                 List<Tuple> tuples = new ArrayList<>();
-                whole = copy(connection, select(name, table, request, end), request.maxRows(), tuples);
+                whole = copy(
+                        connection, select(name, table, request, end), request.maxRows(), request.chunks(), tuples);
                 boolean all = whole && tuples.size() < request.maxRows();
                 return new Rows(
                         seen.snapshot(),
@@ -165,7 +151,7 @@ public final class PgRowReader implements RowReader {
                         all ? end : "",
                         all && end.isEmpty());
             } finally {
-                endReading(statement, whole);
+                endReading(whole);
             }
         } catch (SQLException e) {
             throw refusedOrFault(e, request, "reading rows of table " + name);
@@ -192,7 +178,7 @@ public final class PgRowReader implements RowReader {
 
     private synchronized HeldRows held() {
         if (held == null) {
-            held = new HeldRows(settings, new PgRowReader(settings, opening, forget));
+            held = new HeldRows(new PgRowReader(settings, opening, forget));
         }
         if (closed) {
             held.close();
@@ -200,72 +186,19 @@ public final class PgRowReader implements RowReader {
         return held;
     }
 
-    record Seen(Snapshot snapshot, long nextXid) {}
-
-    Seen begin(Statement statement, String name, Predicate<Snapshot> isNewEnough) throws SQLException {
-        Seen seen = begin(statement, name);
-        for (int i = 1; i < MOST_SNAPSHOTS && !isNewEnough.test(seen.snapshot()); i++) {
-            statement.execute("rollback");
-            LockSupport.parkNanos(BETWEEN_SNAPSHOTS_NANOS);
-            seen = begin(statement, name);
-        }
-        return seen;
-    }
-
-    private Seen begin(Statement statement, String name) throws SQLException {
-        statement.execute(BEGIN_READING);
-        // Lock before snapshot: to a snapshot older than a rewrite by ALTER TABLE, the table looks empty.
-        lock(statement, name, "", BEGIN_READING);
-        try (ResultSet row = statement.executeQuery(SNAPSHOT)) {
-            row.next();
-            return new Seen(Snapshot.parse(row.getString(1)), row.getLong(2));
-        }
-    }
-
-    /**
-     * Locks the table. LOCK TABLE needs SELECT on the whole table. For a role with some columns a query locks it, but
-     * after its snapshot: another one is taken if the table was rewritten in between.
-     */
-    private void lock(Statement statement, String name, String only, String begin) throws SQLException {
-        if (!lockedByQuery.contains(name)) {
-            try {
-                statement.execute("lock table " + only + name + " in access share mode");
-                return;
-            } catch (SQLException e) {
-                if (!SqlFaults.PRIVILEGE.equals(e.getSQLState())) {
-                    throw e;
-                }
-                statement.execute("rollback");
-                statement.execute(begin);
-            }
-        }
-        statement.execute("select from " + only + name + " limit 0");
-        lockedByQuery.add(name);
-        while (isRewritten(statement.getConnection(), name)) {
-            statement.execute("rollback");
-            statement.execute(begin);
-            statement.execute("select from " + only + name + " limit 0");
-        }
-    }
-
-    private static boolean isRewritten(Connection connection, String name) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(REWRITTEN)) {
-            statement.setString(1, name);
-            statement.setString(2, name);
-            try (ResultSet row = statement.executeQuery()) {
-                row.next();
-                return row.getBoolean(1);
-            }
-        }
-    }
-
     /** @param whole true if all rows were received */
-    private void endReading(Statement statement, boolean whole) throws SQLException {
+    void endReading(boolean whole) throws SQLException, SourceFault {
         if (whole) {
-            statement.execute("rollback");
+            timed(connection(), "rollback");
         } else {
             cut();
         }
+    }
+
+    private void timed(Connection connection, String trivial) throws SQLException {
+        long begunNanos = System.nanoTime();
+        Queries.script(connection, trivial);
+        distance.responded(System.nanoTime() - begunNanos);
     }
 
     /** Cursor at the last row to examine; empty if it is the table's last. */
@@ -274,10 +207,10 @@ public final class PgRowReader implements RowReader {
         if (table.rowFilter().isEmpty() && request.where().isEmpty()) {
             return "";
         }
-        String sql = rest(name, table, request) + " order by " + table.order().sql() + " offset " + (MAX_EXAMINED - 1)
-                + " limit 1";
+        String sql = rest(name, table, request) + " order by " + table.order().sql() + " offset "
+                + (MAX_EXAMINED * request.chunks() - 1) + " limit 1";
         List<Tuple> last = new ArrayList<>();
-        copy(connection, sql, 1, last);
+        copy(connection, sql, 1, 1, last);
         return last.isEmpty()
                 ? ""
                 : RowCursor.of(table.relation(), table.keyColumns(), last.get(0))
@@ -350,7 +283,8 @@ public final class PgRowReader implements RowReader {
     }
 
     /** Copies rows into the list; true if it received all. */
-    private static boolean copy(Connection connection, String sql, int maxRows, List<Tuple> into) throws SQLException {
+    private static boolean copy(Connection connection, String sql, int maxRows, int chunks, List<Tuple> into)
+            throws SQLException {
         CopyOut copy = connection
                 .unwrap(PGConnection.class)
                 .getCopyAPI()
@@ -360,7 +294,7 @@ public final class PgRowReader implements RowReader {
         for (Tuple row = nextRow(copy, pending); row != null; row = nextRow(copy, pending)) {
             into.add(row);
             bytes += row.textBytes() + row.size();
-            if (bytes >= MAX_BYTES && into.size() < maxRows) {
+            if (bytes >= (chunks + 1L) * CHUNK_BYTES && into.size() < maxRows) {
                 return false;
             }
         }
@@ -381,40 +315,12 @@ public final class PgRowReader implements RowReader {
     }
 
     @Override
-    public boolean mark(Request request, String shape, String content) throws SourceFault, BackfillRefused {
-        String name = SqlFaults.quoted(request.schema()) + "." + SqlFaults.quoted(request.table());
-        Connection connection = connection();
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(BEGIN_MARKING);
-            boolean same;
-            try {
-                // Nobody can alter the table from here to the commit: the rows have its current shape.
-                lock(statement, name, "only ", BEGIN_MARKING);
-                same = new TableLookup(settings, connection)
-                        .forScan()
-                        .find(request.schema(), request.table())
-                        .shape()
-                        .equals(shape);
-                if (same) {
-                    emit(connection, content);
-                }
-            } catch (SQLException | SourceFault | BackfillRefused e) {
-                statement.execute("rollback");
-                throw e;
-            }
-            statement.execute(same ? "commit" : "rollback");
-            return same;
+    public boolean mark(Request request, String shape, List<String> contents) throws SourceFault, BackfillRefused {
+        try {
+            return transactions().mark(request.name(), shape, contents);
         } catch (SQLException e) {
-            throw refusedOrFault(e, request, "marking the stream for table " + name);
-        }
-    }
-
-    public static void emit(Connection connection, String content) throws SQLException {
-        try (PreparedStatement statement =
-                connection.prepareStatement("select pg_catalog.pg_logical_emit_message(true, ?, ?)")) {
-            statement.setString(1, MARKER_PREFIX);
-            statement.setString(2, content);
-            statement.execute();
+            throw refusedOrFault(
+                    e, request, "marking the stream for table " + request.name().sql());
         }
     }
 

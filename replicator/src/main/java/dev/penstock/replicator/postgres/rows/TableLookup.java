@@ -18,6 +18,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Shape of a published table in the current transaction, as the stream announces it, and the order of its rows. */
 public final class TableLookup {
@@ -50,7 +51,6 @@ public final class TableLookup {
     private final Connection connection;
     private final PgCatalog catalog;
     private final PgTableShapes shapes;
-    private boolean scans;
 
     public TableLookup(PgSettings settings, Connection connection) {
         this.settings = settings;
@@ -67,6 +67,7 @@ public final class TableLookup {
      * @param partitioned true if the rows are in partitions
      */
     record DatabaseState(
+            TableShape found,
             Relation relation,
             KeyFacts key,
             Map<Integer, TypeDefinition> types,
@@ -77,11 +78,13 @@ public final class TableLookup {
             long estimate,
             boolean partitioned) {}
 
-    DatabaseState find(String schema, String table) throws SourceFault, BackfillRefused {
+    DatabaseState find(TableName wanted, int oid) throws SourceFault, BackfillRefused {
+        String schema = wanted.schema();
+        String table = wanted.table();
         String name = schema + "." + table;
         try {
-            TableName wanted = new TableName(schema, table);
-            TableShape found = shapes.named(wanted)
+
+            TableShape found = shapes.describe(Set.of(oid), List.of())
                     .table(wanted)
                     .orElseThrow(() -> new BackfillRefused("table " + name + " does not exist"
                             + (table.indexOf('.') < 0
@@ -91,7 +94,12 @@ public final class TableLookup {
             if (!found.published()) {
                 throw unpublished(schema, table, found.kind());
             }
-            check(found);
+            if (!found.publishedColumns().containsAll(found.keyColumns())) {
+                throw new BackfillRefused(
+                        "publication '" + settings.publication() + "' leaves out a column of the key of table " + name
+                                + ": its rows cannot be matched with their changes");
+            }
+
             return facts(found);
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "looking up table " + name);
@@ -109,12 +117,6 @@ public final class TableLookup {
                 Integer.toUnsignedLong(oid)));
     }
 
-    /** Makes it accept tables whose rows a backfill could not match with their changes. */
-    TableLookup forScan() {
-        scans = true;
-        return this;
-    }
-
     private BackfillRefused unpublished(String schema, String table, char kind) {
         if (kind != 'r' && kind != 'p') {
             return new BackfillRefused(schema + "." + table + " is no table: only tables have changes that follow");
@@ -128,22 +130,18 @@ public final class TableLookup {
                         : alter + " ADD TABLE " + SqlFaults.quoted(schema) + "." + SqlFaults.quoted(table)));
     }
 
-    private void check(TableShape table) throws BackfillRefused {
+    /** Refuses a table whose rows a backfill could not match with their changes. */
+    static void requireMatchable(TableShape table) throws BackfillRefused {
         String name = table.name().schema() + "." + table.name().table();
         String alter = " ALTER TABLE " + table.name().sql();
-        if (!scans && table.keyColumns().isEmpty()) {
+        if (table.keyColumns().isEmpty()) {
             throw new BackfillRefused("table " + name
                     + " has no primary key, by which its rows could be read in order and matched with their changes:"
                     + alter + " ADD PRIMARY KEY (…), or REPLICA IDENTITY USING INDEX one that is unique and never null;"
                     + " only a backfill for one copy in Postgres, without a condition, needs no key");
         }
-        if (!table.publishedColumns().containsAll(table.keyColumns())) {
-            throw new BackfillRefused(
-                    "publication '" + settings.publication() + "' leaves out a column of the key of table " + name
-                            + ": its rows cannot be matched with their changes");
-        }
-        if (!scans
-                && table.identity() == Relation.Identity.INDEX
+
+        if (table.identity() == Relation.Identity.INDEX
                 && !table.identityIndex().containsAll(table.keyColumns())) {
             throw new BackfillRefused("the replica identity of table " + name
                     + " is an index without all of the primary key, so that a change of a row's key cannot be seen:"
@@ -160,6 +158,7 @@ public final class TableLookup {
         KeyOrderSql order = order(table.oid(), table.keyColumns());
         String rowFilter = shapes.rowFilter(table);
         return new DatabaseState(
+                table,
                 relation,
                 table.key(),
                 own.isEmpty() ? Map.of() : catalog.types(own),

@@ -14,6 +14,7 @@ import dev.penstock.replicator.postgres.catalog.PgTableShapes;
 import dev.penstock.replicator.postgres.connection.PendingFrame;
 import dev.penstock.replicator.postgres.connection.PgConnections;
 import dev.penstock.replicator.postgres.connection.PgSettings;
+import dev.penstock.replicator.postgres.connection.Queries;
 import dev.penstock.replicator.postgres.connection.SqlFaults;
 import dev.penstock.replicator.render.NumberForms;
 import dev.penstock.replicator.render.TableRenderer;
@@ -48,6 +49,9 @@ public final class TableScan implements AutoCloseable {
     private static final int CHUNK_BYTES = 512 << 10;
     private static final int COPY_BYTES = 8 << 20;
     private static final int FIRST_ROWS = 200;
+
+    /** A chunk from a distant server may have up to this many times the bytes. */
+    private static final int MOST_SCALE = 4;
 
     private static final String ESTIMATE = """
             select cast(coalesce(sum(greatest(c.reltuples, 0)), 0) as bigint) from pg_catalog.pg_class c
@@ -133,15 +137,17 @@ public final class TableScan implements AutoCloseable {
             return Optional.empty();
         }
         long bytes = tuples.stream().mapToLong(TableScan::weight).sum();
+        int scale = Math.min(MOST_SCALE, reader.chunksPerRead());
         int fitting = tuples.isEmpty()
                 ? request.maxRows()
-                : (int) Math.min(maxRows, 1 + (long) CHUNK_BYTES * tuples.size() / bytes);
+                : (int) Math.min(maxRows, 1 + (long) CHUNK_BYTES * scale * tuples.size() / bytes);
         return Optional.of(new RowReader.Request(
                 request.schema(),
                 request.table(),
                 "",
                 rows.end().isEmpty() ? rows.cursorAt(tuples.size() - 1) : rows.end(),
-                fitting));
+                fitting,
+                scale));
     }
 
     /** Even a null takes memory when it is rendered with its name. */
@@ -203,20 +209,24 @@ public final class TableScan implements AutoCloseable {
 
     private boolean readAtOnce(RowReader.Request request, CopyReader rows) throws SourceFault, BackfillRefused {
         String name = new TableName(request.schema(), request.table()).sql();
-        Connection own = PgConnections.rows(settings);
-        try (Statement statement = own.createStatement()) {
-            // The lock comes before the snapshot of the copy, to which a rewritten table would look empty.
-            statement.execute(
-                    "begin isolation level read committed read only; set local statement_timeout = 0; select from "
-                            + name + " limit 0");
-            TableLookup.DatabaseState table =
-                    new TableLookup(settings, own).forScan().find(request.schema(), request.table());
-            String sql = PgRowReader.rest(name, table, request)
-                    + (table.rowFilter().isEmpty() ? "" : " and (" + table.rowFilter() + ")");
-            CopyOut copy = own.unwrap(PGConnection.class)
-                    .getCopyAPI()
-                    .copyOut("copy (" + sql + ") to stdout" + PgRowReader.encoding(own));
-            return rows.read(table, copy, PendingFrame.of(own));
+        Connection own = reader.connection();
+        boolean whole = false;
+        try {
+            try {
+                TableLookup.DatabaseState table = reader.transactions()
+                        .begin(request.name(), snapshot -> true)
+                        .table();
+                Queries.script(own, "set local statement_timeout = 0");
+                String sql = PgRowReader.rest(name, table, request)
+                        + (table.rowFilter().isEmpty() ? "" : " and (" + table.rowFilter() + ")");
+                CopyOut copy = own.unwrap(PGConnection.class)
+                        .getCopyAPI()
+                        .copyOut("copy (" + sql + ") to stdout" + PgRowReader.encoding(own));
+                whole = rows.read(table, copy, PendingFrame.of(own));
+                return whole;
+            } finally {
+                reader.endReading(whole);
+            }
         } catch (SQLException | IOException e) {
             throw reader.refusedOrFault(
                     e instanceof SQLException failure
@@ -224,8 +234,6 @@ public final class TableScan implements AutoCloseable {
                             : new SQLException("the connection failed during a copy", "08006", e),
                     request,
                     "reading rows of table " + name);
-        } finally {
-            PgConnections.abort(own);
         }
     }
 
