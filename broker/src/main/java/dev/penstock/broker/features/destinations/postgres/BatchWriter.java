@@ -47,6 +47,7 @@ final class BatchWriter {
     /** Returns the outcomes up to the first that is no acceptance. */
     List<Outcome> write() {
         Outcome last;
+        transaction.beginBatch();
         try {
             last = writeAll();
         } catch (SQLException e) {
@@ -134,7 +135,7 @@ final class BatchWriter {
             return AGAIN;
         }
         if (!hasFreshCatalog) {
-            // A table may have been altered since it was read.
+            // A table may have been altered since it was read, or an assumption was wrong.
             hasFreshCatalog = true;
             return Outcome.ACCEPTED;
         }

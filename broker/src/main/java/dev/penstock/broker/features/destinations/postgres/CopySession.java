@@ -23,6 +23,24 @@ final class CopySession implements AutoCloseable {
         this.settings = settings;
     }
 
+    /** Saves round trips for work that can be done twice. */
+    <T> T withAssumptions(Work<T> work) {
+        return transaction(open -> {
+            open.setAssuming(true);
+            try {
+                return work.in(open);
+            } catch (SQLException e) {
+                if (!SqlFailures.isOfEvent(SqlFailures.of(e))) {
+                    throw e;
+                }
+            } finally {
+                open.setAssuming(false);
+            }
+            open.begin();
+            return work.in(open);
+        });
+    }
+
     <T> T transaction(Work<T> work) {
         try {
             Session open = session == null ? new Session(settings) : session;

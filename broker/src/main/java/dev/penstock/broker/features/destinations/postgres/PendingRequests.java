@@ -24,6 +24,10 @@ final class PendingRequests implements SourceTables {
         this.cluster = cluster;
     }
 
+    boolean isEmpty() {
+        return stale.isEmpty() && reports.isEmpty();
+    }
+
     void send() {
         cluster.invalidate(stale);
         reports.forEach(cluster::reportStale);

@@ -179,7 +179,7 @@ final class PostgresCopy implements Copy {
     public List<Row> rows(List<SinkEvent> events) {
         Row[] rows = new Row[events.size()];
         for (List<Integer> page : pages(IntStream.range(0, rows.length).boxed().toList(), events::get)) {
-            List<Row> found = reading.transaction(
+            List<Row> found = reading.withAssumptions(
                     session -> rows(page.stream().map(events::get).toList(), session));
             for (int i = 0; i < page.size(); i++) {
                 rows[page.get(i)] = found.get(i);
@@ -238,7 +238,7 @@ final class PostgresCopy implements Copy {
         Map<Place, Map<String, Long>> stored = new HashMap<>();
         for (List<Row> page : pages(rows, Row::event)) {
             // Two rows with one key equal no row of the source.
-            reading.transaction(session -> stored(page, session))
+            reading.withAssumptions(session -> stored(page, session))
                     .forEach(found -> stored.merge(found.getKey(), found.getValue(), (one, other) -> Map.of()));
         }
         return stored;

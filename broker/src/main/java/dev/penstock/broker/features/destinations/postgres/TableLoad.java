@@ -64,15 +64,15 @@ final class TableLoad implements Copy.Load {
                 hasLeftOutRows = true;
                 session.execute("create temporary table penstock_load on commit drop as select " + columns + " from "
                         + name + " limit 0");
-                session.copy("copy pg_temp.penstock_load from stdin").all(lines);
+                session.copy("copy pg_temp.penstock_load from stdin", lines);
                 session.execute("insert into " + name + " (" + columns
                         + ") overriding system value select * from pg_temp.penstock_load on conflict do nothing");
             };
             boolean isAdded = session.attempt(
                             () -> {
                                 if (session.attempt(
-                                                () -> session.copy("copy " + name + " (" + columns + ") from stdin")
-                                                        .all(lines),
+                                                () -> session.copy(
+                                                        "copy " + name + " (" + columns + ") from stdin", lines),
                                                 "23505")
                                         .isPresent()) {
                                     withoutKnown.run();

@@ -5,7 +5,6 @@ import dev.penstock.broker.features.destinations.postgres.connection.PostgresSet
 import dev.penstock.broker.features.destinations.postgres.connection.Session;
 import dev.penstock.broker.features.destinations.postgres.migrations.Routes;
 import dev.penstock.broker.features.destinations.postgres.rows.AuditRows;
-import dev.penstock.broker.features.destinations.postgres.rows.BulkInserts;
 import dev.penstock.broker.features.destinations.postgres.rows.Change;
 import dev.penstock.broker.features.destinations.postgres.rows.ChangeWriter;
 import dev.penstock.broker.features.destinations.postgres.rows.CopyChanges;
@@ -62,6 +61,9 @@ final class Transaction {
 
     static final Outcome ALTERED = Outcome.unavailable("a table of the destination is being altered");
 
+    /** A copy that has other rows than expected usually has more of them, and each wrong assumption is wasted work and a line in Postgres' log. */
+    private static final int BATCHES_IN_DOUBT = 100;
+
     private final Session session;
     private final PostgresSettings settings;
     private final Feedback feedback;
@@ -84,6 +86,7 @@ final class Transaction {
     private long firstOffset;
     private boolean hasDeferredChecks;
     private boolean hasFiredTriggers;
+    private int batchesInDoubt;
 
     Transaction(Session session, PostgresSettings settings, Source source, long term) {
         this.session = session;
@@ -95,8 +98,7 @@ final class Transaction {
         this.routes = new Routes(session, settings, source, tables);
         this.copies = new CopyChanges(settings, source, tables, routes);
         this.foreignKeys = new ForeignKeys(session);
-        this.parts = new ChangeWriter.Parts(
-                session, source, new BulkInserts(session), foreignKeys, new EarlyDeletes(session, settings));
+        this.parts = new ChangeWriter.Parts(session, source, foreignKeys, new EarlyDeletes(session, settings));
         this.warnings = new Warnings(settings);
     }
 
@@ -107,10 +109,17 @@ final class Transaction {
         position.prepare();
         routes.prepare();
         feedback.refusePublished(position.tables());
+        session.flush();
     }
 
     boolean isOpen() {
         return isOpen;
+    }
+
+    /** The batch is written with assumptions until a part of it is undone. */
+    void beginBatch() {
+        session.setAssuming(true);
+        batchesInDoubt = Math.max(0, batchesInDoubt - 1);
     }
 
     void endBatch() {
@@ -143,8 +152,10 @@ final class Transaction {
                 tryDeferredChecks();
             }
             if (hasParts) {
-                session.execute("release part");
+                session.later("release part");
             }
+            session.later("savepoint part");
+            session.flush();
             hasParts = true;
         }
         return to;
@@ -152,7 +163,7 @@ final class Transaction {
 
     private void beginPart(SinkBatch batch, SinkEvent first) throws SQLException, NotWritten {
         if (isOpen) {
-            session.execute("savepoint part");
+
             return;
         }
         isOpen = true;
@@ -242,7 +253,8 @@ final class Transaction {
                     .forEach(table ->
                             requests.invalidate(table, "its events were written again", SourceTables.Surplus.POSSIBLE));
         }
-        new ChangeWriter(parts, batch, phase, deadline).write(wanted, suspension.applies(firstOffset, phase, wanted));
+        new ChangeWriter(parts, batch, phase, deadline, batchesInDoubt == 0 && !isReplay)
+                .write(wanted, suspension.applies(firstOffset, phase, wanted));
         // A cast to a column's former type can lose digits without an error. By now the tables are locked.
         if (!new TableCatalog(session).areCurrent(targets.values())) {
             throw new NotWritten(ALTERED);
@@ -270,9 +282,13 @@ final class Transaction {
 
     private void commit(SinkBatch batch, List<SinkEvent> events, Deadline deadline) throws SQLException, NotWritten {
         SinkEvent last = events.get(events.size() - 1);
-        if (hasDeferredChecks) {
+        if (hasDeferredChecks && session.isAssuming()) {
+            session.checkDeferred();
+        } else if (hasDeferredChecks) {
+            session.flush();
             try {
                 session.checkDeferred();
+                session.flush();
             } catch (SQLException e) {
                 throw new RefusedCommit(e);
             }
@@ -289,15 +305,20 @@ final class Transaction {
             foreignKeys.check().ifPresent(requests::reportStale);
         }
         position.store(batch, last);
-        requests.send();
+        if (!requests.isEmpty()) {
+            session.flush();
+            requests.send();
+        }
         session.commit();
         ended();
     }
 
     /** Takes back the part that has failed, and keeps the earlier ones. */
     void undoPart() throws SQLException {
+        session.setAssuming(false);
+        batchesInDoubt = BATCHES_IN_DOUBT;
         if (hasParts) {
-            session.execute("rollback to part; release part");
+            session.rollbackTo("part");
             hasDeferredChecks = true;
             forget();
         } else {
@@ -321,6 +342,7 @@ final class Transaction {
     private void forget() {
         routes.forgetAll();
         foreignKeys.rolledBack();
+        position.rolledBack();
     }
 
     /** Suspends the foreign keys if a backfill may still bring the missing parent. Returns false if that changes nothing. */

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.destinations.postgres.connection;
 
+import dev.penstock.broker.features.destinations.queues.SocketDeadline;
 import java.io.FilterInputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -54,7 +55,14 @@ class LimitedSocket extends Socket {
             @Override
             public void write(byte[] bytes, int offset, int length) throws IOException {
                 responseBytes = 0;
-                out.write(bytes, offset, length);
+                // A server that is sending much, as a trigger can make it do, stops reading the statements that follow.
+                SocketDeadline deadline = new SocketDeadline(
+                        LimitedSocket.this, getSoTimeout() == 0 ? Integer.MAX_VALUE : getSoTimeout());
+                try {
+                    out.write(bytes, offset, length);
+                } finally {
+                    deadline.cancel();
+                }
             }
         };
     }

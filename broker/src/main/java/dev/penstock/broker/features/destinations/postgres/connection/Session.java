@@ -4,21 +4,27 @@ import dev.penstock.broker.features.destinations.postgres.connection.PostgresSet
 import dev.penstock.storage.model.ForeignText;
 import dev.penstock.storage.model.TableName;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.postgresql.PGConnection;
+import org.postgresql.copy.CopyIn;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * A connection to the destination. Each transaction makes its own settings, so the connection may lead through a pooler.
  * Only the sink's thread uses it.
+ *
+ * <p>Statements wait in a {@link Pipeline} until an answer is needed, so a call can throw the error of an earlier one. While the session
+ * {@linkplain #setAssuming assumes}, it does not wait for an answer that it can foresee either. Postgres then fails the transaction if the
+ * answer is another, and the caller does its work again without assumptions.
  */
 public final class Session {
 
@@ -35,6 +41,20 @@ public final class Session {
               where pg_catalog.current_setting('synchronous_commit') = 'off';
             """;
 
+    /** Fails with an error of the class 22. The count keeps the planner from making the cast in advance. */
+    private static final String FAIL_UNLESS =
+            ") select cast('penstock repeats these statements, because it has assumed another result than these rows: ' || pg_catalog.count(*) as int) from assumed having true is distinct from (";
+
+    /** An error can quote a row, and Postgres reads nothing while it sends that. So no statement is sent behind a larger row. */
+    public static final int LARGE_ROW_BYTES = 32 << 10;
+
+    private static final int MAX_REMEMBERED = 10_000;
+
+    /** The rows of a query. Asking for them sends all statements that wait. */
+    public interface Answer<T> {
+        List<T> get() throws SQLException;
+    }
+
     public interface RowReader<T> {
         T read(ResultSet row) throws SQLException;
     }
@@ -45,7 +65,10 @@ public final class Session {
 
     private final boolean skipsTriggers;
     private final Connection connection;
+    private final Pipeline pipeline;
     private final String settings;
+    private final Map<List<Object>, Boolean> hadRows = new HashMap<>();
+    private boolean isAssuming;
 
     public Session(PostgresSettings of) throws NotWritten, SQLException {
         long millis = of.timeoutMillis();
@@ -56,13 +79,54 @@ public final class Session {
                 + "; set local idle_in_transaction_session_timeout = " + millis
                 + (skipsTriggers ? "; set local session_replication_role = replica" : "");
         this.connection = Connections.open(of.server(), millis);
+        this.pipeline = new Pipeline(connection);
         connection.setAutoCommit(false);
     }
 
     /** Begins a transaction, after it has rolled back one that failed. */
     public void begin() throws SQLException {
-        connection.rollback();
-        execute(settings);
+        rollback();
+        for (String setting : settings.split(";", -1)) {
+            later(setting);
+        }
+    }
+
+    public void setAssuming(boolean assuming) {
+        isAssuming = assuming;
+    }
+
+    public boolean isAssuming() {
+        return isAssuming;
+    }
+
+    /**
+     * Returns true if the caller may go on as if the statement had run, and its rows had satisfied the condition. Otherwise it does nothing.
+     *
+     * @param condition is about aggregates of the rows; its parameters follow those of the statement
+     */
+    public boolean assumes(String statement, String condition, Object... parameters) throws SQLException {
+        if (isAssuming) {
+            later("with assumed as (" + statement + FAIL_UNLESS + condition + ")", parameters);
+        }
+        return isAssuming;
+    }
+
+    public boolean assumesNoRows(String query, Object... parameters) throws SQLException {
+        return assumes(query, "pg_catalog.count(*) = 0", parameters);
+    }
+
+    /** Like {@link #hasRows}, but it may assume the answer that it got the last time. */
+    public boolean hasRowsAsBefore(String query, Object... parameters) throws SQLException {
+        List<Object> key = List.of(query, List.of(parameters));
+        Boolean answer = hadRows.get(key);
+        if (answer == null || !assumes(query, "pg_catalog.count(*) " + (answer ? "> 0" : "= 0"), parameters)) {
+            answer = hasRows(query, parameters);
+            if (hadRows.size() >= MAX_REMEMBERED) {
+                hadRows.clear();
+            }
+            hadRows.put(key, answer);
+        }
+        return answer;
     }
 
     public boolean skipsTriggers() {
@@ -81,73 +145,92 @@ public final class Session {
 
     /** Does the work within a savepoint. If it fails with one of these SQLSTATEs or their classes, it is undone and the failure is returned. */
     public Optional<SQLException> attempt(Work work, String... expected) throws SQLException, NotWritten {
-        execute("savepoint attempt");
+        later("savepoint attempt");
+        flush();
         try {
             work.run();
+            later("release attempt");
+            flush();
         } catch (SQLException e) {
             if (Arrays.stream(expected).noneMatch(SqlFailures.state(e)::startsWith)) {
                 throw e;
             }
-            execute("rollback to attempt; release attempt");
+            rollbackTo("attempt");
+            later("release attempt");
             return Optional.of(e);
         }
-        execute("release attempt");
         return Optional.empty();
     }
 
-    /** Runs the checks that would otherwise wait until the commit. */
+    /** Adds the checks that would otherwise wait until the commit. */
     public void checkDeferred() throws SQLException {
-        execute("set constraints all immediate; set constraints all deferred");
+        later("set constraints all immediate");
+        later("set constraints all deferred");
     }
 
     public void commit() throws SQLException {
-        connection.commit();
+        later("commit");
+        flush();
     }
 
     public void rollback() throws SQLException {
+        pipeline.discard();
         connection.rollback();
     }
 
+    /** Goes back to a savepoint that has been sent, and keeps it. */
+    public void rollbackTo(String savepoint) throws SQLException {
+        pipeline.discard();
+        execute("rollback to " + savepoint);
+    }
+
+    /** Runs statements at once. A question mark in them is no parameter. */
     public void execute(String sql) throws SQLException {
+        flush();
         try (Statement statement = connection.createStatement()) {
             statement.execute(sql);
         }
     }
 
-    /** Returns the number of rows that the statement has changed. */
-    public int update(String sql, Object... parameters) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            bind(statement, parameters);
-            return statement.executeUpdate();
-        }
+    /** Adds one statement whose result is not needed. */
+    public void later(String statement, Object... parameters) throws SQLException {
+        pipeline.add(statement, List.of(parameters), row -> {});
     }
 
-    public <T> List<T> query(String sql, RowReader<T> reader, Object... parameters) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            bind(statement, parameters);
-            List<T> all = new ArrayList<>();
-            try (ResultSet row = statement.executeQuery()) {
-                while (row.next()) {
-                    all.add(reader.read(row));
-                }
-            }
+    /** Says that the last statements write rows of these sizes, and sends them if too much waits. */
+    public void wrote(long bytes, long largestRowBytes) throws SQLException {
+        pipeline.wrote(bytes, largestRowBytes);
+    }
+
+    public void flush() throws SQLException {
+        pipeline.flush();
+    }
+
+    public <T> Answer<T> ask(String statement, RowReader<T> reader, Object... parameters) throws SQLException {
+        List<T> all = new ArrayList<>();
+        pipeline.add(statement, List.of(parameters), row -> all.add(reader.read(row)));
+        return () -> {
+            flush();
             return all;
-        }
+        };
     }
 
-    /** Begins a {@code COPY … FROM STDIN}. */
-    public CopyRows copy(String sql) throws SQLException {
-        return new CopyRows(connection.unwrap(PGConnection.class).getCopyAPI().copyIn(sql));
+    public <T> List<T> query(String statement, RowReader<T> reader, Object... parameters) throws SQLException {
+        return ask(statement, reader, parameters).get();
+    }
+
+    /** Runs a {@code COPY … FROM STDIN}. */
+    public void copy(String sql, List<byte[]> lines) throws SQLException {
+        flush();
+        CopyIn copy = connection.unwrap(PGConnection.class).getCopyAPI().copyIn(sql);
+        for (byte[] line : lines) {
+            copy.writeToCopy(line, 0, line.length);
+        }
+        copy.endCopy();
     }
 
     public boolean hasRows(String sql, Object... parameters) throws SQLException {
         return !query(sql, row -> true, parameters).isEmpty();
-    }
-
-    private static void bind(PreparedStatement statement, Object[] parameters) throws SQLException {
-        for (int i = 0; i < parameters.length; i++) {
-            statement.setObject(i + 1, parameters[i]);
-        }
     }
 
     public void close() {
@@ -160,6 +243,6 @@ public final class Session {
 
     /** Returns whether policies decide which rows of a table the role sees. */
     public boolean hasRowSecurity(TableName table) throws SQLException {
-        return hasRows("select where pg_catalog.row_security_active(pg_catalog.to_regclass(?))", table.sql());
+        return hasRowsAsBefore("select where pg_catalog.row_security_active(pg_catalog.to_regclass(?))", table.sql());
     }
 }

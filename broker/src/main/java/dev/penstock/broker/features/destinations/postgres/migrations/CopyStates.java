@@ -119,7 +119,7 @@ final class CopyStates {
 
     void save(CopyState state) throws SQLException {
         delete(state.tableId());
-        session.update(
+        session.later(
                 "insert into " + table.sql() + " values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 sink,
                 stream,
@@ -141,12 +141,12 @@ final class CopyStates {
     }
 
     void delete(int tableId) throws SQLException {
-        session.update("delete from " + table.sql() + OWN + " and table_id = ?", sink, stream, tableId);
+        session.later("delete from " + table.sql() + OWN + " and table_id = ?", sink, stream, tableId);
     }
 
     /** Forgets what any sink has stored about a target that is gone. */
     void deleteAt(TableName target) throws SQLException {
-        session.update("delete from " + table.sql() + " where true" + AT_TARGET, target.schema(), target.table());
+        session.later("delete from " + table.sql() + " where true" + AT_TARGET, target.schema(), target.table());
     }
 
     private static CopyState read(ResultSet row) throws SQLException {

@@ -19,7 +19,9 @@ import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.TableName;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,9 +36,11 @@ public final class ChangeWriter {
     /** A query has at most 1,664 columns, and an update by values needs two for each of the table's. */
     private static final int MAX_VALUES = 1_650;
 
+    /** ON CONFLICT costs Postgres much more than a plain insert. For fewer rows than this, that is not worth the risk of a wrong assumption. */
+    private static final int MIN_NEW_ROWS = 50;
+
     /** What outlasts a batch. */
-    public record Parts(
-            Session session, Source source, BulkInserts bulk, ForeignKeys foreignKeys, EarlyDeletes earlyDeletes) {}
+    public record Parts(Session session, Source source, ForeignKeys foreignKeys, EarlyDeletes earlyDeletes) {}
 
     private final Parts parts;
     private final Session session;
@@ -45,10 +49,14 @@ public final class ChangeWriter {
     private final SinkBatch batch;
     private final CopyPhase phase;
     private final Deadline deadline;
+    private final boolean assumesRows;
+    private final Map<TableName, Boolean> rowSecurity = new HashMap<>();
     /** Whether the foreign keys of the present set are suspended. */
     private boolean isSuspended;
 
-    public ChangeWriter(Parts parts, SinkBatch batch, CopyPhase phase, Deadline deadline) {
+    /** @param assumesRows whether to assume that the copy has the rows that the source had before these changes, and no others */
+    public ChangeWriter(Parts parts, SinkBatch batch, CopyPhase phase, Deadline deadline, boolean assumesRows) {
+        this.assumesRows = assumesRows;
         this.parts = parts;
         this.session = parts.session;
         this.lacking = new LackingValues(parts.source, batch);
@@ -92,7 +100,7 @@ public final class ChangeWriter {
                 parts.foreignKeys.spareChildren(set.get(0).table());
                 writeSet(set);
                 parts.foreignKeys.resume();
-            } else if (conflicts.areExpected(set.get(0))) {
+            } else if (!assumesRows && conflicts.areExpected(set.get(0))) {
                 writeOverConflicts(set);
             } else {
                 writeSet(set);
@@ -126,7 +134,8 @@ public final class ChangeWriter {
 
     private void writeSet(List<Change> set) throws SQLException, NotWritten {
         deadline.check();
-        new Rounding(session).check(set);
+        LongSummaryStatistics bytes = set.stream().mapToLong(Change::bytes).summaryStatistics();
+        new Rounding(session, bytes.getMax() > Session.LARGE_ROW_BYTES).check(set);
         Change first = set.get(0);
         switch (first.kind()) {
             case APPEND -> append(first.action() == Action.READ ? parts.earlyDeletes.survivors(set) : set);
@@ -138,38 +147,51 @@ public final class ChangeWriter {
             case UPDATE_ONE -> updateByValues(set);
             case DELETE_ONE -> withoutOldRows(notFound(set, Statements::deleteOne));
         }
+        session.wrote(bytes.getSum(), bytes.getMax());
     }
 
     private void run(List<Change> set, Function<Statements, String> statement) throws SQLException {
         if (!set.isEmpty()) {
             Statements sql = new Statements(set);
-            session.update(statement.apply(sql), sql.parameters());
+            session.later(statement.apply(sql), sql.parameters());
         }
     }
 
     private List<Change> notFound(List<Change> set, Function<Statements, String> statement) throws SQLException {
         Statements sql = new Statements(set);
+        if (assumesRows
+                && session.assumes(
+                        statement.apply(sql), "pg_catalog.count(distinct n) = " + set.size(), sql.parameters())) {
+            return List.of();
+        }
         return Statements.without(set, session.query(statement.apply(sql), row -> row.getInt(1), sql.parameters()));
     }
 
     private void append(List<Change> set) throws SQLException {
-        if (!set.isEmpty() && !parts.bulk.tryToInsert(set)) {
-            run(set, Statements::append);
-        }
+        run(set, Statements::append);
     }
 
     /** A policy hides rows from a delete without an error, and from a comparison too. */
     private void delete(List<Change> set) throws SQLException {
-        Statements sql = new Statements(set);
         Route route = set.get(0).route();
-        if (session.update(sql.delete(), sql.parameters()) < set.size()
-                && session.hasRowSecurity(route.table().name())) {
+        if (!hasRowSecurity(route.table().name())) {
+            run(set, Statements::delete);
+        } else if (!notFound(set, sql -> sql.delete() + " returning v.n").isEmpty()) {
             route.version()
                     .ifPresentOrElse(
                             table ->
                                     batch.tables().invalidate(table, Copy.MISSED_DELETE, SourceTables.Surplus.POSSIBLE),
                             () -> batch.tables().reportStale(Copy.MISSED_DELETE));
         }
+    }
+
+    private boolean hasRowSecurity(TableName table) throws SQLException {
+        Boolean has = rowSecurity.get(table);
+        if (has == null) {
+            has = session.hasRowSecurity(table);
+            rowSecurity.put(table, has);
+        }
+        return has;
     }
 
     private void updateByValues(List<Change> set) throws SQLException, NotWritten {
@@ -194,7 +216,11 @@ public final class ChangeWriter {
         } else if (constraints.hasTriggers() && first.kind() == Kind.UPSERT) {
             // ON CONFLICT would fire the triggers of an insert too.
             run(notFound(set, Statements::patch), Statements::upsert);
-        } else if (!set.stream().allMatch(change -> change.kind() == Kind.INSERT) || !parts.bulk.tryToInsert(set)) {
+        } else if (assumesRows
+                && set.size() >= MIN_NEW_ROWS
+                && set.stream().allMatch(change -> change.kind() == Kind.INSERT)) {
+            append(set);
+        } else {
             run(set, Statements::upsert);
         }
     }

@@ -22,12 +22,14 @@ public record DeferrableKeys(Session session) {
                 .toList();
         for (List<Change> set : Plan.of(unchecked)) {
             Statements sql = new Statements(set);
+            String query = sql.newKeyOccurs(set.get(0).route().key(), 1);
+            if (session.assumesNoRows(query, sql.parameters())) {
+                continue;
+            }
             List<Boolean> duplicates = new ArrayList<>();
             // A migration in the same transaction may have renamed what the statement names.
-            Optional<SQLException> unused = session.attempt(
-                    () -> duplicates.add(
-                            session.hasRows(sql.newKeyOccurs(set.get(0).route().key(), 1), sql.parameters())),
-                    "42");
+            Optional<SQLException> unused =
+                    session.attempt(() -> duplicates.add(session.hasRows(query, sql.parameters())), "42");
             if (duplicates.contains(true)) {
                 throw NotWritten.needsRepair(
                         "the table " + set.get(0).table().name().text()

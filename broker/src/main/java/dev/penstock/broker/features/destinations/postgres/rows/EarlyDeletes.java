@@ -34,13 +34,13 @@ public record EarlyDeletes(Session session, PostgresSettings settings) {
                             table(),
                             "copy bigint, digest text, id bigint generated always as identity, primary key (copy, digest, id)");
         }
-        session.update("delete from " + table().sql() + " where copy = ?", copy.oid());
+        session.later("delete from " + table().sql() + " where copy = ?", copy.oid());
     }
 
     /** Notes the old rows of changes that have not found them. Before the first backfill has begun, nothing needs a note. */
     public void add(List<Change> set) throws SQLException {
         if (exists()) {
-            session.update(
+            session.later(
                     "insert into " + table().sql() + " select ?, pg_catalog.unnest(cast(? as text[]))",
                     set.get(0).table().oid(),
                     digests(set, Change::match));

@@ -90,7 +90,7 @@ public final class ForeignKeys {
 
     private void skipTriggers(boolean skips) throws SQLException {
         if (skips != skipsTriggers) {
-            session.execute("set local session_replication_role = " + (skips ? "replica" : "default"));
+            session.later("set local session_replication_role = " + (skips ? "replica" : "default"));
             skipsTriggers = skips;
         }
     }
@@ -133,6 +133,8 @@ public final class ForeignKeys {
 
     /** Checks the constraints that were suspended. Returns what is wrong with the first one that fails, and the fix. */
     public Optional<String> check() throws SQLException, NotWritten {
+        // If an earlier statement fails, the next attempt must still know the constraints.
+        session.flush();
         List<ForeignKey> keys = List.copyOf(unchecked.values());
         unchecked.clear();
         List<String> problems = new ArrayList<>();

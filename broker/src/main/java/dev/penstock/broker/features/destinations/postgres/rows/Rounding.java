@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
  * Keeps the destination from rounding or cutting a value. Where a column's type may be narrower than its source's, Postgres is asked whether
  * the values survive a cast to it. So a narrower column holds the sink only when a value does not fit.
  */
-record Rounding(Session session) {
+record Rounding(Session session, boolean hasLargeRows) {
 
     private static final String VALUES = "pg_catalog.unnest(cast(? as text[])) given(v)";
 
@@ -106,10 +106,9 @@ record Rounding(Session session) {
         String stored = "cast(v as " + type.sql() + ")";
         String text = "cast(" + stored + " as text)";
         String read = type.name().equals("money") || type.isText() ? stored : text;
-        return session.hasRows(
-                "select from " + values + " where case when " + text + " = v then false else cast(" + read + " as "
-                        + exact + ") is distinct from cast(v as " + exact + ") end limit 1",
-                parameters);
+        String altered = "select from " + values + " where case when " + text + " = v then false else cast(" + read
+                + " as " + exact + ") is distinct from cast(v as " + exact + ") end limit 1";
+        return (hasLargeRows || !session.assumesNoRows(altered, parameters)) && session.hasRows(altered, parameters);
     }
 
     /** Names a type that holds both the source's values and those that the column has. */

@@ -68,16 +68,17 @@ record ConstraintCatalog(Session session) {
             """;
 
     Constraints of(long oid) throws SQLException {
-        List<Constraints.ForeignKey> foreignKeys =
-                session.skipsTriggers() ? List.of() : session.query(FOREIGN_KEYS, ConstraintCatalog::foreignKey, oid);
-        List<Constraints.Unique> uniques = session.query(
+        Session.Answer<Constraints.ForeignKey> foreignKeys =
+                session.skipsTriggers() ? List::of : session.ask(FOREIGN_KEYS, ConstraintCatalog::foreignKey, oid);
+        Session.Answer<Constraints.Unique> uniques = session.ask(
                 UNIQUES,
                 row -> new Constraints.Unique(
                         texts(row, 1), texts(row, 2), texts(row, 3), row.getString(4), row.getBoolean(5)),
                 oid);
         return session.query(
                         TRIGGERS,
-                        row -> new Constraints(row.getLong(1), texts(row, 2), foreignKeys, uniques, row.getBoolean(3)),
+                        row -> new Constraints(
+                                row.getLong(1), texts(row, 2), foreignKeys.get(), uniques.get(), row.getBoolean(3)),
                         oid)
                 .get(0);
     }

@@ -50,7 +50,7 @@ public final class Feedback {
             return;
         }
         for (TableName table : tables) {
-            if (session.hasRows(PUBLISHED, table.schema(), table.table(), publication.get())) {
+            if (session.hasRowsAsBefore(PUBLISHED, table.schema(), table.table(), publication.get())) {
                 throw NotWritten.misconfigured("the sink would feed back into its source, because the publication "
                         + publication.get() + " has the table " + table.text()
                         + "; set target_schema to a schema that is not published, or use another database");
@@ -78,8 +78,8 @@ public final class Feedback {
     private Optional<String> ownPublication() throws SQLException {
         Optional<Source.Identity> identity = source.identity();
         boolean same = identity.isPresent()
-                && session.hasRows(SLOT, identity.get().slot())
-                && session.hasRows(SYSTEM, identity.get().systemId());
+                && session.hasRowsAsBefore(SLOT, identity.get().slot())
+                && session.hasRowsAsBefore(SYSTEM, identity.get().systemId());
         return same ? identity.map(Source.Identity::publication) : Optional.empty();
     }
 }

@@ -20,6 +20,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores at the destination how far a sink has written the log, in the transaction that writes the events. That is {@code settled_below}
@@ -49,7 +50,7 @@ public final class Position {
              as p values (?, ?, ?, ?, 0, array[cast(? as text)], pg_catalog.now())
             on conflict (sink, stream) do update set term = excluded.term
             where p.term <= excluded.term and p.generation <= excluded.generation or not p.groups @> excluded.groups
-            returning groups[1], generation, settled_below
+            returning groups[1] as of_group, generation, settled_below
             """;
 
     private static final String STORE = """
@@ -84,6 +85,10 @@ public final class Position {
     private final long term;
     private final TableName sinks;
     private final TableName batches;
+
+    /** What the last transaction has stored, unless something was rolled back since. */
+    private @Nullable Stored lastStored;
+
     private boolean tookOver;
     private long settledBelow;
     /** False if the next three values must be read again. */
@@ -111,29 +116,17 @@ public final class Position {
             if (!session.hasRows(EXISTS, table.schema(), table.table())) {
                 new TableDefinitions(session).create(table, table.equals(sinks) ? SINKS : BATCHES);
             }
-            session.execute("insert into " + table.sql() + " select * from " + table.sql() + " where false");
+            session.later("insert into " + table.sql() + " select * from " + table.sql() + " where false");
         }
-        session.execute("update " + sinks.sql() + " set term = term where false");
-        session.execute("delete from " + batches.sql() + " where false");
+        session.later("update " + sinks.sql() + " set term = term where false");
+        session.later("delete from " + batches.sql() + " where false");
     }
 
     /** Locks the position and reads it, as the first step of a transaction. */
     public void lock(SinkBatch batch) throws SQLException, NotWritten {
         String group = batch.origin().group();
         announce(batch.origin().stream());
-        Stored stored = session
-                .query(
-                        "insert into " + sinks.sql() + LOCK,
-                        row -> new Stored(row.getString(1), row.getLong(2), row.getLong(3)),
-                        sink,
-                        stream(batch),
-                        term,
-                        batch.generation(),
-                        group)
-                .stream()
-                .findFirst()
-                .orElseThrow(() -> new NotWritten(Outcome.unavailable(
-                        "a later leader has written to the destination, or the sink has written there after a seek")));
+        Stored stored = lockRow(batch);
         boolean continues = stored.group.equals(group) && stored.generation == batch.generation();
         settledBelow = continues ? stored.settledBelow : 0;
         Outcome resumed = batch.tables().resumesAt(settledBelow);
@@ -141,7 +134,7 @@ public final class Position {
             throw new NotWritten(resumed);
         }
         if (!continues) {
-            session.update(
+            session.later(
                     "insert into " + batches.sql() + " values (?, ?, 0, 0, ?, '{}') on conflict do nothing",
                     sink,
                     stream(batch) + BEFORE_SEEK,
@@ -150,6 +143,46 @@ public final class Position {
         if (!hasMarks || !continues || listedBelow > 0 || settledBelow == 0) {
             readMarks(batch);
         }
+    }
+
+    private Stored lockRow(SinkBatch batch) throws SQLException, NotWritten {
+        String lock = "insert into " + sinks.sql() + LOCK;
+        String group = batch.origin().group();
+        long generation = batch.generation();
+        Stored last = lastStored;
+        if (last != null
+                && last.group.equals(group)
+                && last.generation == generation
+                && session.assumes(
+                        lock,
+                        "pg_catalog.bool_and((of_group, generation, settled_below) = (?, ?, ?))",
+                        sink,
+                        stream(batch),
+                        term,
+                        generation,
+                        group,
+                        group,
+                        generation,
+                        last.settledBelow)) {
+            return last;
+        }
+        return session
+                .query(
+                        lock,
+                        row -> new Stored(row.getString(1), row.getLong(2), row.getLong(3)),
+                        sink,
+                        stream(batch),
+                        term,
+                        generation,
+                        group)
+                .stream()
+                .findFirst()
+                .orElseThrow(() -> new NotWritten(Outcome.unavailable(
+                        "a later leader has written to the destination, or the sink has written there after a seek")));
+    }
+
+    public void rolledBack() {
+        lastStored = null;
     }
 
     public Bookmarks.Stored bookmarks(SinkBatch of) throws SQLException {
@@ -171,12 +204,12 @@ public final class Position {
     public void stamp(SinkBatch of, long stamp) throws SQLException {
         prepare();
         String group = of.origin().group() + REPAIRED;
-        session.update(
+        session.later(
                 "delete from " + batches.sql() + " where sink = ? and of_group = ? and last_offset < ?",
                 sink,
                 group,
                 stamp);
-        session.update(
+        session.later(
                 "insert into " + batches.sql() + " values (?, ?, 0, 0, ?, '{}') on conflict do nothing",
                 sink,
                 group,
@@ -285,12 +318,12 @@ public final class Position {
     public void storeRefusal(SinkBatch batch, long offset) throws SQLException {
         String group = batch.origin().group() + REFUSED;
         // Only the oldest notes are looked at, however many there are.
-        session.update(
+        session.later(
                 "delete from " + batches.sql() + " where ctid = any (array(select ctid from " + batches.sql()
                         + " where sink = ? and of_group = ? order by generation, last_offset limit 10)) and keep_until < pg_catalog.now()",
                 sink,
                 group);
-        session.update(
+        session.later(
                 "insert into " + batches.sql()
                         + " values (?, ?, ?, ?, ?, ?, pg_catalog.now() + interval '1 year') on conflict do nothing",
                 sink,
@@ -306,7 +339,7 @@ public final class Position {
         UUID id = UUID.nameUUIDFromBytes((sink + "/" + stream).getBytes(StandardCharsets.UTF_8));
         String prefix = String.format(Locale.ROOT, "penstock sink %016x term ", id.getLeastSignificantBits());
         String name = prefix + String.format(Locale.ROOT, "%019d", term);
-        session.query("select pg_catalog.set_config('application_name', ?, true)", row -> true, name);
+        session.later("select pg_catalog.set_config('application_name', ?, true)", name);
         if (!tookOver) {
             session.query(END_FORMER_SESSIONS, row -> true, prefix, name);
             tookOver = true;
@@ -321,7 +354,7 @@ public final class Position {
         }
         long[] offsets = offsets(events);
         LongSummaryStatistics range = Arrays.stream(offsets).summaryStatistics();
-        session.update(
+        session.later(
                 "insert into " + batches.sql()
                         + " values (?, ?, ?, ?, ?, ?, case when ? then pg_catalog.now() + interval '7 days' end)",
                 sink,
@@ -338,9 +371,10 @@ public final class Position {
     public void store(SinkBatch batch, SinkEvent last) throws SQLException {
         String group = batch.origin().group();
         long next = batch.sequence().redriven() ? settledBelow : Math.max(settledBelow, last.offset() + 1);
-        session.update("update " + sinks.sql() + STORE, batch.generation(), next, group, group, sink, stream(batch));
+        session.later("update " + sinks.sql() + STORE, batch.generation(), next, group, group, sink, stream(batch));
+        lastStored = new Stored(group, batch.generation(), next);
         if (listedBelow > 0) {
-            session.update(
+            session.later(
                     "delete from " + batches.sql()
                             + " where sink = ? and of_group = ? and (generation, last_offset) < (?, ?)"
                             + " and (keep_until is null or keep_until < pg_catalog.now())",

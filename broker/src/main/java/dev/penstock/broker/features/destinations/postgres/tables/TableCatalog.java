@@ -34,6 +34,7 @@ public final class TableCatalog {
                  from pg_catalog.pg_trigger where tgrelid = pg_catalog.to_regclass(name))
               + (select coalesce(pg_catalog.sum(cast(indexrelid as bigint)), 0)
                  from pg_catalog.pg_index where indrelid = pg_catalog.to_regclass(name) and (indisunique or indisexclusion))
+              + coalesce((select cast(relrowsecurity as int) from pg_catalog.pg_class where oid = pg_catalog.to_regclass(name)), 0) as signature, n
             from pg_catalog.unnest(cast(? as text[])) with ordinality tables(name, n)
             order by n
             """;
@@ -104,8 +105,8 @@ public final class TableCatalog {
             throw NotWritten.needsRepair(
                     name.text() + " is not a table at the destination; set target_table to the name of a table");
         }
-        String signature = signatures(Stream.of(name)).get(0);
-        List<TargetTable.Key> keys = session.query(
+        Session.Answer<String> signature = session.ask(SIGNATURES, row -> row.getString(1), sqlNames(Stream.of(name)));
+        Session.Answer<TargetTable.Key> ofKeys = session.ask(
                 KEYS,
                 row -> new TargetTable.Key(
                         row.getString(4),
@@ -113,6 +114,8 @@ public final class TableCatalog {
                         row.getBoolean(3),
                         row.getBoolean(2)),
                 relation.oid);
+        Constraints constraints = new ConstraintCatalog(session).of(relation.oid);
+        List<TargetTable.Key> keys = ofKeys.get();
         return Optional.of(new TargetTable(
                 name,
                 relation.oid,
@@ -124,8 +127,8 @@ public final class TableCatalog {
                         .filter(TargetTable.Key::isIdentity)
                         .flatMap(key -> key.columns().stream())
                         .toList(),
-                signature,
-                new ConstraintCatalog(session).of(relation.oid)));
+                signature.get().get(0),
+                constraints));
     }
 
     /** Returns a type of the source as the destination writes it, or its substitute. So no text of the source gets into a statement. */
@@ -146,13 +149,18 @@ public final class TableCatalog {
 
     /** Returns whether these tables still have the columns and constraints with which they were read. */
     public boolean areCurrent(Collection<TargetTable> tables) throws SQLException {
-        return signatures(tables.stream().map(TargetTable::name))
-                .equals(tables.stream().map(TargetTable::signature).toList());
+        Object names = sqlNames(tables.stream().map(TargetTable::name));
+        List<String> known = tables.stream().map(TargetTable::signature).toList();
+        return session.assumes(
+                        SIGNATURES,
+                        "pg_catalog.string_agg(cast(signature as text), ',' order by n) = ?",
+                        names,
+                        String.join(",", known))
+                || session.query(SIGNATURES, row -> row.getString(1), names).equals(known);
     }
 
-    private List<String> signatures(Stream<TableName> names) throws SQLException {
-        Object sqlNames = names.map(TableName::sql).toArray(String[]::new);
-        return session.query(SIGNATURES, row -> row.getString(1), sqlNames);
+    private static Object sqlNames(Stream<TableName> names) {
+        return names.map(TableName::sql).toArray(String[]::new);
     }
 
     private Map<String, TargetTable.Column> columns(long relation) throws SQLException {

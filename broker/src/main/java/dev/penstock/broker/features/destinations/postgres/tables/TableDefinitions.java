@@ -37,7 +37,7 @@ public final class TableDefinitions {
     }
 
     private void createSchemaOf(TableName name) throws SQLException {
-        session.execute("select pg_catalog.pg_advisory_xact_lock(" + LOCK + ")");
+        session.later("select pg_catalog.pg_advisory_xact_lock(" + LOCK + ")");
         // IF NOT EXISTS would need the privilege to create a schema, even if it exists.
         if (!session.hasRows("select from pg_catalog.pg_namespace where nspname = ?", name.schema())) {
             session.execute("create schema " + TableName.quoted(name.schema()));
@@ -72,7 +72,7 @@ public final class TableDefinitions {
     /** Postgres parses the source's text as the name of a type first, so nothing else gets into the statement. */
     private String definition(Source.Column column) throws SQLException {
         checkName(column.name());
-        boolean exists = session.hasRows("select where pg_catalog.to_regtype(?) is not null", column.type());
+        boolean exists = session.hasRowsAsBefore("select where pg_catalog.to_regtype(?) is not null", column.type());
         return TableName.quoted(column.name()) + " " + (exists ? column.type() : column.substitute());
     }
 
@@ -115,7 +115,8 @@ public final class TableDefinitions {
     }
 
     /** Runs a statement of a migration. No event is to blame if it fails, so the sink waits. */
-    public void run(Ddl statement) throws NotWritten {
+    public void run(Ddl statement) throws SQLException, NotWritten {
+        session.flush();
         try {
             session.execute(statement.sql());
         } catch (SQLException e) {

@@ -14,7 +14,7 @@ import java.util.Set;
  * @param keys the unique indexes on plain columns that have all rows
  * @param uniqueKeys the columns of each of them
  * @param identityIndex the columns of the replica identity if that is an index, else none
- * @param signature changes when a column is added, renamed or dropped, or gets another type, and with the triggers and unique indexes
+ * @param signature changes when a column is added, renamed or dropped, or gets another type, and with the triggers, unique indexes and row security
  */
 public record TargetTable(
         TableName name,
