@@ -50,7 +50,7 @@ public final class Session {
 
     private static final int MAX_REMEMBERED = 10_000;
 
-    /** The rows of a query. Asking for them sends all statements that wait. */
+    /** The rows of a query. Asking for them sends the query if it still waits. A rollback before that leaves it without rows. */
     public interface Answer<T> {
         List<T> get() throws SQLException;
     }
@@ -210,7 +210,9 @@ public final class Session {
         List<T> all = new ArrayList<>();
         pipeline.add(statement, List.of(parameters), row -> all.add(reader.read(row)));
         return () -> {
-            flush();
+            if (all.isEmpty()) {
+                flush();
+            }
             return all;
         };
     }

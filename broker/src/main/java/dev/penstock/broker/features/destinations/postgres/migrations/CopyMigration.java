@@ -229,6 +229,7 @@ final class CopyMigration {
 
     private MigrationPlanner.Facts facts(CopyState state, Optional<Migration> migration)
             throws SQLException, NotWritten {
+        tables.askForTypes(version.columns().stream().map(TableColumn::type).toList());
         TargetTable table = tables.read(state.target());
         Map<Long, String> types = new HashMap<>();
         Set<Long> unconvertible = new HashSet<>();

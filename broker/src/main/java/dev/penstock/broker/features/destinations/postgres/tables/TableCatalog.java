@@ -87,7 +87,8 @@ public final class TableCatalog {
     private final Session session;
     private final Map<Long, Type> types = new HashMap<>();
 
-    private final Map<ColumnType, String> ofSource = new HashMap<>();
+    private final Map<Long, Session.Answer<Definition>> definitions = new HashMap<>();
+    private final Map<ColumnType, Session.Answer<String>> ofSource = new HashMap<>();
 
     public TableCatalog(Session session) {
         this.session = session;
@@ -114,13 +115,14 @@ public final class TableCatalog {
                         row.getBoolean(3),
                         row.getBoolean(2)),
                 relation.oid);
+        Session.Answer<Attribute> attributes = attributes(relation.oid);
         Constraints constraints = new ConstraintCatalog(session).of(relation.oid);
         List<TargetTable.Key> keys = ofKeys.get();
         return Optional.of(new TargetTable(
                 name,
                 relation.oid,
                 partitioned,
-                columns(relation.oid),
+                columns(attributes.get()),
                 keys,
                 keys.stream().map(key -> Set.copyOf(key.columns())).collect(Collectors.toSet()),
                 keys.stream()
@@ -132,16 +134,15 @@ public final class TableCatalog {
     }
 
     /** Returns a type of the source as the destination writes it, or its substitute. So no text of the source gets into a statement. */
-    String typeFor(ColumnType type) throws SQLException {
-        String known = ofSource.get(type);
+    Session.Answer<String> typeFor(ColumnType type) throws SQLException {
+        Session.Answer<String> known = ofSource.get(type);
         if (known == null) {
-            known = session.query(
-                            "select coalesce(pg_catalog.format_type(pg_catalog.to_regtype(?), ?), ?)",
-                            row -> row.getString(1),
-                            type.sql(),
-                            type.modifier(),
-                            type.substitute())
-                    .get(0);
+            known = session.ask(
+                    "select coalesce(pg_catalog.format_type(pg_catalog.to_regtype(?), ?), ?)",
+                    row -> row.getString(1),
+                    type.sql(),
+                    type.modifier(),
+                    type.substitute());
             ofSource.put(type, known);
         }
         return known;
@@ -163,11 +164,18 @@ public final class TableCatalog {
         return names.map(TableName::sql).toArray(String[]::new);
     }
 
-    private Map<String, TargetTable.Column> columns(long relation) throws SQLException {
+    private Session.Answer<Attribute> attributes(long relation) throws SQLException {
         Session.RowReader<Attribute> reader = row ->
                 new Attribute(row.getString(1), row.getLong(2), row.getString(3), row.getBoolean(4), row.getBoolean(5));
+        return session.ask(COLUMNS, reader, relation);
+    }
+
+    private Map<String, TargetTable.Column> columns(List<Attribute> attributes) throws SQLException {
+        for (Attribute one : attributes) {
+            askForType(one.type);
+        }
         Map<String, TargetTable.Column> columns = new LinkedHashMap<>();
-        for (Attribute one : session.query(COLUMNS, reader, relation)) {
+        for (Attribute one : attributes) {
             Type type = type(one.type);
             columns.put(
                     one.name,
@@ -184,9 +192,8 @@ public final class TableCatalog {
         return columns;
     }
 
-    private Type type(long oid) throws SQLException {
-        Type type = types.get(oid);
-        if (type == null) {
+    private void askForType(long oid) throws SQLException {
+        if (!definitions.containsKey(oid)) {
             Session.RowReader<Definition> reader = row -> new Definition(
                     row.getString(1),
                     row.getString(2),
@@ -195,7 +202,15 @@ public final class TableCatalog {
                     Objects.requireNonNullElse(row.getString(5), ""),
                     row.getLong(6),
                     row.getString(7));
-            type = type(session.query(TYPE, reader, oid).get(0));
+            definitions.put(oid, session.ask(TYPE, reader, oid));
+        }
+    }
+
+    private Type type(long oid) throws SQLException {
+        Type type = types.get(oid);
+        if (type == null) {
+            askForType(oid);
+            type = type(Objects.requireNonNull(definitions.get(oid)).get().get(0));
             types.put(oid, type);
         }
         return type;
@@ -222,7 +237,8 @@ public final class TableCatalog {
         }
         if (of.relation != 0) {
             Map<String, ValueForm> attributes = new LinkedHashMap<>();
-            Map<String, TargetTable.Column> columns = columns(of.relation);
+            Map<String, TargetTable.Column> columns =
+                    columns(attributes(of.relation).get());
             columns.forEach((name, column) -> attributes.put(name, column.form()));
             return new Type(
                     of.sql,

@@ -33,7 +33,7 @@ public final class TableDefinitions {
     /** @param elements the columns and constraints, in SQL */
     public void create(TableName name, String elements) throws SQLException {
         createSchemaOf(name);
-        session.execute("create table if not exists " + name.sql() + " (" + elements + ")");
+        session.later("create table if not exists " + name.sql() + " (" + elements + ")");
     }
 
     private void createSchemaOf(TableName name) throws SQLException {
@@ -45,10 +45,7 @@ public final class TableDefinitions {
     }
 
     public void create(TableName name, Source.Table like, boolean deferrableKey) throws SQLException {
-        List<String> elements = new ArrayList<>();
-        for (Source.Column column : like.columns()) {
-            elements.add(definition(column));
-        }
+        List<String> elements = definitions(like.columns());
         if (!like.primaryKey().isEmpty()) {
             elements.add("primary key (" + Ddl.names(like.primaryKey()) + (deferrableKey ? ") deferrable" : ")"));
         }
@@ -66,14 +63,26 @@ public final class TableDefinitions {
     }
 
     public void add(TableName table, Source.Column column) throws SQLException {
-        session.execute("alter table " + table.sql() + " add column if not exists " + definition(column));
+        session.execute("alter table " + table.sql() + " add column if not exists "
+                + definitions(List.of(column)).get(0));
     }
 
     /** Postgres parses the source's text as the name of a type first, so nothing else gets into the statement. */
-    private String definition(Source.Column column) throws SQLException {
-        checkName(column.name());
-        boolean exists = session.hasRowsAsBefore("select where pg_catalog.to_regtype(?) is not null", column.type());
-        return TableName.quoted(column.name()) + " " + (exists ? column.type() : column.substitute());
+    private List<String> definitions(List<Source.Column> columns) throws SQLException {
+        List<Session.Answer<String>> answers = new ArrayList<>();
+        for (Source.Column column : columns) {
+            checkName(column.name());
+            answers.add(session.ask(
+                    "select pg_catalog.to_regtype(?) is not null",
+                    row -> TableName.quoted(column.name()) + " "
+                            + (row.getBoolean(1) ? column.type() : column.substitute()),
+                    column.type()));
+        }
+        List<String> all = new ArrayList<>();
+        for (Session.Answer<String> answer : answers) {
+            all.addAll(answer.get());
+        }
+        return all;
     }
 
     public static void checkName(String column) {

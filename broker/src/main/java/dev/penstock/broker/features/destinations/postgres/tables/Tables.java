@@ -82,7 +82,14 @@ public final class Tables {
     }
 
     public String typeFor(ColumnType type) throws SQLException {
-        return catalog.typeFor(type);
+        return catalog.typeFor(type).get().get(0);
+    }
+
+    /** Lets the next calls of {@link #typeFor} share a round trip. */
+    public void askForTypes(List<ColumnType> types) throws SQLException {
+        for (ColumnType type : types) {
+            catalog.typeFor(type);
+        }
     }
 
     public void refusePublished(TableName name) throws SQLException, NotWritten {
