@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Adds each event to a stream.
@@ -55,7 +56,7 @@ record EventStreams(RedisConnection redis, RedisSettings settings, Routing routi
     }
 
     @Override
-    public Writes plan(List<SinkEvent> events, SinkBatch batch) {
+    public Writes plan(List<SinkEvent> events, SinkBatch batch, boolean assumes) {
         List<RedisCommand> commands = new ArrayList<>();
         Map<String, Integer> firstEventOfKey = new LinkedHashMap<>();
         int planned = 0;
@@ -74,19 +75,24 @@ record EventStreams(RedisConnection redis, RedisSettings settings, Routing routi
             }
         }
         List<String> keys = List.copyOf(firstEventOfKey.keySet());
-        Optional<String> unfit = firstOfAnotherType(keys);
+        Optional<String> unfit = assumes ? Optional.empty() : firstOfAnotherType(keys);
         if (unfit.isPresent()) {
             int before = firstEventOfKey.getOrDefault(unfit.get(), 0);
             if (before == 0) {
                 throw notAStream(unfit.get());
             }
-            return plan(events.subList(0, before), batch);
+            return plan(events.subList(0, before), batch, false);
         }
         // A full Redis refuses the whole transaction, so room is made before it.
         List<RedisCommand> trims = trims(keys);
         redis.pipeline(trims).forEach(RedisReply::requireSuccess);
         commands.addAll(settings.options().allowsLoss() ? trims : List.of());
-        return new Writes(commands, planned);
+        return new Writes(
+                commands,
+                planned,
+                keys.stream()
+                        .map(key -> new Assumption(RedisCommand.of("TYPE", key), EventStreams::takesEntries))
+                        .toList());
     }
 
     private RedisCommand entry(String key, SinkEvent event) {
@@ -120,9 +126,13 @@ record EventStreams(RedisConnection redis, RedisSettings settings, Routing routi
         List<RedisReply> types = redis.pipeline(
                 keys.stream().map(key -> RedisCommand.of("TYPE", key)).toList());
         return IntStream.range(0, keys.size())
-                .filter(i -> !Set.of("stream", "none").contains(types.get(i).text()))
+                .filter(i -> !takesEntries(types.get(i)))
                 .mapToObj(keys::get)
                 .findFirst();
+    }
+
+    private static boolean takesEntries(RedisReply type) {
+        return Set.of("stream", "none").contains(type.text());
     }
 
     private SinkFailure notAStream(String key) {
@@ -141,11 +151,11 @@ record EventStreams(RedisConnection redis, RedisSettings settings, Routing routi
                     .toList();
         }
         // This key does not exist, so the command only shows whether the server knows the option.
-        redis.call("XTRIM", settings.positionKey() + ":none", "MAXLEN", maxLength, "ACKED")
-                .requireSuccess();
-        List<RedisReply> groups = redis.pipeline(keys.stream()
-                .map(key -> RedisCommand.of("XINFO", "GROUPS", key))
+        RedisCommand probe = RedisCommand.of("XTRIM", settings.positionKey() + ":none", "MAXLEN", maxLength, "ACKED");
+        List<RedisReply> groups = redis.pipeline(Stream.concat(
+                        keys.stream().map(key -> RedisCommand.of("XINFO", "GROUPS", key)), Stream.of(probe))
                 .toList());
+        groups.get(keys.size()).requireSuccess();
         return IntStream.range(0, keys.size())
                 .filter(i ->
                         !groups.get(i).isError() && !groups.get(i).elements().isEmpty())

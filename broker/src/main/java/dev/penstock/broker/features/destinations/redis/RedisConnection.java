@@ -143,19 +143,37 @@ final class RedisConnection implements AutoCloseable {
         }
     }
 
-    /** Throws if the server refuses to queue a command, and then it runs none. Returns no replies if a watched key has changed. */
+    /** Asks, and begins a transaction if all assumptions hold. No command can follow in the same round trip, because it would run at once if MULTI were refused. */
+    boolean begin(List<Structure.Assumption> assumed) {
+        List<RedisReply> replies = pipeline(
+                Stream.concat(assumed.stream().map(Structure.Assumption::question), Stream.of(RedisCommand.of("MULTI")))
+                        .toList());
+        replies.forEach(RedisReply::requireSuccess);
+        boolean hold = IntStream.range(0, assumed.size())
+                .allMatch(i -> assumed.get(i).holds().test(replies.get(i)));
+        if (!hold) {
+            call("DISCARD").requireSuccess();
+        }
+        return hold;
+    }
+
     List<RedisReply> transaction(List<RedisCommand> commands) {
+        begin(List.of());
+        return commit(commands);
+    }
+
+    /** Throws if the server refuses to queue a command, and then it runs none. Returns no replies if a watched key has changed. */
+    List<RedisReply> commit(List<RedisCommand> commands) {
         return queued(commands, "EXEC").elements();
     }
 
     /** Throws if the server would refuse one of these commands, and runs none. */
     void rehearse(List<RedisCommand> commands) {
+        begin(List.of());
         queued(commands, "DISCARD").requireSuccess();
     }
 
     private RedisReply queued(List<RedisCommand> commands, String end) {
-        // If this were refused within the pipeline, the commands would run at once.
-        call("MULTI").requireSuccess();
         List<RedisCommand> all = new ArrayList<>(commands);
         all.add(RedisCommand.of(end));
         List<RedisReply> replies = pipeline(all);

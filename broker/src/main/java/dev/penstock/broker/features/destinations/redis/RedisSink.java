@@ -24,6 +24,9 @@ final class RedisSink implements Sink {
     private long term;
     private @Nullable Session session;
 
+    /** The position that this session has stored last. */
+    private @Nullable String lastStored;
+
     private boolean forgetsInRestart;
 
     RedisSink(RedisSettings settings, Function<RedisConnection, Structure> structures) {
@@ -71,10 +74,10 @@ final class RedisSink implements Sink {
         List<Outcome> outcomes = new ArrayList<>();
         settings.writes().lockInterruptibly();
         try {
-            Session open = session();
+
             do {
                 outcomes.addAll(Collections.nCopies(
-                        write(open, events.subList(outcomes.size(), events.size()), batch), Outcome.ACCEPTED));
+                        write(session(), events.subList(outcomes.size(), events.size()), batch), Outcome.ACCEPTED));
             } while (outcomes.size() < events.size() && System.nanoTime() - deadlineNanos < 0);
             if (outcomes.size() < events.size()) {
                 outcomes.add(QueueSink.NOT_SENT);
@@ -104,7 +107,10 @@ final class RedisSink implements Sink {
 
     /** Makes one transaction, and returns how many of the events Redis has afterwards. */
     private int write(Session open, List<SinkEvent> events, SinkBatch batch) {
-        Position before = Position.resumed(watchPosition(open.redis), term, batch);
+        boolean assumes = lastStored != null;
+        String stored = lastStored == null ? watchPosition(open.redis) : lastStored;
+        lastStored = null;
+        Position before = Position.resumed(stored, term, batch);
         Outcome resumed = settings.options().allowsLoss()
                 ? Outcome.ACCEPTED
                 : batch.tables().resumesAt(before.nextOffset());
@@ -119,14 +125,29 @@ final class RedisSink implements Sink {
                         .count();
         // The position is written for repeated events too, because Redis waits only for the writes of this connection.
         Structure.Writes writes =
-                repeated > 0 ? new Structure.Writes(List.of(), repeated) : open.structure.plan(events, batch);
+                repeated > 0 ? new Structure.Writes(List.of(), repeated) : open.structure.plan(events, batch, assumes);
         Position after = isRedriven || repeated > 0 || writes.events() == 0
                 ? before
                 : before.at(events.get(writes.events() - 1).offset() + 1);
+        if (!open.redis.begin(assumes ? assumptions(stored, writes) : List.of())) {
+            // A structure may remember what it has planned.
+            session = new Session(open.redis, structures.apply(open.redis));
+            return write(session, events, batch);
+        }
         commit(open.redis, writes.commands(), before, after);
+        lastStored = after.text();
         awaitDurable(open.redis);
 
         return writes.events();
+    }
+
+    private List<Structure.Assumption> assumptions(String position, Structure.Writes writes) {
+        List<Structure.Assumption> all = new ArrayList<>(writes.assumed());
+        all.add(new Structure.Assumption(RedisCommand.of("WATCH", settings.positionKey()), reply -> true));
+        all.add(new Structure.Assumption(
+                RedisCommand.of("GET", settings.positionKey()),
+                reply -> reply.text().equals(position)));
+        return all;
     }
 
     private String watchPosition(RedisConnection redis) {
@@ -139,7 +160,7 @@ final class RedisSink implements Sink {
     private void commit(RedisConnection redis, List<RedisCommand> writes, Position before, Position after) {
         List<RedisCommand> commands = new ArrayList<>(writes);
         commands.add(RedisCommand.of("SET", settings.positionKey(), after.text()));
-        List<RedisReply> replies = redis.transaction(commands);
+        List<RedisReply> replies = redis.commit(commands);
         if (replies.isEmpty()) {
             throw new SinkFailure(Outcome.unavailable("another connection has changed the sink's position in Redis"));
         }
@@ -172,6 +193,7 @@ final class RedisSink implements Sink {
         if (session != null) {
             session.redis.close();
             session = null;
+            lastStored = null;
         }
     }
 }

@@ -49,7 +49,7 @@ final class RowCache implements Structure {
 
     /** Only the last state of each key is written, because nobody can see the others within a transaction. */
     @Override
-    public Writes plan(List<SinkEvent> events, SinkBatch batch) {
+    public Writes plan(List<SinkEvent> events, SinkBatch batch, boolean assumes) {
         if (events.get(0).action() == Action.TRUNCATE) {
             return truncate(events.get(0), batch.tables());
         }
