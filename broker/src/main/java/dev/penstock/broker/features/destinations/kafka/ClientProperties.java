@@ -55,6 +55,8 @@ final class ClientProperties {
         properties.put("buffer.memory", BUFFER_BYTES);
         properties.put("max.request.size", BUFFER_BYTES);
         properties.put("batch.size", BATCH_BYTES);
+        // The default of 128 KiB is all that TCP could send in a round trip. With -1 the system finds the size.
+        properties.put("send.buffer.bytes", -1);
         properties.put("linger.ms", LINGER_MILLIS);
         properties.put("compression.type", settings.compression());
         return properties;
