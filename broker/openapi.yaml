@@ -9757,7 +9757,7 @@ components:
           type: integer
           minimum: 1
           maximum: 1000
-          description: "Maximum number of events in a batch. Default: 1000."
+          description: "Maximum number of events in a batch. At 1000, a backlog can get batches of up to 8000. Default: 1000."
         delay:
           $ref: "#/components/schemas/DurationInput"
           description: "Time for which each event is hidden before its first delivery, at most 12h. Default: 0s."
@@ -10030,7 +10030,7 @@ components:
           type: integer
           minimum: 1
           maximum: 1000
-          description: "Maximum number of events in a batch. Default: 1000."
+          description: "Maximum number of events in a batch. At 1000, a backlog can get batches of up to 8000. Default: 1000."
         delay:
           $ref: "#/components/schemas/DurationInput"
           description: "Time for which each event is hidden before its first delivery, at most 12h. Default: 0s."
@@ -10151,7 +10151,7 @@ components:
           type: integer
           minimum: 1
           maximum: 1000
-          description: "Maximum number of events in a batch. Default: 1000."
+          description: "Maximum number of events in a batch. At 1000, a backlog can get batches of up to 8000. Default: 1000."
         delay:
           $ref: "#/components/schemas/DurationInput"
           description: "Time for which each event is hidden before its first delivery, at most 12h. Default: 0s."
@@ -10279,7 +10279,7 @@ components:
           type: integer
           minimum: 1
           maximum: 1000
-          description: "Maximum number of events in a batch. Default: 1000."
+          description: "Maximum number of events in a batch. At 1000, a backlog can get batches of up to 8000. Default: 1000."
         delay:
           $ref: "#/components/schemas/DurationInput"
           description: "Time for which each event is hidden before its first delivery, at most 12h. Default: 0s."
@@ -10406,7 +10406,7 @@ components:
           type: integer
           minimum: 1
           maximum: 1000
-          description: "Maximum number of events in a batch. Default: 1000."
+          description: "Maximum number of events in a batch. At 1000, a backlog can get batches of up to 8000. Default: 1000."
         delay:
           $ref: "#/components/schemas/DurationInput"
           description: "Time for which each event is hidden before its first delivery, at most 12h. Default: 0s."
@@ -10539,7 +10539,7 @@ components:
           type: integer
           minimum: 1
           maximum: 1000
-          description: "Maximum number of events in a batch. Default: 1000."
+          description: "Maximum number of events in a batch. At 1000, a backlog can get batches of up to 8000. Default: 1000."
         delay:
           $ref: "#/components/schemas/DurationInput"
           description: "Time for which each event is hidden before its first delivery, at most 12h. Default: 0s."
@@ -10664,7 +10664,7 @@ components:
           type: integer
           minimum: 1
           maximum: 1000
-          description: "Maximum number of events in a batch. Default: 1000."
+          description: "Maximum number of events in a batch. At 1000, a backlog can get batches of up to 8000. Default: 1000."
         delay:
           $ref: "#/components/schemas/DurationInput"
           description: "Time for which each event is hidden before its first delivery, at most 12h. Default: 0s."
@@ -10819,7 +10819,7 @@ components:
           type: integer
           minimum: 1
           maximum: 1000
-          description: "Maximum number of events in a batch. Default: 1000."
+          description: "Maximum number of events in a batch. At 1000, a backlog can get batches of up to 8000. Default: 1000."
         delay:
           $ref: "#/components/schemas/DurationInput"
           description: "Time for which each event is hidden before its first delivery, at most 12h. Default: 0s."
@@ -10940,7 +10940,7 @@ components:
           type: integer
           minimum: 1
           maximum: 1000
-          description: "Maximum number of events in a batch. Default: 1000."
+          description: "Maximum number of events in a batch. At 1000, a backlog can get batches of up to 8000. Default: 1000."
         delay:
           $ref: "#/components/schemas/DurationInput"
           description: "Time for which each event is hidden before its first delivery, at most 12h. Default: 0s."
@@ -11047,7 +11047,7 @@ components:
           type: integer
           minimum: 1
           maximum: 1000
-          description: "Maximum number of events in a batch. Default: 1000."
+          description: "Maximum number of events in a batch. At 1000, a backlog can get batches of up to 8000. Default: 1000."
         delay:
           $ref: "#/components/schemas/DurationInput"
           description: "Time for which each event is hidden before its first delivery, at most 12h. Default: 0s."
@@ -11162,7 +11162,7 @@ components:
           type: integer
           minimum: 1
           maximum: 1000
-          description: "Maximum number of events in a batch. Default: 1000."
+          description: "Maximum number of events in a batch. At 1000, a backlog can get batches of up to 8000. Default: 1000."
         delay:
           $ref: "#/components/schemas/DurationInput"
           description: "Time for which each event is hidden before its first delivery, at most 12h. Default: 0s."
@@ -12877,7 +12877,7 @@ components:
           - "null"
           minimum: 1
           maximum: 1000
-          description: Maximum number of events in a batch. Null restores the default.
+          description: "Maximum number of events in a batch. At 1000, a backlog can get batches of up to 8000. Null restores the default."
         delay:
           $ref: "#/components/schemas/DurationInput"
           description: "Time for which each event is hidden before its first delivery, at most 12h."

@@ -13,6 +13,9 @@ public final class SinkSettings {
     /** Version 0.2.0 gave each sink this {@code max_deliveries} by default. A repeated request or a file that names none keeps it. */
     public static final int RELEASED_MAX_DELIVERIES = 10;
 
+    /** The highest and usual {@code batch_size}, from which batches may grow. */
+    public static final int GROWING_BATCH_SIZE = 1_000;
+
     private static final long MAX_TIMEOUT_MILLIS = TimeUnit.HOURS.toMillis(1);
 
     public static final Setting<Long> TIMEOUT = Setting.tagged(
@@ -24,8 +27,12 @@ public final class SinkSettings {
             .byDefault(30_000L);
 
     public static final Setting<Integer> BATCH_SIZE = Setting.tagged(
-                    13, LEVEL, "batch_size", ValueType.integer(1, 1_000), "Maximum number of events in a batch.")
-            .byDefault(1_000);
+                    13,
+                    LEVEL,
+                    "batch_size",
+                    ValueType.integer(1, GROWING_BATCH_SIZE),
+                    "Maximum number of events in a batch. At 1000, a backlog can get batches of up to 8000.")
+            .byDefault(GROWING_BATCH_SIZE);
 
     public static final List<Setting<?>> SHARED = List.of(TIMEOUT, BATCH_SIZE);
 

@@ -12,15 +12,17 @@ final class BatchClaim implements Allowance, BatchMemory {
     final PushMemory.Claim memory;
 
     private final SinkSpec.Limits limits;
+    private final int maxEvents;
     private final long maxSize;
     private final long room;
     private final long minBytes;
     private long eventBytes;
 
     /** @param minBytes what the batch is known to need from an earlier attempt, or 0 */
-    BatchClaim(PushMemory.Account account, SinkSpec.Limits limits, long maxSize, long minBytes) {
+    BatchClaim(PushMemory.Account account, SinkSpec.Limits limits, int maxEvents, long maxSize, long minBytes) {
         this.memory = account.newClaim(0);
         this.limits = limits;
+        this.maxEvents = maxEvents;
         this.maxSize = maxSize;
         this.room = account.roomForOneOfTwo();
         this.minBytes = minBytes;
@@ -28,7 +30,7 @@ final class BatchClaim implements Allowance, BatchMemory {
 
     @Override
     public int maxEvents() {
-        return limits.events();
+        return maxEvents;
     }
 
     @Override

@@ -166,7 +166,7 @@ final class Follower {
         effects.add(new Effect.Report(batch, verdict));
         confirm(of, batch.portion, verdict.written());
         if (verdict.outcome().isAccepted()) {
-            of.succeeded(now.millis());
+            of.succeeded(batch, now.millis());
         } else {
             of.fail(batch, verdict.outcome());
         }
@@ -338,7 +338,8 @@ final class Follower {
                 current.inFlight.isEmpty() ? wanted == 0 || memory.awaitTurn(wanted) : wanted == 0 && !memory.isFull();
         if (hasMemory) {
             current.beginRead();
-            effects.add(new Effect.Read(current, new BatchClaim(memory, spec.limits(), limit.bytes(), wanted)));
+            effects.add(new Effect.Read(
+                    current, new BatchClaim(memory, spec.limits(), current.maxEvents(), limit.bytes(), wanted)));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.sinks;
 
+import dev.penstock.broker.engine.settings.SinkSettings;
 import dev.penstock.broker.engine.sinks.log.Course;
 import dev.penstock.broker.engine.sinks.log.Portion;
 import dev.penstock.sinks.Outcome;
@@ -30,6 +31,11 @@ final class Run {
         }
     }
 
+    private static final int MAX_GROWN_EVENTS = 8_000;
+
+    /** Batches grow only while each takes less than this part of the timeout. */
+    private static final int QUICK_PART = 20;
+
     final Course course;
     final SinkSpec spec;
     final GroupState group;
@@ -37,6 +43,7 @@ final class Run {
 
     private @Nullable Batch prepared;
     private Portion.Rest rest = new Portion.Rest(0, 0, 0);
+    private int maxEvents;
     private long readMillis;
     private long activeMillis;
     private long transactionMillis;
@@ -50,6 +57,7 @@ final class Run {
         this.course = course;
         this.spec = spec;
         this.group = group;
+        this.maxEvents = spec.limits().events();
     }
 
     /** Sends nothing more. The outcomes of the batches in flight still count. */
@@ -72,9 +80,23 @@ final class Run {
                 && (outcome.fault() == Outcome.Fault.NEEDS_REPAIR || outcome.fault() == Outcome.Fault.DESTINATION);
     }
 
-    void succeeded(long nowMillis) {
+    /** A sink that waits for each batch gets larger ones, which share the round trips to its destination, unless its user has asked for small ones. */
+    void succeeded(Batch batch, long nowMillis) {
         hasSucceeded = true;
         activeMillis = nowMillis;
+        SinkSpec.Limits limits = spec.limits();
+        boolean grows = limits.events() == SinkSettings.GROWING_BATCH_SIZE
+                && limits.concurrency() == 1
+                && nowMillis - batch.sentMillis < limits.timeoutMillis() / QUICK_PART;
+        maxEvents = grows
+                ? Math.min(
+                        MAX_GROWN_EVENTS,
+                        Math.max(maxEvents, 2 * batch.portion.events().size()))
+                : limits.events();
+    }
+
+    int maxEvents() {
+        return maxEvents;
     }
 
     boolean hasFailed() {

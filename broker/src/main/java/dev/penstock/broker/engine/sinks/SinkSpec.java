@@ -35,7 +35,7 @@ public record SinkSpec(
     }
 
     /**
-     * @param events the most events in a batch
+     * @param events the most events in a batch, until a {@link Run} lets them grow
      * @param bytes the largest size of a batch with several events, as the sum of {@code size}
      * @param concurrency the most batches in flight
      * @param timeoutMillis the time that a batch may take

@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Sinks that follow the log, in virtual time. Only the sink with the name {@code hanging} has a real thread. */
@@ -81,6 +82,28 @@ class LogRunnerTest {
         assertThat(sent.get(0).events().get(41).key())
                 .asString(StandardCharsets.UTF_8)
                 .isEqualTo("{\"id\":42}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, 20, true", "1000, 2000, false", "999, 20, false"})
+    void shouldLetOnlyQuickBatchesOfTheUsualSizeGrow(int batchSize, long batchMillis, boolean grows) {
+        events.insert(Events.ORDERS, 5_000);
+        sinks.add(
+                "copy",
+                ordered(),
+                new SinkSpec.Limits(batchSize, 4 << 20, event -> 1, 1, 30_000, true),
+                (term, batch) -> {
+                    sent.add(batch);
+                    stepped.advance(batchMillis);
+                    return accepted(batch);
+                });
+
+        stepped.newTask(sinks, () -> 0.5, 100, name -> stepped.newThread()).start();
+        stepped.run();
+
+        assertThat(sent).flatMap(SinkBatch::events).hasSize(5_000);
+        assertThat(sent.stream().anyMatch(batch -> batch.events().size() > batchSize))
+                .isEqualTo(grows);
     }
 
     @Test
