@@ -2,8 +2,10 @@ package dev.penstock.sinks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.storage.model.Action;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -54,6 +56,25 @@ public abstract class SinkContract {
         List<Outcome> outcomes = calls.send("contract", sinks, term, batch).join();
         run += outcomes.stream().allMatch(Outcome::isAccepted) ? 0 : 1;
         return outcomes;
+    }
+
+    /**
+     * Returns the round trips of a batch of 60 events, in which the tables alternate and each order changes twice. It takes the lowest count of
+     * some batches, because the first one connects, and a stall can only raise a count.
+     */
+    protected final int roundTripsOfABatch(Supplier<Sink> sinks, IntSupplier roundTrips) {
+        int fewest = Integer.MAX_VALUE;
+        for (int from = 0; from < 240; from += 60) {
+            for (int i = 0; i < 20; i++) {
+                String id = "{\"id\":" + (events.insert("orders", "\"new\"").offset() + 1);
+                events.insert("customers", "\"plain\"");
+                events.add(Action.UPDATE, "orders", id + "}", id + ",\"note\":\"paid\"}", "{}", "[]");
+            }
+            int before = roundTrips.getAsInt();
+            assertThat(send(sinks, from, 60)).hasSize(60).allMatch(Outcome::isAccepted);
+            fewest = Math.min(fewest, roundTrips.getAsInt() - before);
+        }
+        return fewest;
     }
 
     @Test

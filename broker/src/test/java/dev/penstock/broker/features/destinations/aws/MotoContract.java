@@ -110,4 +110,10 @@ public abstract class MotoContract extends QueueContract {
 
         assertThat(super.storedOffsets()).containsExactly(0L, 1L, 2L);
     }
+
+    /** A request takes ten messages. */
+    @Override
+    protected int maxRoundTrips() {
+        return 6;
+    }
 }

@@ -1,11 +1,15 @@
 package dev.penstock.broker.features.destinations.kafka;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkContract;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @Tag("sinks")
@@ -25,6 +29,7 @@ class KafkaContractTest extends SinkContract {
     @AfterEach
     void reconnect() throws IOException {
         setReachable(true);
+        kafka.distance.setRoundTrip(Duration.ZERO);
     }
 
     @Override
@@ -46,5 +51,14 @@ class KafkaContractTest extends SinkContract {
     @Override
     protected void setReachable(boolean reachable) throws IOException {
         kafka.relay.setCut(!reachable);
+    }
+
+    /** The records, the position and the commit take one each. Kafka has a request repeated while it completes the transaction before. */
+    @Test
+    void shouldWriteABatchInFewRoundTrips() {
+        kafka.distance.setRoundTrip(Duration.ofMillis(100));
+
+        assertThat(roundTripsOfABatch(this::newSink, kafka.distance::roundTrips))
+                .isBetween(1, 6);
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
 import dev.penstock.sinks.Relay;
+import dev.penstock.testkit.DelayRelay;
 import dev.penstock.testkit.FreePorts;
 import java.io.File;
 import java.io.IOException;
@@ -55,6 +56,9 @@ final class TestKafka implements AutoCloseable {
     private final int oldPort = FreePorts.one();
 
     final Relay relay;
+
+    /** Lies between {@link #relay} and the broker. */
+    final DelayRelay distance = new DelayRelay(relayedPort, Duration.ZERO);
     /** Through this relay the broker seems to have neither transactions nor settings of topics. */
     final Relay withoutTransactions = new Relay(
             limitedPort,
@@ -88,7 +92,7 @@ final class TestKafka implements AutoCloseable {
         if (!Files.isDirectory(SERVER.resolve("target/lib"))) {
             throw new IllegalStateException("expected Kafka's jars in sinks/servers/kafka/target/lib: use -Psinks");
         }
-        relay = new Relay(relayedPort);
+        relay = new Relay(distance.port());
         identity = makeCertificate();
         Path log = directory.resolve("kafka.log");
         process = new ProcessBuilder(command())
@@ -225,6 +229,7 @@ final class TestKafka implements AutoCloseable {
     public void close() throws IOException {
         admin.close(Duration.ZERO);
         relay.close();
+        distance.close();
         withoutTransactions.close();
         withOldTransactions.close();
         process.destroyForcibly().onExit().join();

@@ -17,7 +17,9 @@ import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.TestEvents;
 import dev.penstock.storage.json.JsonDocument;
 import dev.penstock.storage.model.Action;
+import dev.penstock.testkit.DelayRelay;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -36,10 +38,12 @@ public abstract class QueueContract extends SinkContract {
     protected final String name = "t" + UUID.randomUUID().toString().substring(0, 8);
     protected final TestEvents rows = new TestEvents();
     protected final Relay relay;
+    private final DelayRelay distance;
 
     protected QueueContract(SinkType type, int port) throws IOException {
         this.sinks = new TestSinks(type);
-        this.relay = new Relay(port);
+        this.distance = new DelayRelay(port, Duration.ZERO);
+        this.relay = new Relay(distance.port());
     }
 
     /** Returns the members that lead a sink to an empty queue, which takes messages of at most 1 MiB. */
@@ -73,6 +77,7 @@ public abstract class QueueContract extends SinkContract {
     @AfterEach
     void closeRelay() throws IOException {
         relay.close();
+        distance.close();
     }
 
     @Test
@@ -131,5 +136,17 @@ public abstract class QueueContract extends SinkContract {
         assertThat(TestSinks.send(newSink(), update(rows, 1, 1)).get(0).reason())
                 .contains("webhooks.allowed_networks");
         assertThat(storedHeaders()).isEmpty();
+    }
+
+    /** Returns the most round trips of a batch in which a row changes twice, summed over all connections. */
+    protected int maxRoundTrips() {
+        return 2;
+    }
+
+    @Test
+    void shouldWriteABatchInFewRoundTrips() {
+        distance.setRoundTrip(Duration.ofMillis(100));
+
+        assertThat(roundTripsOfABatch(this::newSink, distance::roundTrips)).isBetween(1, maxRoundTrips());
     }
 }

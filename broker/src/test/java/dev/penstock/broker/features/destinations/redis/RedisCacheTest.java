@@ -16,9 +16,11 @@ import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.TestEvents;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
+import dev.penstock.testkit.DelayRelay;
 import dev.penstock.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -39,13 +41,15 @@ class RedisCacheTest extends SinkContract {
 
     private final TestEvents rows = new TestEvents();
     private QueueProcess server;
+    private DelayRelay distance;
     private Relay relay;
     private Jedis redis;
 
     @BeforeEach
     void start(@TempDir Path directory) throws IOException {
         server = QueueProcess.redis(directory, FreePorts.one(), "appendonly no");
-        relay = new Relay(server.port());
+        distance = new DelayRelay(server.port(), Duration.ZERO);
+        relay = new Relay(distance.port());
         redis = new Jedis("127.0.0.1", server.port(), 60_000);
         redis.select(3);
     }
@@ -55,6 +59,7 @@ class RedisCacheTest extends SinkContract {
         if (redis != null) {
             redis.close();
             relay.close();
+            distance.close();
             server.close();
         }
     }
@@ -152,5 +157,12 @@ class RedisCacheTest extends SinkContract {
 
         assertThat(redis.keys("order:*")).containsOnly("order:2");
         assertThat(redis.ttl("order:2")).isBetween(1L, 3_600L);
+    }
+
+    @Test
+    void shouldWriteABatchInFewRoundTrips() {
+        distance.setRoundTrip(Duration.ofMillis(100));
+
+        assertThat(roundTripsOfABatch(this::newSink, distance::roundTrips)).isBetween(1, 2);
     }
 }

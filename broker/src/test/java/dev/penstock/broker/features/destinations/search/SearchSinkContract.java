@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -381,5 +382,18 @@ abstract class SearchSinkContract extends SinkContract {
             assertThat(expected).allMatch(isStored);
             assertThat(documents("docs")).containsOnlyKeys("a", "b", "missing");
         }
+    }
+
+    /** How often a sink asks for the end of a task depends on the server's speed. */
+    @Test
+    void shouldWriteABatchWithAtMostTwoRequestsForEachIndex() {
+        AtomicInteger requests = new AtomicInteger();
+        SearchHttp counting = request -> {
+            requests.addAndGet(request.url().getPath().startsWith("/tasks/") ? 0 : 1);
+            return http().send(request);
+        };
+
+        assertThat(roundTripsOfABatch(() -> sink(Mapping.DEFAULT, counting), requests::get))
+                .isBetween(1, 4);
     }
 }
