@@ -105,6 +105,7 @@ public final class PatientTransport implements RpcType {
         private final FollowerProgress progress = new FollowerProgress(nowMillis());
 
         private final CommitNotice notice = new CommitNotice();
+        private final SpareFollower spare = new SpareFollower();
         private final KeptSignal signal = new KeptSignal(this);
 
         /** Written by the appender's own thread. */
@@ -115,6 +116,9 @@ public final class PatientTransport implements RpcType {
          * thread.
          */
         private volatile boolean logEndKnown;
+
+        /** The match index, once {@link #noteStored} has compared it with those of the other followers. */
+        private volatile long storedIndex;
 
         PatientLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
             super(server, state, follower);
@@ -242,6 +246,11 @@ public final class PatientTransport implements RpcType {
          */
         @Override
         public long getWaitTimeMs() {
+            long now = nowMillis();
+            return spare.shorten(spare.restMillis(now) > 0 ? Math.max(0, getHeartbeatWaitTimeMs()) : waitMillis(), now);
+        }
+
+        private long waitMillis() {
             if (hasAppendEntries() && !waiting) {
                 return super.getWaitTimeMs();
             }
@@ -268,8 +277,29 @@ public final class PatientTransport implements RpcType {
          */
         @Override
         public void notifyLogAppender() {
-            if (!getServer().getInfo().isAlive() || shouldSendAppendEntries()) {
+            if (!getServer().getInfo().isAlive() || hasWork()) {
                 super.notifyLogAppender();
+            }
+        }
+
+        /** An appender that rests wakes by itself. */
+        private boolean hasWork() {
+            noteStored();
+            return spare.restMillis(nowMillis()) > 0 ? getHeartbeatWaitTimeMs() <= 0 : shouldSendAppendEntries();
+        }
+
+        /** Reads the others' indexes before it writes its own, so that two followers cannot take each other for the quicker one. */
+        private void noteStored() {
+            long index = getFollower().getMatchIndex();
+            if (index > storedIndex) {
+                List<LogAppender> followers = Appenders.of(getServer());
+                long quicker = followers.stream()
+                        .filter(other -> other instanceof PatientLogAppender patient
+                                && !patient.equals(this)
+                                && patient.storedIndex >= index)
+                        .count();
+                spare.stored(2 * quicker >= followers.size() && getRaftLog().getFlushIndex() >= index);
+                storedIndex = index;
             }
         }
 
@@ -282,10 +312,20 @@ public final class PatientTransport implements RpcType {
         @Override
         public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
                 throws RaftLogIOException {
+            if (spare.restMillis(nowMillis()) > 0 && getHeartbeatWaitTimeMs() > 0) {
+                return null;
+            }
             AppendEntriesRequestProto request =
                     super.newAppendEntriesRequest(callId, heartbeat || waiting || isNoticeDue());
             if (request != null && request.hasPreviousLog()) {
                 notice.sent(request.getLeaderCommit(), request.getPreviousLog().getIndex() + request.getEntriesCount());
+            }
+            if (request != null && request.getEntriesCount() > 0) {
+                spare.sent(
+                        request.getSerializedSize(),
+                        getFollower().getNextIndex() + request.getEntriesCount()
+                                < getRaftLog().getNextIndex(),
+                        nowMillis());
             }
             return request;
         }
