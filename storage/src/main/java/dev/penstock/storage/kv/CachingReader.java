@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers small rows, floors and empty ranges of STATE, of a store that does not change. Each request reads its group, each
+ * Remembers small and absent rows, floors and empty ranges of STATE, of a store that does not change. Each request reads its group, each
  * append looks for the last batch, and most cursors begin among deleted rows: in RocksDB that takes longer than their other
  * work. As thread-safe as the store: slots hold immutable values, and a lost update costs a read.
  */
@@ -16,11 +16,13 @@ final class CachingReader implements KeyReader {
     private static final int MAX_VALUE_BYTES = 4_096;
     private static final int MAX_EMPTY_RANGES = 1_024;
 
+    private record Lookup(byte[] key, byte @Nullable [] value) {}
+
     private record Floor(
             byte[] key, byte[] lowest, @Nullable Row row) {}
 
     private final KeyReader stored;
-    private final @Nullable Row[] rows = new Row[SLOTS];
+    private final @Nullable Lookup[] rows = new Lookup[SLOTS];
     private final @Nullable Floor[] floors = new Floor[SLOTS];
 
     /** Ends of ranges without rows, by their starts. Guarded by {@code this}. */
@@ -36,13 +38,13 @@ final class CachingReader implements KeyReader {
             return stored.get(family, key);
         }
         int slot = slotOf(key);
-        Row known = rows[slot];
+        Lookup known = rows[slot];
         if (known != null && Arrays.equals(known.key(), key)) {
             return known.value();
         }
         byte[] value = stored.get(family, key);
-        if (value != null && value.length <= MAX_VALUE_BYTES) {
-            rows[slot] = new Row(key, value);
+        if (value == null || value.length <= MAX_VALUE_BYTES) {
+            rows[slot] = new Lookup(key, value);
         }
         return value;
     }

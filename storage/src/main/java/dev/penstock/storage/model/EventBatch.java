@@ -206,6 +206,9 @@ public final class EventBatch {
     /** Collects events of one source in their order. Not thread-safe; one use. */
     public static final class Builder {
 
+        /** At ordinary rates a batch has a few events. */
+        private static final int FIRST_EVENTS = 8;
+
         private final String source;
         private final String database;
         private final SourcePosition previous;
@@ -216,20 +219,20 @@ public final class EventBatch {
 
         private int lastSubjectNumber;
         private int count;
-        private int[] epochs = new int[64];
-        private long[] commitLsns = new long[64];
-        private long[] ordinals = new long[64];
-        private byte[] actions = new byte[64];
-        private int[] subjectColumn = new int[64];
-        private long[] commitMicros = new long[64];
-        private int[] xids = new int[64];
-        private long[] keyHashes = new long[64];
-        private long[] oldKeyHashes = new long[64];
-        private boolean[] barriers = new boolean[64];
-        private int[] bodyStarts = new int[65];
+        private int[] epochs = new int[FIRST_EVENTS];
+        private long[] commitLsns = new long[FIRST_EVENTS];
+        private long[] ordinals = new long[FIRST_EVENTS];
+        private byte[] actions = new byte[FIRST_EVENTS];
+        private int[] subjectColumn = new int[FIRST_EVENTS];
+        private long[] commitMicros = new long[FIRST_EVENTS];
+        private int[] xids = new int[FIRST_EVENTS];
+        private long[] keyHashes = new long[FIRST_EVENTS];
+        private long[] oldKeyHashes = new long[FIRST_EVENTS];
+        private boolean[] barriers = new boolean[FIRST_EVENTS];
+        private int[] bodyStarts = new int[FIRST_EVENTS + 1];
         private final MessageColumns.Builder messages = new MessageColumns.Builder();
         private final BatchContexts contexts = new BatchContexts();
-        private byte[] bodies = new byte[16 * 1024];
+        private byte[] bodies = new byte[1024];
         private SourcePosition last;
         private Lsn endLsn = Lsn.ZERO;
         private boolean endsTransaction;

@@ -166,9 +166,10 @@ public final class LogBatch {
         return columns.unpackedBytes();
     }
 
-    /** Heap bytes to reckon with once the bodies are decoded: encoded form, bodies, about 60 bytes of index an event, verdicts. */
+    /** Heap bytes to reckon with once the bodies are decoded: encoded form, bodies, about 60 bytes of index an event, verdicts,
+     * and the objects of each batch. */
     long weightBytes() {
-        return stored.encoded().length + (long) bodyBytes() + (60L + FilterVerdicts.MAX_EXPRESSIONS) * size() + 512;
+        return stored.encoded().length + (long) bodyBytes() + (60L + FilterVerdicts.MAX_EXPRESSIONS) * size() + 4_096;
     }
 
     /** Returns whether the event is of a table of documents. */

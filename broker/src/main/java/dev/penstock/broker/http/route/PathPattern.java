@@ -10,12 +10,19 @@ final class PathPattern {
 
     private final List<String> segments;
 
+    /** The text after the last named segment, by which most paths are told apart without splitting them. */
+    private final String suffix;
+
     PathPattern(String pattern) {
         segments = List.of(pattern.split("/", -1));
+        suffix = pattern.substring(pattern.lastIndexOf('}') + 1);
     }
 
     /** The values of the named segments, as sent, percent-encoded; empty if the path is another. */
     Optional<Map<String, String>> match(String rawPath) {
+        if (!rawPath.endsWith(suffix)) {
+            return Optional.empty();
+        }
         String[] parts = rawPath.split("/", -1);
         if (parts.length != segments.size()) {
             return Optional.empty();

@@ -77,7 +77,7 @@ final class PriorityQueues {
     @Nullable
     ProposedEntry next() {
         ProposedEntry entry = null;
-        if (!leaseInFlight && !leases.isEmpty()) {
+        if (leasesMayGo()) {
             leaseInFlight = true;
             entry = entry(Lane.LEASE, takeLeases(), false, false);
         } else if (appendMayGo()) {
@@ -113,6 +113,14 @@ final class PriorityQueues {
         }
         leaseBytes -= sum;
         return taken;
+    }
+
+    boolean hasNext() {
+        return leasesMayGo() || appendMayGo();
+    }
+
+    private boolean leasesMayGo() {
+        return !leaseInFlight && !leases.isEmpty();
     }
 
     private boolean appendMayGo() {

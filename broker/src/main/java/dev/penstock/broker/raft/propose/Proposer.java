@@ -175,9 +175,15 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
             if (!queues.admit(lane, submission)) {
                 return refused(SubmitFailed.Reason.OVERLOADED, "too many commands wait for the log; try again later");
             }
-            lock.notifyAll();
+            wakeIfDue();
         }
         return submission.future;
+    }
+
+    private void wakeIfDue() {
+        if (queues.hasNext()) {
+            lock.notifyAll();
+        }
     }
 
     private static CompletableFuture<SubmitResult> refused(SubmitFailed.Reason reason, String message) {
@@ -350,7 +356,7 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
     private void ended(ProposedEntry entry, @Nullable Throwable failure) {
         synchronized (lock) {
             queues.ended(entry, failure == null);
-            lock.notifyAll();
+            wakeIfDue();
         }
         if (entry.answered()) {
             return;
