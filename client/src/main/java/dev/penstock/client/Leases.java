@@ -138,8 +138,17 @@ final class Leases {
         inOrder.add(receipt);
     }
 
+    /** For the only message of a lane, which can overtake nothing. It goes with the next receive unless that has left already. */
+    synchronized void ackSoon(String receipt) {
+        if (inOrder.isGathering()) {
+            ack(receipt);
+        } else {
+            ackInOrder(receipt);
+        }
+    }
+
     /** Sends the acknowledgements of lanes, and later ones at once. Returns whether there were any since the last call. */
-    boolean flushInOrder() {
+    synchronized boolean flushInOrder() {
         return inOrder.flush();
     }
 

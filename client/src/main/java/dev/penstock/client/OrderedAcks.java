@@ -46,6 +46,10 @@ final class OrderedAcks {
         isGathering = true;
     }
 
+    synchronized boolean isGathering() {
+        return isGathering;
+    }
+
     /** Ends the gathering. Returns whether a receipt was added since the last call. */
     synchronized boolean flush() {
         if (!receipts.isEmpty()) {

@@ -196,8 +196,10 @@ final class Workers {
                 if (lastDeliveries.isLast(message) && lane.messages().size() == 1) {
                     // The next handler may crash the process before a later request is sent.
                     leases.ackNow(message.receipt());
-                } else if (lane.isAwaited()) {
+                } else if (lane.messages().size() > 1) {
                     leases.ackInOrder(message.receipt());
+                } else if (lane.isAwaited()) {
+                    leases.ackSoon(message.receipt());
                 } else {
                     leases.ack(message.receipt());
                 }
