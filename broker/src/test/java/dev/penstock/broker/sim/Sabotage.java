@@ -40,7 +40,7 @@ enum Sabotage {
     /** Log time is advanced from the last applied stamp, which contains the time elapsed already. */
     CLOCK_RUNS_AWAY("before the lease on it ends", 1),
     /** Entries are applied with a stamp that is ahead, by up to a third of a second. */
-    STAMP_AHEAD("before the lease on it ends", 23),
+    STAMP_AHEAD("before the lease on it ends", 26),
 
     // ---- what holders do ----
     /** A client is told that it is done as soon as its ack is proposed: a change of leaders forgets it. */

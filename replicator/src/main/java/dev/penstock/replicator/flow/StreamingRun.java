@@ -161,6 +161,7 @@ final class StreamingRun {
         documents.step(nowNanos);
         migrations.step(written(), nowNanos);
         board.backfillWaits(backfills.waits(nowNanos));
+        batches.expectGroups(batches.isCollecting() && log.expectsGroups());
         batches.closeIfDue(drained, pendingAppends.isEmpty(), nowNanos);
         if (drained && nothingPending()) {
             idleAdvance.propose(pendingAppends.storedLast(), keepaliveEnd, flushed.durable(), replyRequested, nowNanos);
@@ -195,7 +196,7 @@ final class StreamingRun {
         if (taken > 0) {
             // What follows waits for the outcome of these appends, which wakes this thread, or for its batch's turn.
             boolean gathers = !pendingAppends.isEmpty() || batches.isCollecting();
-            return drained && gotData && gathers ? GATHERING_NANOS : 0;
+            return drained && gotData && gathers ? Math.min(GATHERING_NANOS, restNanos(nowNanos)) : 0;
         }
         // With too many pending appends only an outcome helps, and outcomes wake this thread.
         if (readable) {

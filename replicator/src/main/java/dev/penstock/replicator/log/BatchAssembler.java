@@ -136,6 +136,11 @@ public final class BatchAssembler {
         }
     }
 
+    /** @param any see {@link ReplicatedLog#expectsGroups} */
+    public void expectGroups(boolean any) {
+        pace.expectGroups(any);
+    }
+
     /** Time until the collected events are closed at the latest; long if there are none. */
     public long restNanos(long nowNanos) {
         if (builder == null) {

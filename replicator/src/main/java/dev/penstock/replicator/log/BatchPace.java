@@ -3,20 +3,25 @@ package dev.penstock.replicator.log;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The pace of small batches while transactions come faster than the log commits: one at a time, with a pause. Without it appends
+ * The pace of small batches while transactions follow each other closely: one at a time, with a pause. Without it appends
  * keep the nodes busy, and a consumer is never back in time for a grant in the entry of an append:
  * docs/internals/decisions.md#grants-follow-the-append-that-they-are-for. One thread.
  */
 final class BatchPace {
 
-    /** A commit that takes longer holds the next batch back no further. */
-    private static final long LONGEST_COMMIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** Neither a commit nor the groups hold the next batch back for longer. */
+    private static final long LONGEST_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** Nothing wakes the source when a group returns. */
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final long longestPauseNanos;
     private int transactions;
     /** The last batch had several transactions, and is being stored. */
     private boolean measuring;
 
+    private boolean hadRows;
+    private boolean expectsGroups;
     private long closedNanos;
 
     /** From {@code closedNanos} until the next batch may close. */
@@ -32,9 +37,10 @@ final class BatchPace {
 
     void closed(long nowNanos) {
         measuring = transactions > 1;
+        hadRows = transactions > 0;
         transactions = 0;
         closedNanos = nowNanos;
-        gapNanos = measuring ? LONGEST_COMMIT_NANOS : 0;
+        gapNanos = measuring ? LONGEST_WAIT_NANOS : 0;
     }
 
     /** All batches are stored. */
@@ -47,8 +53,15 @@ final class BatchPace {
         }
     }
 
-    /** Time until the next batch may close; 0 if it may now. */
+    void expectGroups(boolean any) {
+        expectsGroups = any;
+    }
+
+    /** Time until it is worth asking again whether the next batch may close; 0 if it may now. */
     long restNanos(long nowNanos) {
+        if (hadRows && expectsGroups && !measuring && nowNanos - closedNanos < LONGEST_WAIT_NANOS) {
+            return POLL_NANOS;
+        }
         return gapNanos == 0 ? 0 : Math.max(0, gapNanos - (nowNanos - closedNanos));
     }
 }

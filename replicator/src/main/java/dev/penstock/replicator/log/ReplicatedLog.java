@@ -164,6 +164,11 @@ public interface ReplicatedLog {
     /** True while consumers wait unusually long for the log: the source should leave them more of the machine. Cheap. */
     boolean delaysConsumers();
 
+    /** True while groups that have got the latest events are about to ask for the next ones. Cheap. */
+    default boolean expectsGroups() {
+        return false;
+    }
+
     /** Present if Postgres is to keep the changes that no backup has. Cheap. */
     default Optional<BackupHold> backupHold(SourceState source) {
         return Optional.empty();

@@ -109,7 +109,20 @@ class BatchAssemblerTest {
     @Test
     void shouldNotPauseForSenders() {
         store(Action.MESSAGE, 5, 2);
+        batches.expectGroups(true);
 
         assertThat(closedAfter(0)).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 0", "true, 78"})
+    void shouldWaitForExpectedGroupsUpToALimit(boolean stayAway, long millis) {
+        store(Action.INSERT, 1, 2);
+        batches.expectGroups(true);
+        assertThat(closedAfter(20)).isOne();
+
+        batches.expectGroups(stayAway);
+
+        assertThat(closedAfter(millis)).isEqualTo(2);
     }
 }

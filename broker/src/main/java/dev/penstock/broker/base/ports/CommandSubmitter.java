@@ -42,6 +42,11 @@ public interface CommandSubmitter {
         return false;
     }
 
+    /** True if further groups would get their grants with the stream's next append if it waited a moment. */
+    default boolean expectsGroups(int streamId) {
+        return false;
+    }
+
     /** Present while events are refused with {@link SubmitFailed.Reason#DISK_FULL}: how much is free, and needed. */
     default Optional<String> diskShortage() {
         return Optional.empty();

@@ -1,9 +1,11 @@
 package dev.penstock.broker.engine.delivery;
 
 import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.engine.planning.BlockedEvents;
 import dev.penstock.broker.engine.planning.GrantPlanner;
 import dev.penstock.broker.engine.planning.GrantPlanner.Effort;
 import dev.penstock.broker.engine.planning.LogBatch;
+import dev.penstock.broker.engine.planning.OrderedGrantPlanner;
 import dev.penstock.broker.engine.planning.UnorderedGrantPlanner;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
@@ -33,6 +35,9 @@ final class AppendGrants {
 
     private static final int MAX_GROUPS = 100;
 
+    /** The engine's thread reads a batch of this size itself, for each of these groups. */
+    private static final int SMALL_BYTES = 16 << 10;
+
     private final BatchCache batches;
     private final int maxInFlight;
 
@@ -57,6 +62,10 @@ final class AppendGrants {
                 : Optional.empty();
     }
 
+    boolean isInFlight(int streamId) {
+        return inFlight.containsKey(streamId);
+    }
+
     void end(DeliveryEvent.AppendEnded ended) {
         inFlight.computeIfPresent(ended.append().streamId(), (id, count) -> count == 1 ? null : count - 1);
         if (ended.inDoubt()) {
@@ -64,8 +73,14 @@ final class AppendGrants {
         }
     }
 
-    /** Returns a round for each group that waits at the end of the stream and gets messages of the batch. */
-    List<Round> plan(MachineView view, Command.Append append, CaughtUpGroups caughtUp, long logMillis, long nowNanos) {
+    /** Returns a round for each group that waits at the end of the stream and has messages or acknowledgements for this entry. */
+    List<Round> plan(
+            MachineView view,
+            Command.Append append,
+            CaughtUpGroups caughtUp,
+            long term,
+            long logMillis,
+            long nowNanos) {
         LogBatch next = batchOf(view, append).orElse(null);
         Set<WaitingGroup> waiting = next == null ? Set.of() : caughtUp.waitingFor(append.streamId(), next);
         if (next == null || waiting.size() > MAX_GROUPS) {
@@ -76,7 +91,7 @@ final class AppendGrants {
         for (WaitingGroup group : waiting) {
             messages += group.acks().stream().mapToInt(HeldCommands::messages).sum();
             if (messages < RoundPlanner.MAX_MESSAGES_PER_ENTRY && caughtUp.mayMatch(group, next)) {
-                messages += plan(view, group, next, logMillis, nowNanos, rounds);
+                messages += plan(view, group, next, term, logMillis, nowNanos, rounds);
             }
         }
         return rounds;
@@ -84,7 +99,13 @@ final class AppendGrants {
 
     /** Adds the group's round if it has one, and returns the number of its messages. */
     private int plan(
-            MachineView view, WaitingGroup group, LogBatch next, long logMillis, long now, List<Round> rounds) {
+            MachineView view,
+            WaitingGroup group,
+            LogBatch next,
+            long term,
+            long logMillis,
+            long now,
+            List<Round> rounds) {
         ReadCursor cursor = Objects.requireNonNull(group.cursor());
         GroupState state = view.group(cursor.groupId()).orElse(null);
         if (state == null
@@ -93,24 +114,61 @@ final class AppendGrants {
                 || !isPlannedByBatch(state, next)) {
             return 0;
         }
-        GrantPlanner grants = new UnorderedGrantPlanner(
-                view,
-                state,
-                cursor.filter(),
-                batches,
-                cursor.ready,
-                next.baseOffset(),
-                maxInFlight,
-                logMillis,
-                Effort.LOOK,
-                next);
-        RoundPlanner.Plan plan = new RoundPlanner(view, state, grants, logMillis, now)
-                .plan(group.receives(), group.outlook(), group.backOffUntilNanos());
-        if (!plan.served().isEmpty()) {
+        BlockedEvents blocked = cursor.blockedOf(state, term);
+        if (blocked == null && state.config().ordering() != GroupConfig.Ordering.NONE) {
+            return 0;
+        }
+        cursor.skipTo(next.baseOffset());
+        GrantPlanner grants = blocked != null
+                ? new OrderedGrantPlanner(
+                        view,
+                        state,
+                        cursor.filter(),
+                        batches,
+                        cursor.ready,
+                        blocked,
+                        maxInFlight,
+                        logMillis,
+                        Effort.LOOK,
+                        next)
+                : new UnorderedGrantPlanner(
+                        view,
+                        state,
+                        cursor.filter(),
+                        batches,
+                        cursor.ready,
+                        next.baseOffset(),
+                        maxInFlight,
+                        logMillis,
+                        Effort.LOOK,
+                        next);
+        // The back-off keeps out a grant without messages, which can wait until the batch is applied.
+        RoundPlanner.Plan plan =
+                new RoundPlanner(view, state, grants, logMillis, now).plan(group.receives(), group.outlook(), now + 1);
+        if (blocked != null) {
+            blocked.forgetFrom(next.baseOffset());
+        }
+        if (!plan.served().isEmpty() || !group.acks().isEmpty()) {
+            boolean small = next.columns().unpackedBytes() <= SMALL_BYTES
+                    && plan.commands().stream().allMatch(AppendGrants::grantsOnlyNewEvents);
             rounds.add(new Round(
-                    group, state, cursor.filter(), plan.served(), List.of(), plan.commands(), group.acks(), now));
+                    group,
+                    state,
+                    cursor.filter(),
+                    plan.served(),
+                    List.of(),
+                    plan.commands(),
+                    group.acks(),
+                    small,
+                    now));
         }
         return plan.messages();
+    }
+
+    private static boolean grantsOnlyNewEvents(Command command) {
+        return command instanceof Command.Grant grant
+                && grant.retries().length == 0
+                && grant.keys().unblocked().length == 0;
     }
 
     /** Returns the batch at the offset after the view's stream; empty if it does not continue the stream. */
@@ -139,10 +197,11 @@ final class AppendGrants {
     private static boolean isPlannedByBatch(GroupState group, LogBatch next) {
         GroupConfig config = group.config();
         return !group.paused()
-                && config.ordering() == GroupConfig.Ordering.NONE
                 && config.mode() == GroupConfig.Mode.CHANGES
                 && config.delayMillis() == 0
                 && (config.queue().isEmpty()
-                        || (group.ready() == 0 && next.columns().messages().areAllPlain()));
+                        || (config.ordering() == GroupConfig.Ordering.NONE
+                                && group.ready() == 0
+                                && next.columns().messages().areAllPlain()));
     }
 }

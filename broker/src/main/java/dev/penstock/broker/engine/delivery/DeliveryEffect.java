@@ -17,8 +17,8 @@ sealed interface DeliveryEffect {
     /** Submits acknowledgements that have no round to go with. */
     record Acknowledge(HeldCommands acks) implements DeliveryEffect {}
 
-    /** Reads the events of a committed grant, and responds with them. */
-    record Respond(PendingReceive receive, GrantResponder.Grant grant) implements DeliveryEffect {}
+    /** Reads the events of a committed grant, and responds with them. A small one is read on the engine's thread. */
+    record Respond(PendingReceive receive, GrantResponder.Grant grant, boolean small) implements DeliveryEffect {}
 
     /** Responds with a grant that was committed before the receive came. A small one is read on the engine's thread. */
     record RespondPrefetched(PendingReceive receive, GrantResponder.Grant grant, boolean small)

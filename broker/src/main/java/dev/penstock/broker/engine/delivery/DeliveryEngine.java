@@ -49,8 +49,9 @@ final class DeliveryEngine {
     private final GroupsByPhase groups;
     private final Prefetcher prefetcher;
     private final AppendGrants appendGrants;
+    private final ReturningGroups returning = new ReturningGroups();
 
-    /** The groups that have lingered and have been busy since. Their acknowledgements come here. */
+    /** The groups that have lingered or followed a busy stream, and have been busy since. Their acknowledgements come here. */
     private final Set<String> gathering = new HashSet<>();
 
     /** The effects of a step that throws are returned by the next one. */
@@ -115,6 +116,11 @@ final class DeliveryEngine {
         return groups.next(work).isPresent();
     }
 
+    /** Any thread may call this. */
+    boolean expectsGroups(int streamId, long nowNanos) {
+        return returning.areExpected(streamId, nowNanos);
+    }
+
     /** Returns how long there is no work if no event comes. */
     long idleNanos(long nowNanos) {
         return Math.min(groups.idleNanos(nowNanos), prefetcher.idleNanos(nowNanos));
@@ -139,6 +145,9 @@ final class DeliveryEngine {
     private void requested(DeliveryEvent.Requested request, long nowNanos) {
         WaitingGroup group = groups.open(request.group(), prefetchPolicy, nowNanos);
         PendingReceive receive = request.receive();
+        if (receive != null) {
+            returning.requested(group.name, nowNanos);
+        }
         // The report that the leadership is lost may have overtaken this request.
         boolean leads = leader.leadership().leads();
         boolean served = false;
@@ -177,8 +186,9 @@ final class DeliveryEngine {
 
     private OptionalLong settle(WaitingGroup group, long nowNanos) {
         Phase phase = group.phase();
-        if (group.linger.isOn() ? gathering.add(group.name) : !phase.isInFlight() && gathering.remove(group.name)) {
-            effects.add(new DeliveryEffect.Gather(group.name, group.linger.isOn()));
+        boolean gathers = group.linger.isOn() || group.followsBusyStream(nowNanos);
+        if (gathers ? gathering.add(group.name) : !phase.isInFlight() && gathering.remove(group.name)) {
+            effects.add(new DeliveryEffect.Gather(group.name, gathers));
         }
         if (!phase.isInFlight() && group.hasDueAcks(nowNanos)) {
             submitAcks(group);
@@ -253,7 +263,9 @@ final class DeliveryEngine {
         expected.forEach(receive -> commands.add(receive.command()));
         plan.evaluatedTo().ifPresent(cursor::evaluatedTo);
         group.planned(plan.outlook(), plan.wakeNanos());
-        Round round = new Round(group, of, cursor.filter(), plan.served(), expected, commands, group.acks(), nowNanos);
+        group.sawAwaitedAcks(cursor.awaitsAcks(of));
+        Round round =
+                new Round(group, of, cursor.filter(), plan.served(), expected, commands, group.acks(), false, nowNanos);
         follow(round, cursor, term);
     }
 
@@ -283,7 +295,8 @@ final class DeliveryEngine {
                 cursor.blocked(view, of, term),
                 mayLease,
                 logMillis,
-                effort);
+                effort,
+                null);
     }
 
     private ReadCursor cursorFor(WaitingGroup group, GroupState of) {
@@ -332,6 +345,9 @@ final class DeliveryEngine {
             effects.add(new DeliveryEffect.Propose(round, term));
         } else if (group.outlook() == Outlook.END) {
             groups.catchUp(group, cursor);
+            if (!appendGrants.isInFlight(cursor.streamId())) {
+                returning.caughtUp(group.name, round.plannedNanos());
+            }
         } else if (group.outlook() == Outlook.UNREAD) {
             groups.wake(group);
         }
@@ -339,11 +355,17 @@ final class DeliveryEngine {
 
     private void proposed(Round round) {
         round.group().proposed(round.served());
+        if (round.group().outlook() == Outlook.BACKLOG) {
+            returning.forget(round.group().name);
+        } else if (!round.served().isEmpty()) {
+            returning.proposed(round.group().name, round.state().streamId(), round.plannedNanos());
+        }
         groups.moveTo(
                 round.group(), round.served().isEmpty() && round.acks().isEmpty() ? Phase.ADVANCING : Phase.GRANTING);
     }
 
     private void appending(DeliveryEvent.Appending append, long nowNanos) {
+        returning.forgetQuiet(nowNanos);
         List<Round> rounds = List.of();
         try {
             Optional<Command.Append> batch = appendGrants.begin(append);
@@ -355,10 +377,15 @@ final class DeliveryEngine {
                     && groups.caughtUp().isAwaited(append.streamId())) {
                 groups.readOn(state);
                 try (MachineView view = state.openView()) {
-                    rounds = appendGrants.plan(view, batch.get(), groups.caughtUp(), state.logTimeMillis(), nowNanos);
+                    rounds = appendGrants.plan(
+                            view, batch.get(), groups.caughtUp(), append.term(), state.logTimeMillis(), nowNanos);
                 }
             }
+        } catch (RuntimeException | VirtualMachineError e) {
+            groups.all().forEach(groups::replan);
+            throw e;
         } finally {
+            rounds.forEach(round -> round.group().joinedAppend(nowNanos));
             rounds.forEach(this::proposed);
             effects.add(new DeliveryEffect.Append(append, rounds));
         }
@@ -375,7 +402,11 @@ final class DeliveryEngine {
         }
         for (int i = 0; i < round.served().size(); i++) {
             PendingReceive receive = round.served().get(i);
-            round.grant(result, i).ifPresent(grant -> effects.add(new DeliveryEffect.Respond(receive, grant)));
+            round.grant(result, i)
+                    .ifPresent(grant -> effects.add(new DeliveryEffect.Respond(receive, grant, round.small())));
+        }
+        if (!round.served().isEmpty()) {
+            returning.responded(group.name, nowNanos);
         }
         prefetcher.roundEnded(round, result, nowNanos);
         group.linger.begin(round.requests(), Round.messages(result), nowNanos - round.plannedNanos(), nowNanos);
@@ -411,6 +442,7 @@ final class DeliveryEngine {
                 effects.add(new DeliveryEffect.Refuse(round.served().get(i), refused));
             }
         }
+        returning.forget(group.name);
         prefetcher.roundEnded(round, null, nowNanos);
         landed(group);
         groups.replan(group);

@@ -77,14 +77,10 @@ final class GrantResponder {
         return responseMemory.turn();
     }
 
-    void read(Grant grant, Reading reading) {
-        onReader(grant, reading, () -> readNow(grant, reading));
-    }
-
-    /** As {@link #read}, but on this thread if that is sure to be quick. The grant must have few bytes. */
-    void readSmall(Grant grant, Reading reading) {
-        if (reader.isShaped(grant.group)) {
-            read(grant, reading);
+    /** @param small true if the grant has few bytes; it is then read on this thread if that is sure to be quick */
+    void read(Grant grant, Reading reading, boolean small) {
+        if (!small || reader.isShaped(grant.group)) {
+            onReader(grant, reading, () -> readNow(grant, reading));
         } else {
             guarded(grant, reading, () -> readNow(grant, reading));
         }

@@ -3,6 +3,7 @@ package dev.penstock.broker.engine.delivery;
 import dev.penstock.broker.base.alerts.UnsentValue;
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.engine.events.EventRenderer;
+import dev.penstock.broker.engine.events.RecentEvents;
 import dev.penstock.broker.engine.events.RenderedEvent;
 import dev.penstock.broker.engine.events.SharedMetadata;
 import dev.penstock.broker.engine.events.StoredTransforms;
@@ -35,6 +36,7 @@ final class MessageReader {
     private final AppliedState state;
     private final BatchCache batches;
     private final StoredTransforms transforms = new StoredTransforms();
+    private final RecentEvents recent = new RecentEvents();
 
     MessageReader(AppliedState state, BatchCache batches) {
         this.state = state;
@@ -141,11 +143,11 @@ final class MessageReader {
         if (followerIndex < group.generation()
                 || !transforms.of(group).isNone()
                 || transforms.removals(group).isPresent()) {
-            return renderer::render;
+            return (event, shared) -> renderer.render(event, shared, recent);
         }
         return (event, shared) -> event.deadLetter().isEmpty() && event.batch().logIndex() <= followerIndex
                 ? EventRenderer.metadata(event)
-                : renderer.render(event);
+                : renderer.render(event, null, recent);
     }
 
     /** Returns whether the group's messages take a time to make that the size of their events does not bound. */

@@ -82,20 +82,28 @@ final class ReadCursor {
 
     /** Returns the blocked events of an ordered group, and reads them from the state unless they continue it. */
     BlockedEvents blocked(MachineView view, GroupState group, long term) {
-        if (blocked == null || blockedTerm != term || blocked.readPosition() != group.readPosition()) {
-            blocked = BlockedEvents.open(view, group);
-            blockedTerm = term;
-        }
+        BlockedEvents known = blockedOf(group, term);
+        blocked = known != null ? known : BlockedEvents.open(view, group);
+        blockedTerm = term;
         return blocked;
     }
 
-    boolean hasBlocked() {
-        return blocked != null;
+    /** Returns the blocked events if they are in memory and continue the state. */
+    @Nullable
+    BlockedEvents blockedOf(GroupState group, long term) {
+        return blocked != null && blockedTerm == term && blocked.readPosition() == group.readPosition()
+                ? blocked
+                : null;
+    }
+
+    /** Whether a message of an ordered group may be waiting for the acknowledgement of another. */
+    boolean awaitsAcks(GroupState group) {
+        return blocked != null && (!blocked.isEmpty() || group.ready() > 0);
     }
 
     /** Blocked events are expensive to read, and a consumer that returns after a slow retry must not find its accounts empty. */
     boolean isWorthKeeping() {
-        return hasBlocked() || ready.hasRetried() || limits.maxRate() > 0;
+        return blocked != null || ready.hasRetried() || limits.maxRate() > 0;
     }
 
     /** Returns the number of leased messages up to which the group's limits and that of the node allow grants. */

@@ -48,7 +48,8 @@ final class ReceiveAttempts {
                         GroupFilter filter = GroupFilter.of(group);
                         responder.read(
                                 new GrantResponder.Grant(group, filter, index, kept(granted), plannedNanos),
-                                new GrantResponder.Reading(request, response, () -> false));
+                                new GrantResponder.Reading(request, response, () -> false),
+                                /* small= */ false);
                     } else {
                         receiveNew(request, response);
                     }

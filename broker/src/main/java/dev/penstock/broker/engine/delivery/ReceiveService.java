@@ -119,6 +119,10 @@ final class ReceiveService implements AutoCloseable {
         return result;
     }
 
+    boolean expectsGroups(int streamId) {
+        return engine.expectsGroups(streamId, nanoTime.getAsLong());
+    }
+
     void deleted(String group) {
         post(new DeliveryEvent.GroupDeleted(group));
     }
@@ -202,7 +206,9 @@ final class ReceiveService implements AutoCloseable {
     private void perform(DeliveryEffect effect, long nowNanos) {
         if (effect instanceof DeliveryEffect.Respond respond) {
             responder.read(
-                    respond.grant(), ShortLeases.endedAfter(reading(respond.receive()), respond.grant(), submitter));
+                    respond.grant(),
+                    ShortLeases.endedAfter(reading(respond.receive()), respond.grant(), submitter),
+                    respond.small());
         } else if (effect instanceof DeliveryEffect.RespondPrefetched respond) {
             respondPrefetched(respond.receive(), respond.grant(), respond.small());
         } else if (effect instanceof DeliveryEffect.RespondEmpty respond) {
@@ -230,11 +236,7 @@ final class ReceiveService implements AutoCloseable {
 
     private void respondPrefetched(PendingReceive receive, GrantResponder.Grant grant, boolean small) {
         counts.prefetchedDelivered().add(grant.granted().offsets().length);
-        if (small) {
-            responder.readSmall(grant, reading(receive));
-        } else {
-            responder.read(grant, reading(receive));
-        }
+        responder.read(grant, reading(receive), small);
     }
 
     /** A gate admits only one grant, so its receiver gets an empty response and asks again by itself. */

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param expected the receives that are yet to come, for the commands after those
  * @param commands the grants; the last one may be for no receive
  * @param acks these precede the commands in the entry
+ * @param small true if the events of the served receives take less time to read than it takes to wake a reader
  */
 record Round(
         WaitingGroup group,
@@ -25,6 +26,7 @@ record Round(
         List<Expected> expected,
         List<Command> commands,
         List<HeldCommands> acks,
+        boolean small,
         long plannedNanos) {
 
     /** @param small true if its events take less time to read than it takes to wake a reader */

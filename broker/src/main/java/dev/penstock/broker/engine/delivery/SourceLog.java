@@ -36,4 +36,9 @@ record SourceLog(CommandSubmitter log, ReceiveService receives) implements Comma
     public Optional<String> diskShortage() {
         return log.diskShortage();
     }
+
+    @Override
+    public boolean expectsGroups(int streamId) {
+        return receives.expectsGroups(streamId);
+    }
 }

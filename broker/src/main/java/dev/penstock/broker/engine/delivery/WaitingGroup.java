@@ -15,6 +15,11 @@ final class WaitingGroup {
     /** Acknowledgements that come with a waiting receive wait this long for a new event, whose entry they then share. */
     private static final long ACK_DELAY_MILLIS = 10;
 
+    /** A stream is busy while its batches come less than this time apart. All acknowledgements then wait this long. */
+    private static final long BUSY_MILLIS = 40;
+
+    private static final long BUSY_NANOS = TimeUnit.MILLISECONDS.toNanos(BUSY_MILLIS);
+
     /** After the log has refused a round that served no receive, no empty grant is proposed for this long. */
     private static final long BACK_OFF_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -37,14 +42,21 @@ final class WaitingGroup {
     /** Whether messages are about to become dead letters. The group is woken when the last of them is stored. */
     private boolean hasExhausted;
 
+    /** Whether messages of an ordered group may be waiting for acknowledgements. */
+    private boolean awaitsAcks;
+
     private long acksDueNanos;
     private long backOffUntilNanos;
     private long lastUsedNanos;
+    private long joinedNanos;
+    private long busyUntilNanos;
 
     WaitingGroup(String name, PrefetchPolicy prefetchPolicy, long nowNanos) {
         this.prefetchPolicy = prefetchPolicy;
         this.name = name;
         this.backOffUntilNanos = nowNanos;
+        this.joinedNanos = nowNanos - BUSY_NANOS;
+        this.busyUntilNanos = nowNanos;
     }
 
     Phase phase() {
@@ -81,15 +93,13 @@ final class WaitingGroup {
         cursor = next;
     }
 
-    boolean hasBlocked() {
-        return cursor != null && cursor.hasBlocked();
-    }
-
     // ---- requests ----
 
     void add(@Nullable PendingReceive receive, HeldCommands more, long nowNanos) {
         if (!more.commands().isEmpty()) {
-            long waitMillis = receive == null ? 0 : Math.min(receive.request().waitMillis(), ACK_DELAY_MILLIS);
+            long delayMillis = followsBusyStream(nowNanos) ? BUSY_MILLIS : receive == null ? 0 : ACK_DELAY_MILLIS;
+            long waitMillis =
+                    receive == null ? delayMillis : Math.min(receive.request().waitMillis(), delayMillis);
             long dueNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(waitMillis);
             acksDueNanos = acks.isEmpty() ? dueNanos : earlier(acksDueNanos, dueNanos);
             acks.add(more);
@@ -99,6 +109,17 @@ final class WaitingGroup {
         }
         linger.requestCame();
         lastUsedNanos = nowNanos;
+    }
+
+    /** Notes that a round of the group shares the entry of an append. */
+    void joinedAppend(long nowNanos) {
+        busyUntilNanos = nowNanos - joinedNanos < BUSY_NANOS ? nowNanos + BUSY_NANOS : nowNanos;
+        joinedNanos = nowNanos;
+    }
+
+    /** Whether the group keeps up with a stream whose events follow each other closely. */
+    boolean followsBusyStream(long nowNanos) {
+        return busyUntilNanos - nowNanos > 0;
     }
 
     /** Takes back a receive whose grant was not applied. It is the next to be served. */
@@ -128,9 +149,9 @@ final class WaitingGroup {
         return taken;
     }
 
-    /** Whether acknowledgements wait in vain. They wait for a linger, and at the end of an unordered group for an event. */
+    /** Whether acknowledgements wait in vain. They wait for a linger, and at the end of the stream for an event. */
     boolean hasDueAcks(long nowNanos) {
-        boolean awaitEvent = outlook == Outlook.END && !hasBlocked() && acksDueNanos - nowNanos > 0;
+        boolean awaitEvent = outlook == Outlook.END && !awaitsAcks && acksDueNanos - nowNanos > 0;
         return !acks.isEmpty() && !linger.isOn() && !awaitEvent;
     }
 
@@ -145,6 +166,10 @@ final class WaitingGroup {
     void planned(Outlook next, OptionalLong nextWakeNanos) {
         outlook = next;
         wakeNanos = nextWakeNanos;
+    }
+
+    void sawAwaitedAcks(boolean any) {
+        awaitsAcks = any;
     }
 
     void sawExhausted(boolean any) {

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -161,11 +162,14 @@ public final class EventRenderer {
 
     /** Throws {@link TransformFailed}. */
     public RenderedEvent render(GroupEvent selected) {
-        return render(selected, null);
+        return render(selected, null, null);
     }
 
-    /** @param shared what the reader knows from the events before, if it takes {@linkplain RenderedEvent#isAbbreviated abbreviated} ones */
-    public RenderedEvent render(GroupEvent selected, @Nullable SharedMetadata shared) {
+    /**
+     * @param shared what the reader knows from the events before, if it takes {@linkplain RenderedEvent#isAbbreviated abbreviated} ones
+     * @param recent what other renderers have made; only used without a transform
+     */
+    public RenderedEvent render(GroupEvent selected, @Nullable SharedMetadata shared, @Nullable RecentEvents recent) {
         GroupEvent event = delivered.apply(selected);
         EventSubject subject = subject(event);
         List<BoundTransform> earlier = event.deadLetter().map(ofEarlierGroups).orElse(List.of());
@@ -180,6 +184,13 @@ public final class EventRenderer {
         if (shared != null && !shaping.isShaped() && shared.advance(event, shown, context)) {
             return abbreviated(event, shown);
         }
+        Supplier<RenderedEvent> whole = () -> whole(event, shown, context, body.hidesKey(), columns);
+        return recent != null && transforms.isEmpty() ? recent.of(event, whole) : whole.get();
+    }
+
+    private RenderedEvent whole(
+            GroupEvent event, EventBody shown, byte[] context, boolean hidesKey, ColumnRewriter columns) {
+        EventSubject subject = subject(event);
         byte[] key = write(event, shown, Objects.requireNonNull(ACTIONS.get(action(event))));
         writeContext(context);
         byte[] json = out.raw(END).take();
@@ -187,7 +198,7 @@ public final class EventRenderer {
         // SQS delivers a message to a queue as it was sent.
         boolean isSent = subject.kind() == EventSubject.Type.MESSAGE && QueueConfig.isPrefix(subject.name());
         byte[] message = isSent || !shaping.isShaped() ? json : shaping.message(json, context(event, version));
-        return rendered(event, json, body.hidesKey() ? NOTHING : key, message, columns.rules(subject), version);
+        return rendered(event, json, hidesKey ? NOTHING : key, message, columns.rules(subject), version);
     }
 
     private RenderedEvent abbreviated(GroupEvent event, EventBody body) {

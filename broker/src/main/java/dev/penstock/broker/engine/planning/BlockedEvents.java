@@ -126,6 +126,15 @@ public final class BlockedEvents {
         evaluated = Math.max(evaluated, offset);
     }
 
+    /** Forgets that events from this offset on were passed over, unless a proposed grant says so. None of them may be blocked. */
+    public void forgetFrom(long offset) {
+        evaluated = Math.max(readPosition, Math.min(evaluated, offset));
+    }
+
+    public boolean isEmpty() {
+        return lines.isEmpty();
+    }
+
     // ---- for the planner ----
 
     long evaluated() {

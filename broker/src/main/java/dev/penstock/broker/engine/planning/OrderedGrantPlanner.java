@@ -41,12 +41,13 @@ public final class OrderedGrantPlanner implements GrantPlanner {
     private final ReadyMessages ready;
     private final BlockedEvents blocked;
     private final KeyBlocking blocking;
+    private final @Nullable LogBatch next;
     private final long end;
     private final long nowMillis;
     private long notBeforeMillis = GrantPlan.NOW;
 
-    /** Whether the plan has ended at a schema event that waits for events under another name. */
-    private boolean isAtRename;
+    /** Whether the plan has ended at an event that must wait, and cannot be noted as blocked. */
+    private boolean hasStopped;
 
     private int room;
 
@@ -54,6 +55,8 @@ public final class OrderedGrantPlanner implements GrantPlanner {
      * @param blocked of this group's generation and plan version, from the state's read position on
      * @param maxInFlight messages the group may have under lease
      * @param nowMillis log time
+     * @param next batch that continues the stream when the plan is applied. It may never be stored, so the plan ends at
+     *     its first event that has to wait
      */
     public OrderedGrantPlanner(
             MachineView view,
@@ -64,7 +67,8 @@ public final class OrderedGrantPlanner implements GrantPlanner {
             BlockedEvents blocked,
             int maxInFlight,
             long nowMillis,
-            Effort effort) {
+            Effort effort,
+            @Nullable LogBatch next) {
         this.view = view;
         this.group = group;
         this.filter = filter;
@@ -75,7 +79,8 @@ public final class OrderedGrantPlanner implements GrantPlanner {
         this.blocking = new KeyBlocking(view, group, blocked);
         this.nowMillis = nowMillis;
         StreamState stream = view.stream(group.streamId()).orElseThrow();
-        this.end = stream.end();
+        this.next = next;
+        this.end = next != null ? next.endOffset() : stream.end();
         this.versions = group.config().mode() == GroupConfig.Mode.ROWS
                 ? new RowVersions(view, group, filter, values, batches, end, nowMillis)
                 : null;
@@ -239,7 +244,7 @@ public final class OrderedGrantPlanner implements GrantPlanner {
     /** True if it ended before all was evaluated, and more could be evaluated now. */
     private boolean pickFresh(KeyedPicks picks, long budgetEnd) {
         notBeforeMillis = GrantPlan.NOW;
-        isAtRename = false;
+        hasStopped = false;
         NavigableSet<Long> leftToOthers =
                 group.config().queue().isPresent() ? leftToOthers(picks) : Collections.emptyNavigableSet();
         long passed = leftToOthers.isEmpty() ? 0 : leftToOthers.last() + 1;
@@ -253,7 +258,7 @@ public final class OrderedGrantPlanner implements GrantPlanner {
             long from = blocked.evaluated();
             LogBatch batch = batchAt(from);
             pickFresh(picks, batch, Math.min(batch.endOffset(), budgetEnd), leftToOthers);
-            if (notBeforeMillis != GrantPlan.NOW || isAtRename) {
+            if (notBeforeMillis != GrantPlan.NOW || hasStopped) {
                 return false;
             }
             if (blocked.evaluated() == from) {
@@ -300,12 +305,16 @@ public final class OrderedGrantPlanner implements GrantPlanner {
             }
             if (batch.columns().action(i) == Action.SCHEMA
                     && blocking.waitsForOtherNames(batch.version(i).orElseThrow(), offset, picks)) {
-                isAtRename = true;
+                hasStopped = true;
                 return;
             }
             KeyOrder order = values.order(orders, batch, i, subjects);
             boolean isLeft = leftToOthers.contains(offset);
             if (isLeft || blocking.isBlocked(order, offset, picks)) {
+                if (next != null) {
+                    hasStopped = true;
+                    return;
+                }
                 block(order, offset, isLeft);
                 if (blocked.movedKeys() >= BlockedEvents.MAX_MOVED || blocked.keys() >= BlockedEvents.MAX_KEYS) {
                     return;
@@ -337,9 +346,11 @@ public final class OrderedGrantPlanner implements GrantPlanner {
     }
 
     private LogBatch batchAt(long offset) {
-        return batches.at(view, group.streamId(), offset)
-                .orElseThrow(() -> new IllegalStateException("expected offset " + offset + " of stream "
-                        + group.streamId() + ", wanted by group " + group.id() + ", to be stored"));
+        return next != null && offset >= next.baseOffset()
+                ? next
+                : batches.at(view, group.streamId(), offset)
+                        .orElseThrow(() -> new IllegalStateException("expected offset " + offset + " of stream "
+                                + group.streamId() + ", wanted by group " + group.id() + ", to be stored"));
     }
 
     private static long[] toArray(Set<Long> offsets) {

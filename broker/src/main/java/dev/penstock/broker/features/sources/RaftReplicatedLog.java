@@ -340,6 +340,11 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     }
 
     @Override
+    public boolean expectsGroups() {
+        return submitter.expectsGroups(streamId);
+    }
+
+    @Override
     public Optional<RetryLater> refusal() {
         return submitter.diskShortage().map(shortage -> new RetryLater(DISK_FULL, shortage));
     }

@@ -10,19 +10,27 @@ import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.features.groups.GroupLimits;
 import dev.penstock.broker.features.groups.SteppedGroups;
+import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.ChangeEvent;
+import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StartPosition;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Grants that share the entry of the batch that they are for. */
@@ -31,6 +39,8 @@ class AppendGrantsTest {
     private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
     private final Events events = Events.open(log);
     private final ScriptedSubmitter submitter = new ScriptedSubmitter(log);
+    private GroupConfig.Ordering ordering = GroupConfig.Ordering.NONE;
+    private long nanos;
     private SteppedGroups stepped = stepped(DeliveryPolicies.ALL);
 
     private SteppedGroups stepped(DeliveryPolicies policies) {
@@ -43,7 +53,7 @@ class AppendGrantsTest {
                 Runnable::run,
                 Clock.systemUTC(),
                 new GroupLimits(50, 1_000, 1_000, policies),
-                () -> 0);
+                () -> nanos);
     }
 
     @Test
@@ -58,6 +68,8 @@ class AppendGrantsTest {
         assertThat(append.getNow(null).replies()).containsExactly(new Reply.Appended(1, 3));
         assertThat(waiting).allSatisfy(receive -> assertThat(offsets(receive)).containsExactly(1L, 2L));
         assertThat(grantedWithAppend()).isEqualTo(4);
+        assertThat(waiting.get(0).join().deliveries().get(0).event())
+                .isSameAs(waiting.get(1).join().deliveries().get(0).event());
     }
 
     @Test
@@ -136,14 +148,110 @@ class AppendGrantsTest {
         assertThat(offsets(waiting)).containsExactly(0L);
     }
 
+    @ParameterizedTest
+    @CsvSource({"NONE, true", "NONE, false", "KEY, true", "KEY, false"})
+    void shouldTakeOneEntryForEachBatchOfABusyStream(GroupConfig.Ordering order, boolean acksWithReceive) {
+        ordering = order;
+        CompletableFuture<ReceiveResult> waiting = waitIn("a");
+        List<Long> indexes = new ArrayList<>();
+        for (long offset = 0; offset < 10; offset++) {
+            indexes.add(append(events.next(Events.ORDERS, "{}")).getNow(null).index());
+            assertThat(offsets(waiting)).containsExactly(offset);
+            List<String> receipts = List.of(waiting.join().deliveries().get(0).receipt());
+            waiting = stepped.service().receive(request("a"), acksWithReceive ? receipts : List.of());
+            turns();
+            if (!acksWithReceive) {
+                var unused = stepped.service().ack("a", receipts);
+                turns();
+            }
+        }
+
+        // Only the second batch shows that the stream is busy.
+        assertThat(indexes.get(9) - indexes.get(1)).isEqualTo(8);
+        assertThat(stepped.service().describe("a").group().leased()).isOne();
+        nanos += 50_000_000;
+        turns();
+        assertThat(stepped.service().describe("a").group().leased()).isZero();
+    }
+
+    @Test
+    void shouldAcknowledgeAtOnceIfNoReceiveWaits() {
+        CompletableFuture<ReceiveResult> waiting = waitIn("a");
+        assertThat(append(events.next(Events.ORDERS, "{}"))).isCompleted();
+        var unused = stepped.service().receive(request("a"));
+        turns();
+        assertThat(append(events.next(Events.ORDERS, "{}"))).isCompleted();
+
+        var ack = stepped.service()
+                .ack("a", List.of(waiting.join().deliveries().get(0).receipt()));
+        turns();
+
+        assertThat(ack).isCompleted();
+    }
+
+    /** The plan has passed over the first event of the refused batch, and stopped at the second. */
+    @Test
+    void shouldLetAnOrderedGroupReadTheBatchThatTakesThePlaceOfARefusedOne() {
+        ordering = GroupConfig.Ordering.KEY;
+        CompletableFuture<ReceiveResult> first = waitIn("a");
+        Command.Append stored = events.next(Events.ORDERS, "{}");
+        assertThat(append(stored)).isCompleted();
+        assertThat(offsets(first)).containsExactly(0L);
+        CompletableFuture<ReceiveResult> waiting = stepped.service().receive(request("a"));
+        turns();
+        EventBatch.Builder refused = new EventBatch.Builder(
+                "main", "shop", BatchCodec.header(stored.batch()).last());
+        for (var table : List.of(Events.CUSTOMERS, Events.ORDERS)) {
+            SourcePosition position = new SourcePosition(1, new Lsn(1L << 40), refused.count());
+            refused.add(new ChangeEvent.Builder(position, Action.UPDATE, table)
+                    .keyHash(1)
+                    .build());
+        }
+        submitter.refuse(SubmitFailed.Reason.DISK_FULL);
+        assertThat(append(new Command.Append(stored.streamId(), BatchCodec.encode(refused.build()))))
+                .isCompletedExceptionally();
+        submitter.repair();
+
+        assertThat(append(events.next(Events.ORDERS, "{}", "{}"))).isCompleted();
+
+        assertThat(offsets(waiting)).containsExactly(1L, 2L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, true", "20, false"})
+    void shouldHaveTheSourceWaitOnlyForAGroupThatReturnsQuickly(long millis, boolean isExpected) {
+        var source = stepped.service().delivery().sourceLog();
+        assertThat(waitIn("a")).isNotDone();
+        for (int i = 0; i < 3; i++) {
+            Command.Append batch = events.next(Events.ORDERS, "{}");
+            assertThat(append(batch)).isCompleted();
+            assertThat(source.expectsGroups(batch.streamId())).isEqualTo(isExpected && i > 0);
+            assertThat(source.expectsGroups(batch.streamId() + 1)).isFalse();
+            if (i < 2) {
+                nanos += millis * 1_000_000;
+                assertThat(stepped.service().receive(request("a"))).isNotDone();
+            } else {
+                // It stays away.
+                nanos += 10_000_000;
+            }
+            turns();
+            assertThat(source.expectsGroups(batch.streamId())).isFalse();
+        }
+    }
+
+    private static ReceiveRequest request(String group) {
+        return new ReceiveRequest(group, 10, 60_000, OptionalLong.empty(), 4 << 20);
+    }
+
     private CompletableFuture<ReceiveResult> waitIn(String group) {
-        GroupConfig config =
-                new GroupConfig.Builder().tables(List.of("public.orders")).build();
+        GroupConfig config = new GroupConfig.Builder()
+                .ordering(ordering)
+                .tables(List.of("public.orders"))
+                .build();
         stepped.service()
                 .create(group, "main", new StartPosition.Earliest(), config)
                 .join();
-        CompletableFuture<ReceiveResult> receive =
-                stepped.service().receive(new ReceiveRequest(group, 10, 60_000, OptionalLong.empty(), 4 << 20));
+        CompletableFuture<ReceiveResult> receive = stepped.service().receive(request(group));
         turns();
         return receive;
     }

@@ -7,25 +7,20 @@ import dev.penstock.broker.engine.events.KeyedEvents;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.features.deadletters.DeadLetterService;
 import dev.penstock.broker.features.groups.SteppedGroups;
-import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.CommandCodec;
-import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.kv.Transaction;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DeadLetter;
-import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Retention;
-import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StartPosition;
-import dev.penstock.storage.model.StoredBatch;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -79,6 +74,9 @@ class KeyOrderSimulationTest {
 
     /** Whether orders come in the order of their customers. */
     private boolean byCustomer;
+
+    /** Whether receives wait, few deliveries fail, and batches pass through the engine. */
+    private boolean live;
 
     private final Map<Long, Integer> dead = new TreeMap<>();
     private long deaths;
@@ -192,6 +190,14 @@ class KeyOrderSimulationTest {
         shouldNeverDeliverALaterChangeOfAKeyBeforeAnEarlierOneIsSettled(seed);
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {70, 71, 73, 77})
+    void shouldKeepTheOrderOfGrantsThatShareTheEntryOfTheirBatch(long seed) {
+        live = true;
+        byCustomer = seed > 72;
+        shouldNeverDeliverALaterChangeOfAKeyBeforeAnEarlierOneIsSettled(seed);
+    }
+
     private void run(long seed) {
         Random random = new Random(seed);
         KeyedEvents events = new KeyedEvents(log, random, seed % 2 == 0 ? 3 : 40);
@@ -234,7 +240,7 @@ class KeyOrderSimulationTest {
         if (rows) {
             checker.rowsOnly();
         }
-        for (int step = 0; step < STEPS; step++) {
+        for (int step = 0; step < (live ? 4 * STEPS : STEPS); step++) {
             if (step == STEPS / 4) {
                 // From here on, new messages are leased in ranges.
                 raiseLevel();
@@ -243,6 +249,17 @@ class KeyOrderSimulationTest {
         }
         if (changes) {
             change(groups, new GroupChange.Builder().paused(false).filter(ALL));
+        }
+        if (live) {
+            assertThat(groups.service()
+                            .delivery()
+                            .policyCounts()
+                            .grantedWithAppend()
+                            .sum())
+                    .isGreaterThan(10);
+            nanos.addAndGet(1_000_000_000L);
+            takeWhatIsOnItsWay(groups);
+            live = false;
         }
         drain(groups);
     }
@@ -262,6 +279,15 @@ class KeyOrderSimulationTest {
             changeGroup(random, groups);
         } else if (trims && random.nextInt(25) == 0) {
             trim(random);
+        } else if (live && dice >= 80 && random.nextInt(4) > 0) {
+            settle(random, groups);
+        } else if (dice < 20 && live) {
+            var append = groups.service()
+                    .delivery()
+                    .sourceLog()
+                    .append(events.next(1 + random.nextInt(4)), log.leadership().term());
+            takeWhatIsOnItsWay(groups);
+            assertThat(append).isCompleted();
         } else if (dice < 20) {
             events.append(1 + random.nextInt(12));
         } else if (dice < 55) {
@@ -311,7 +337,7 @@ class KeyOrderSimulationTest {
     /** Does the work of the leader task, and of operators. */
     private void handleDeadLetters(SteppedGroups groups, boolean buries, boolean putsBack) {
         if (buries) {
-            moveToDeadLetters();
+            ExhaustedMessages.moveToDeadLetters(machine, log);
         }
         noteDeadLetters();
         if (putsBack) {
@@ -323,26 +349,6 @@ class KeyOrderSimulationTest {
             putBack += dead.size();
             dead.clear();
         }
-    }
-
-    private void moveToDeadLetters() {
-        List<DeadLetterCommand.Dead> exhausted = new ArrayList<>();
-        GroupState group;
-        try (MachineView view = machine.openView()) {
-            group = view.group("g").orElseThrow();
-            view.exhausted(1_000)
-                    .forEach(one -> exhausted.add(new DeadLetterCommand.Dead(
-                            one.offset(), DeadLetter.MAX_DELIVERIES, payload(view, group.streamId(), one.offset()))));
-        }
-        log.append(new DeadLetterCommand.DeadLetter(group.id(), group.generation(), exhausted))
-                .join();
-    }
-
-    private static byte[] payload(MachineView view, int streamId, long offset) {
-        StoredBatch stored = view.batchAt(streamId, offset).orElseThrow();
-        EventBatch.Builder alone = new EventBatch.Builder("main", "shop", SourcePosition.ORIGIN);
-        alone.add(BatchCodec.decode(stored.encoded()).event(Math.toIntExact(offset - stored.baseOffset())));
-        return BatchCodec.encode(alone.build());
     }
 
     private void noteDeadLetters() {
@@ -381,7 +387,7 @@ class KeyOrderSimulationTest {
 
     private void receive(SteppedGroups groups, int max, OptionalLong visibility, long maxBytes, boolean lostAnswer) {
         CompletableFuture<ReceiveResult> response =
-                groups.service().receive(new ReceiveRequest("g", max, 0, visibility, maxBytes));
+                groups.service().receive(new ReceiveRequest("g", max, live ? 200 : 0, visibility, maxBytes));
         if (lostAnswer) {
             log.hold();
             groups.round();

@@ -227,13 +227,15 @@ class SharedEntriesTest {
     }
 
     @Test
-    void shouldSubmitThemAtOnceInAnOrderedGroup() {
+    void shouldSubmitThemAtOnceIfALaterChangeWaitsForThem() {
         create(GroupConfig.Ordering.KEY, 1);
+        List<String> receipts = serve(1, 2);
+        events.again(Events.ORDERS);
 
-        CompletableFuture<ReceiveResult> waiting = groups.receive(request(20_000), serve(1, 2));
+        CompletableFuture<ReceiveResult> waiting = groups.receive(request(20_000), receipts);
+        after(0);
         after(0);
 
-        assertThat(waiting).isNotDone();
-        assertThat(groups.state("g").orElseThrow().leased()).isZero();
+        assertThat(waiting.getNow(null).deliveries()).hasSize(1);
     }
 }

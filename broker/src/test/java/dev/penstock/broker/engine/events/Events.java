@@ -89,6 +89,12 @@ public final class Events {
         return new Command.Append(streamId, BatchCodec.encode(batch.build()));
     }
 
+    /** Appends another event with the key of the last row. */
+    public void again(EventSubject table) {
+        number--;
+        log.append(next(table, "{}")).join();
+    }
+
     /** Appends one logical message, as the transaction {@code xid}. */
     public void message(String prefix, String content, int xid, long keyHash, SendOptions facts) {
         log.append(nextMessage(prefix, content, xid, keyHash, facts)).join();

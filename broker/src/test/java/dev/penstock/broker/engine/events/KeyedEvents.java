@@ -74,6 +74,11 @@ public final class KeyedEvents {
     }
 
     public void append(int count) {
+        log.append(next(count)).join();
+    }
+
+    /** Returns the command that appends further events. */
+    public Command.Append next(int count) {
         EventBatch.Builder batch = new EventBatch.Builder("main", "shop", last);
         for (int i = 0; i < count; i++) {
             int table = random.nextInt(5) / 2;
@@ -89,7 +94,7 @@ public final class KeyedEvents {
                 add(batch, table, Action.UPDATE, key, 0);
             }
         }
-        log.append(new Command.Append(1, BatchCodec.encode(batch.build()))).join();
+        return new Command.Append(1, BatchCodec.encode(batch.build()));
     }
 
     /** A change of one row of the first table. */

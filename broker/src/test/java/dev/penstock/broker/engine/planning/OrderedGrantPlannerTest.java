@@ -141,7 +141,8 @@ class OrderedGrantPlannerTest {
                         known,
                         120_000,
                         view.clockMillis(),
-                        GrantPlanner.Effort.SEARCH);
+                        GrantPlanner.Effort.SEARCH,
+                        null);
                 plan = planner.next(max, BYTES);
                 if (plan.messages() == 0 && !plan.isWorthAnEntry()) {
                     if (plan.more()) {
