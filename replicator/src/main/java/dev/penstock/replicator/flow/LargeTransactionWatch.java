@@ -12,7 +12,7 @@ final class LargeTransactionWatch {
     /** A smaller transaction is read in less than a second. */
     static final long LARGE_CHANGES = 50_000;
 
-    /** The count is rounded down to this, so that the text is not made anew for each change. */
+    /** The count is rounded down to this, so that the text is not formatted for each change. */
     private static final long COUNTED_CHANGES = 10_000;
 
     private static final String WAITS = "; later changes of all tables wait for it, which smaller transactions avoid";
