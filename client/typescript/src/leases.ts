@@ -16,6 +16,9 @@ const DEFAULT_LEASE_MILLIS = 30_000;
 /** How long a receive waits for a message. */
 const WAIT_MILLIS = 20_000;
 
+/** The wait while messages are held. A stop awaits the response, because what it releases or acknowledges can go to that very receive. */
+const BUSY_WAIT_MILLIS = 1_000;
+
 /** How long a consumer that stops tries to reach the cluster. What it could not release comes again after its lease. */
 const CLOSE_MILLIS = 5_000;
 
@@ -156,9 +159,10 @@ export class Leases<E> {
     async #request(wanted: Wanted, graceMillis: number, signal: AbortSignal | undefined): Promise<Received<E>> {
         const cancel = new AbortController();
         let leave = (): void => undefined;
-        const grace = setTimeout(() => { leave = onAbort(signal, () => { cancel.abort(); }); }, graceMillis);
+        const isBusy = this.#held.size > 0;
+        const grace = setTimeout(() => { leave = onAbort(signal, () => { cancel.abort(); }); }, isBusy ? BUSY_WAIT_MILLIS + GRACE_MILLIS : graceMillis);
         try {
-            const options = {...this.#options, signal: cancel.signal, holdMillis: WAIT_MILLIS};
+            const options = {...this.#options, signal: cancel.signal, holdMillis: isBusy ? BUSY_WAIT_MILLIS : WAIT_MILLIS};
             return await this.#requests.receive<E>(wanted, options);
         } finally {
             clearTimeout(grace);

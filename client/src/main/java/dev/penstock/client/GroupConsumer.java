@@ -32,6 +32,12 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
     /** A stop leaves this time to a receive that is likely to get messages, because a response that nobody reads uses up their delivery. */
     private static final long GRACE_MILLIS = 1_000;
 
+    /**
+     * The wait of a receive while messages are held. A stop awaits its response, because what the consumer then releases or
+     * acknowledges can go to that very receive.
+     */
+    private static final Duration BUSY_WAIT = Duration.ofSeconds(1);
+
     private final PenstockClient client;
     private final Supplier<ReceiveSocket> connect;
     private final String group;
@@ -214,9 +220,12 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
         }
 
         private Optional<Received> receiveBatch(int max, List<String> acks) {
-            ReceiveOptions wanted = lastDeliveries.withholding(new ReceiveOptions(max, WAIT, leases.length(), acks));
+            boolean isBusy = leases.holdsAny();
+            long graceMillis = isBusy ? BUSY_WAIT.toMillis() + GRACE_MILLIS : wasFull ? GRACE_MILLIS : 0;
+            ReceiveOptions wanted = lastDeliveries.withholding(
+                    new ReceiveOptions(max, isBusy ? BUSY_WAIT : WAIT, leases.length(), acks));
             try {
-                return retries.answer(() -> client.receiveAsync(group, wanted), wasFull ? GRACE_MILLIS : 0);
+                return retries.answer(() -> client.receiveAsync(group, wanted), graceMillis);
             } catch (PenstockException e) {
                 if (wanted.maxDeliveryCount() == 0 || !e.code().equals("INVALID_REQUEST")) {
                     throw e;

@@ -110,6 +110,10 @@ final class Leases {
         return length;
     }
 
+    boolean holdsAny() {
+        return !held.isEmpty();
+    }
+
     private void hold(List<Message> messages) {
         // A node sends no message that has less than half of its lease left.
         long untilNanos = System.nanoTime() + length.toNanos() / 2;
