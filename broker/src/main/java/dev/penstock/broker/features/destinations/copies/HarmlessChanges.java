@@ -23,6 +23,8 @@ final class HarmlessChanges {
             "tls_certificate",
             "verify_every",
             "verify_rate",
+            "background_rate",
+            "background_pause",
             "create_tables",
             "truncate",
             "apply_drops",

@@ -129,7 +129,9 @@ public final class PostgresSinkType implements SinkType {
                 SKIP_TRIGGERS,
                 APPLY_DROPS,
                 CopySettings.VERIFY_EVERY,
-                CopySettings.VERIFY_RATE);
+                CopySettings.VERIFY_RATE,
+                CopySettings.BACKGROUND_RATE,
+                CopySettings.BACKGROUND_PAUSE);
     }
 
     @Override

@@ -110,7 +110,9 @@ public final class RedisSinkType implements SinkType {
                 FSYNC,
                 CopySettings.MIRROR,
                 CopySettings.VERIFY_EVERY,
-                CopySettings.VERIFY_RATE);
+                CopySettings.VERIFY_RATE,
+                CopySettings.BACKGROUND_RATE,
+                CopySettings.BACKGROUND_PAUSE);
     }
 
     @Override

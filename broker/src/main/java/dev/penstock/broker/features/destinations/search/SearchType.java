@@ -105,7 +105,9 @@ public record SearchType(String name, String product, SearchEngine engine) imple
                 CopySettings.MIRROR,
                 TRUNCATE,
                 CopySettings.VERIFY_EVERY,
-                CopySettings.VERIFY_RATE));
+                CopySettings.VERIFY_RATE,
+                CopySettings.BACKGROUND_RATE,
+                CopySettings.BACKGROUND_PAUSE));
         if (engine == SearchEngine.MEILISEARCH) {
             all.add(NUMERIC);
         }

@@ -34,6 +34,22 @@ public final class CopySettings {
                     "Whether the destination is kept equal to the source: it gets the existing rows, follows truncates, drops and migrations, and loses any other row.")
             .byDefault(false);
 
+    public static final Setting<Integer> BACKGROUND_RATE = Setting.tagged(
+                    33,
+                    8,
+                    "background_rate",
+                    ValueType.integer(0, MAX_RATE),
+                    "The most rows that a mirror compares in a second while nothing is known to differ, or 0 to turn that off.")
+            .byDefault(1_000);
+
+    public static final Setting<Long> BACKGROUND_PAUSE = Setting.tagged(
+                    34,
+                    8,
+                    "background_pause",
+                    ValueType.duration(1_000, TimeUnit.DAYS.toMillis(365)),
+                    "The shortest time between two such comparisons of one table, from 1s to 365d.")
+            .byDefault(TimeUnit.MINUTES.toMillis(5));
+
     private CopySettings() {}
 
     public static boolean isMirror(TaggedFields settings) {
