@@ -93,6 +93,11 @@ public interface SourceTables {
         invalidate(List.of(new Stale(table.tableId(), reason, surplus)));
     }
 
+    /** Reports a delete that has not found its row, which row-level security may have hidden. */
+    default void reportMissedDelete(TableVersion table, String reason) {
+        invalidate(table, reason, Surplus.POSSIBLE);
+    }
+
     /**
      * Tells the position that the destination has stored in this generation, or 0. Unless the outcome is an acceptance, the destination has lost
      * writes, and the sink returns that outcome without writing.

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * with a space for the T, {@code +00}, {@code Z} or no zone (then UTC), years of more than four digits, {@code BC},
  * {@code infinity}.
  */
-final class Moments {
+public final class Moments {
 
     /** A length beyond any date with its time: longer texts are not parsed. */
     private static final int MAX_CHARACTERS = 50;
@@ -33,7 +33,7 @@ final class Moments {
     }
 
     /** Null if the text is no date. */
-    static @Nullable Instant parse(String text) {
+    public static @Nullable Instant parse(String text) {
         if (text.equals("infinity")) {
             return Instant.MAX;
         }

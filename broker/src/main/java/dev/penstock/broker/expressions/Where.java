@@ -3,6 +3,7 @@ package dev.penstock.broker.expressions;
 import dev.penstock.broker.base.alerts.UnsentValue;
 import dev.penstock.broker.expressions.FilterResult.Verdict;
 import dev.penstock.storage.model.TableName;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -119,6 +120,34 @@ public final class Where {
     /** Returns the columns that it reads as documents, arrays or long texts. */
     public Set<String> searchedColumns() {
         return SearchedColumns.of(expression);
+    }
+
+    /** Returns the texts with which it compares each column, or the elements of one. */
+    public Map<String, Set<String>> comparedTexts() {
+        Map<String, Set<String>> texts = new HashMap<>();
+        addComparedTexts(expression, texts);
+        return texts;
+    }
+
+    private static void addComparedTexts(Expression part, Map<String, Set<String>> texts) {
+        if (part instanceof Expression.Compared test
+                && test.op().isEquality()
+                && test.right() instanceof Expression.Literal literal) {
+            addText(test.left(), literal.value(), texts);
+        } else if (part instanceof Expression.In test) {
+            test.values().forEach(value -> addText(test.of(), value, texts));
+        } else if (part instanceof Expression.InArray test && test.of() instanceof Expression.Literal literal) {
+            addText(test.array(), literal.value(), texts);
+        }
+        ShapeEvaluation.operands(part).forEach(operand -> addComparedTexts(operand, texts));
+    }
+
+    private static void addText(Expression operand, Value value, Map<String, Set<String>> texts) {
+        if (operand instanceof Expression.Member member && value instanceof Value.Text text) {
+            member.column()
+                    .ifPresent(column -> texts.computeIfAbsent(column, first -> new TreeSet<>())
+                            .add(text.text()));
+        }
     }
 
     /** The members that the result depends on for events of this shape, in the order of the text. */

@@ -2,9 +2,8 @@ package dev.penstock.broker.features.destinations;
 
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.expressions.EventShape;
+import dev.penstock.broker.features.destinations.copies.Cause;
 import dev.penstock.broker.features.destinations.copies.CopyStatus;
-import dev.penstock.broker.features.destinations.copies.TableState;
-import dev.penstock.broker.features.destinations.types.Copy;
 import dev.penstock.sinks.Migration;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SourceTables;
@@ -25,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Collectors;
 
 /**
  * Does in the cluster what a sink asks for during one batch. The sink's thread calls it.
@@ -121,32 +119,25 @@ record ClusterTables(SinkService service, GroupState sink, long generation, Set<
 
     @Override
     public void invalidate(Collection<Stale> tables) {
-        if (tables.isEmpty()) {
-            return;
-        }
-        Map<Integer, List<Stale>> byTable = tables.stream().collect(Collectors.groupingBy(Stale::tableId));
-        await(service.copies()
-                .change(
-                        sink,
-                        status -> status.record().map((id, was) -> {
-                            TableState state = was;
-                            for (Stale one : byTable.getOrDefault(id, List.of())) {
-                                boolean isKnown = one.reason().equals(Copy.MISSED_DELETE)
-                                        && state.doubt()
-                                                .filter(doubt -> doubt.reasons().contains(one.reason()))
-                                                .isPresent();
-                                state = isKnown ? state : state.stale(one.reason(), one.surplus(), status.now());
-                            }
-                            return state;
-                        })));
+        store(tables.stream()
+                .map(one -> Map.<Integer, Cause>entry(one.tableId(), new Cause.Doubted(one.reason(), one.surplus())))
+                .toList());
+    }
+
+    @Override
+    public void reportMissedDelete(TableVersion table, String reason) {
+        store(List.of(Map.entry(table.tableId(), new Cause.Omitted(reason))));
     }
 
     @Override
     public void noteReadValues(int tableId) {
-        await(service.copies()
-                .change(
-                        sink,
-                        status -> status.record().map((id, state) -> id == tableId ? state.withReadValues() : state)));
+        store(List.of(Map.entry(tableId, Cause.Plain.READ_VALUES)));
+    }
+
+    void store(Collection<Map.Entry<Integer, Cause>> causes) {
+        if (!causes.isEmpty()) {
+            await(service.copies().change(sink, status -> status.record().after(causes, status.now())));
+        }
     }
 
     /** {@link CompletingSink} reads values for the filter of a copy. */

@@ -1,8 +1,11 @@
 package dev.penstock.broker.features.destinations;
 
+import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.features.destinations.copies.Cause;
 import dev.penstock.broker.features.destinations.copies.CopyPlan;
 import dev.penstock.broker.features.destinations.copies.CopyStatus;
 import dev.penstock.broker.features.destinations.copies.TableState;
+import dev.penstock.broker.features.destinations.types.Copy;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkBatch;
@@ -17,8 +20,11 @@ import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -27,14 +33,16 @@ import org.jspecify.annotations.Nullable;
  * than the copy. Only the sink's thread calls it.
  */
 final class CopyingSink implements Sink {
-    private record Known(List<Long> revisions, CopyStatus status, Set<TableName> due) {}
+    private record Known(List<Long> revisions, CopyStatus status, Set<TableName> due, WithheldEvents withheld) {}
 
     private final Sink sink;
     private final GroupState group;
     private final SinkService service;
+    private final Supplier<Copy> destinations;
     private @Nullable Known known;
 
-    CopyingSink(Sink sink, GroupState group, SinkService service) {
+    CopyingSink(Sink sink, GroupState group, SinkService service, Supplier<Copy> destinations) {
+        this.destinations = destinations;
         this.sink = sink;
         this.group = group;
         this.service = service;
@@ -53,13 +61,17 @@ final class CopyingSink implements Sink {
     @Override
     public CompletableFuture<List<Outcome>> send(SinkBatch batch) throws Exception {
         Known now = known(batch.generation());
-        Set<SourceTables.Stale> stale = new LinkedHashSet<>();
+        if (now.withheld.recordTargets(batch.events())) {
+            now = known(batch.generation());
+        }
+        Set<Map.Entry<Integer, Cause>> stale = new LinkedHashSet<>();
+        BatchCache log = new BatchCache(0);
         List<SinkEvent> events = new ArrayList<>(batch.events().size());
         for (SinkEvent event : batch.events()) {
-            events.add(written(event, batch, now.status, stale));
+            events.add(written(event, batch, now, log, stale));
         }
 
-        batch.tables().invalidate(stale);
+        new ClusterTables(service, group, batch.generation(), now.due).store(stale);
         Set<TableName> due = stale.isEmpty() ? now.due : known(batch.generation()).due;
         return sink.send(new SinkBatch(
                 events,
@@ -96,23 +108,30 @@ final class CopyingSink implements Sink {
                                                     .tableId())
                                             .stream())
                             .map(status.plan()::nameOf)
-                            .collect(Collectors.toSet()));
+                            .collect(Collectors.toSet()),
+                    new WithheldEvents(service, status, destinations));
         }
         return known;
     }
 
-    private SinkEvent written(SinkEvent event, SinkBatch batch, CopyStatus status, Set<SourceTables.Stale> stale) {
+    private SinkEvent written(
+            SinkEvent event, SinkBatch batch, Known now, BatchCache log, Set<Map.Entry<Integer, Cause>> stale) {
+        CopyStatus status = now.status;
         CopyPlan plan = status.plan();
         TableVersion table = event.version().orElse(null);
         if (event.action() == Action.GAP && plan.isReconcilable()) {
             status.record()
                     .tables()
                     .keySet()
-                    .forEach(id -> stale.add(
-                            new SourceTables.Stale(id, "the source had a gap", SourceTables.Surplus.POSSIBLE)));
+                    .forEach(id -> stale.add(doubt(id, "the source had a gap", SourceTables.Surplus.POSSIBLE)));
         }
         if (table == null) {
             return event;
+        }
+        Optional<String> harm = now.withheld.reason(event, log);
+        if (harm.isPresent()) {
+            stale.add(Map.entry(table.tableId(), new Cause.Omitted(harm.get())));
+            return passedOver(event);
         }
         if (event.action() == Action.SCHEMA) {
             batch.tables()
@@ -126,19 +145,22 @@ final class CopyingSink implements Sink {
             return passedOver(event);
         }
         if (batch.sequence().redriven()) {
-            stale.add(new SourceTables.Stale(
-                    table.tableId(), "a dead letter was redriven", SourceTables.Surplus.POSSIBLE));
+            stale.add(doubt(table.tableId(), "a dead letter was redriven", SourceTables.Surplus.POSSIBLE));
         }
         // The truncate of a target would take the rows of other tables with it.
         if (event.action() == Action.TRUNCATE
                 && (plan.isPart(table) || (plan.traits().isMirror() && mayShareTarget(plan, table)))) {
-            stale.add(new SourceTables.Stale(
+            stale.add(doubt(
                     table.tableId(),
                     table.name().text() + " was truncated",
                     plan.traits().appliesTruncates() ? SourceTables.Surplus.OBSOLETE : SourceTables.Surplus.KEPT));
             return passedOver(event);
         }
         return plan.named(event);
+    }
+
+    private static Map.Entry<Integer, Cause> doubt(int tableId, String reason, SourceTables.Surplus surplus) {
+        return Map.entry(tableId, new Cause.Doubted(reason, surplus));
     }
 
     private boolean mayShareTarget(CopyPlan plan, TableVersion table) {

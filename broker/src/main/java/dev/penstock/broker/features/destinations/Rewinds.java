@@ -100,6 +100,6 @@ public record Rewinds(SinkService service) {
 
     private void invalidate(GroupState sink) {
         ClusterTables.await(service.copies()
-                .change(sink, status -> status.record().unproven().allStale(REASON, status.now())));
+                .change(sink, status -> status.record().unproven(status.now()).allStale(REASON, status.now())));
     }
 }

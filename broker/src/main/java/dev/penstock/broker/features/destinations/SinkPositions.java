@@ -2,6 +2,7 @@ package dev.penstock.broker.features.destinations;
 
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.engine.settings.SinkFields;
+import dev.penstock.broker.features.destinations.types.Destination;
 import dev.penstock.sinks.BatchMemory;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Restore;
@@ -40,10 +41,17 @@ public record SinkPositions(SinkService service, AppliedState state) {
                 new ClusterTables(service, sink, sink.generation(), Set.of()));
     }
 
-    Sink around(Sink sink, GroupState group) {
+    Sink around(Destination destination, GroupState group) {
+        Sink sink = destination.sinks().get();
         return new PositionedSink(
                 CompletingSink.around(
-                        service.copies().status(group).isPresent() ? new CopyingSink(sink, group, service) : sink,
+                        service.copies().status(group).isPresent()
+                                ? new CopyingSink(
+                                        sink,
+                                        group,
+                                        service,
+                                        destination.copies().orElseThrow())
+                                : sink,
                         group,
                         service.destinations()),
                 refusal(group),

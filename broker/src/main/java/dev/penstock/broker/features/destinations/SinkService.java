@@ -11,6 +11,8 @@ import dev.penstock.broker.engine.settings.MigrationField;
 import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.broker.engine.settings.SettingValues;
 import dev.penstock.broker.engine.settings.SinkFields;
+import dev.penstock.broker.features.destinations.copies.Cause;
+import dev.penstock.broker.features.destinations.types.CopySettings;
 import dev.penstock.broker.features.destinations.types.Destination;
 import dev.penstock.broker.features.destinations.types.SinkConfig;
 import dev.penstock.broker.features.destinations.types.SinkType;
@@ -26,6 +28,7 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TableVersion;
 import dev.penstock.storage.model.TaggedFields;
 import java.security.SecureRandom;
@@ -39,6 +42,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Creates, changes and tests sinks of all types. All else that a group can do is in {@link GroupService}. Thread-safe; on a ready leader
@@ -71,6 +75,8 @@ public final class SinkService {
     private final SinkDestinations destinations;
     private final CopyRecords copies;
     private final SinkTester tester = new SinkTester();
+    private volatile Function<StoredSink, CompletableFuture<List<String>>> preview =
+            sink -> CompletableFuture.completedFuture(List.of());
     private final Map<Integer, List<String>> warnings = new ConcurrentHashMap<>();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
@@ -254,7 +260,7 @@ public final class SinkService {
                 .thenCompose(index -> copies.change(
                                 group,
                                 status -> status.record()
-                                        .map((id, table) -> table.accepted())
+                                        .after(Cause.Plain.ACCEPTED, status.now())
                                         .withNotes(List.of()))
                         .thenApply(stored -> index));
     }
@@ -310,18 +316,63 @@ public final class SinkService {
     /** Tests the destination of a sink that is not saved. */
     public CompletableFuture<SinkTester.Tested> test(Wanted sink, Published published) {
         return tester.test(
-                destinations.of(sink.type, config(sink, sink.values)),
-                SampleEvents.of(sink.stream, sink.group, published),
-                SinkTester.MAX_MILLIS);
+                        destinations.of(sink.type, config(sink, sink.values)),
+                        SampleEvents.of(sink.stream, sink.group, published),
+                        SinkTester.MAX_MILLIS)
+                .thenCompose(tested -> sink.values.get(CopySettings.MIRROR).orElse(false)
+                        ? withPreview(tested, unsaved(sink))
+                        : CompletableFuture.completedFuture(tested));
+    }
+
+    /** The function returns warnings about the rows that a mirror would delete. The sink need not be stored. */
+    public void previewWith(Function<StoredSink, CompletableFuture<List<String>>> warningsOfMirror) {
+        preview = warningsOfMirror;
+    }
+
+    private StoredSink unsaved(Wanted sink) {
+        try (MachineView view = state.openView()) {
+            return StoredSink.unsaved(
+                    sink.name,
+                    sink.stream,
+                    view.stream(sink.stream).map(StreamState::id).orElse(0),
+                    sink.group.withSettings(sink.group
+                            .settings()
+                            .changedBy(creation(sink, sink.values).fields())));
+        }
+    }
+
+    private CompletableFuture<SinkTester.Tested> withPreview(SinkTester.Tested tested, StoredSink sink) {
+        return tested.outcome().isAccepted()
+                ? preview.apply(sink)
+                        .thenApply(more -> new SinkTester.Tested(
+                                tested.address(),
+                                tested.outcome(),
+                                tested.millis(),
+                                Stream.concat(more.stream(), tested.warnings().stream())
+                                        .toList()))
+                : CompletableFuture.completedFuture(tested);
     }
 
     /** Tests the destination that a sink would have after the change, which is not saved. */
     public CompletableFuture<SinkTester.Tested> test(StoredSink sink, Change change, Published published) {
         GroupConfig group = change.group.applyTo(sink.group().config());
         return tester.test(
-                destinations.of(sink, group, destinations.open(sink, change.values)),
-                SampleEvents.of(sink.stream(), group, published),
-                testMillis(sink.name()));
+                        destinations.of(sink, group, destinations.open(sink, change.values)),
+                        SampleEvents.of(sink.stream(), group, published),
+                        testMillis(sink.name()))
+                .thenCompose(tested -> withPreview(
+                        tested,
+                        change.values.all().isEmpty() || sink.isWebhook()
+                                ? sink
+                                : StoredSink.unsaved(
+                                        sink.name(),
+                                        sink.stream(),
+                                        sink.group().streamId(),
+                                        group.withSettings(group.settings()
+                                                .changedBy(destinations
+                                                        .form(sink.type())
+                                                        .change(sink, change.values)
+                                                        .fields())))));
     }
 
     /** Returns how long the test of a stored sink may take, as far as this node knows the sink. */

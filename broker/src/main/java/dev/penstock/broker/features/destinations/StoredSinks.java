@@ -196,9 +196,7 @@ public final class StoredSinks implements SinkCatalog {
                 sink.group().config().ordering() == GroupConfig.Ordering.KEY,
                 sink.failingSinceWallMillis(),
                 to.limits(),
-                sink.isWebhook()
-                        ? to.sinks()
-                        : () -> positions.around(to.sinks().get(), sink.group()),
+                sink.isWebhook() ? to.sinks() : () -> positions.around(to, sink.group()),
                 sink.isWebhook() ? Optional.empty() : Optional.of(writing(sink)));
     }
 

@@ -13,9 +13,9 @@ import dev.penstock.broker.features.destinations.types.CopySettings;
 import dev.penstock.broker.features.destinations.types.StoredSink;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.GroupWriter;
+import dev.penstock.broker.features.verification.compare.Assignment;
 import dev.penstock.broker.features.verification.compare.Comparability;
 import dev.penstock.broker.features.verification.compare.Comparison;
-import dev.penstock.broker.features.verification.compare.Conclusion;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.TaggedFields;
@@ -78,14 +78,10 @@ public record Verifications(GroupService groups, Comparison.Ports ports) {
         return change(sink, field -> field.running().isPresent() ? field : field.begun(false, rateOf(sink), now()));
     }
 
-    /** Stores what a comparison has found out about each table, and then the result of a verification. */
-    CompletableFuture<?> end(StoredSink sink, Conclusion conclusion) {
-        Result result = conclusion.result();
-        return ports.sinks()
-                .copies()
-                .change(sink.group(), conclusion::applyTo)
-                .thenCompose(stored -> endGap(sink, conclusion))
-                .thenCompose(ended -> Reconciliations.isOne(result.request())
+    /** Stores the result of a verification, and ends the gap that a comparison has made up for. */
+    CompletableFuture<?> end(StoredSink sink, Assignment assignment, Result result) {
+        return endGap(sink, result)
+                .thenCompose(ended -> !assignment.is(Assignment.Kind.VERIFICATION)
                         ? CompletableFuture.completedFuture(0L)
                         : change(
                                 sink,
@@ -95,14 +91,16 @@ public record Verifications(GroupService groups, Comparison.Ports ports) {
     }
 
     /** A gap makes all tables stale before it is recorded, so it is made up for when none is stale. */
-    private CompletableFuture<?> endGap(StoredSink sink, Conclusion conclusion) {
+    private CompletableFuture<?> endGap(StoredSink sink, Result result) {
         CopyRecords copies = ports.sinks().copies();
         Optional<SinkFields.Gap> gap = sink.fields().gap();
         boolean isMadeUp = gap.isPresent()
                 && copies.status(sink.group())
-                        .map(status -> copies.areStored() ? status.record() : conclusion.applyTo(status))
-                        .filter(record -> record.tables().values().stream()
-                                .allMatch(table -> table.doubt().isEmpty()))
+                        .filter(status -> copies.areStored()
+                                ? status.record().tables().values().stream()
+                                        .allMatch(table -> table.doubt().isEmpty())
+                                : result.verdict() == Verdict.EQUAL
+                                        && result.request().isWhole())
                         .isPresent();
         return isMadeUp
                 ? groups.update(
@@ -122,7 +120,7 @@ public record Verifications(GroupService groups, Comparison.Ports ports) {
         return hasSetting ? CopySettings.VERIFY_EVERY.in(sink.fields().settings()) : Optional.empty();
     }
 
-    static int rateOf(StoredSink sink) {
+    private static int rateOf(StoredSink sink) {
         return CopySettings.VERIFY_RATE.in(sink.fields().settings()).orElseThrow();
     }
 

@@ -5,6 +5,7 @@ import dev.penstock.replicator.postgres.connection.Queries;
 import dev.penstock.replicator.postgres.connection.SqlFaults;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Order of a table's key in SQL, for a connection with an empty search_path. Pure.
@@ -51,6 +52,14 @@ public record KeyOrderSql(List<Column> columns) {
     /** Condition for the rows behind these key values. */
     public String behind(List<String> values) {
         return compared(">", AT_LEAST, values);
+    }
+
+    /** Condition for the row with these key values. */
+    String at(List<String> values) {
+        return Stream.of(AT_LEAST, AT_MOST)
+                .map(first -> compared("=", first, values))
+                .distinct()
+                .collect(Collectors.joining(" and "));
     }
 
     /** Condition for the rows up to these key values. */

@@ -59,7 +59,6 @@ public final class PgRowReader implements RowReader {
     private @Nullable Connection open;
     private @Nullable HeldRows held;
     private boolean closed;
-    private boolean scans;
 
     private @Nullable TableTransactions transactions;
     private final Distance distance = new Distance();
@@ -73,12 +72,6 @@ public final class PgRowReader implements RowReader {
         this.settings = settings;
         this.opening = opening;
         this.forget = forget;
-    }
-
-    /** Makes it accept tables whose rows a backfill could not match with their changes. */
-    PgRowReader forScan() {
-        scans = true;
-        return this;
     }
 
     Connection connection() throws SourceFault {
@@ -130,9 +123,7 @@ public final class PgRowReader implements RowReader {
             try {
                 TableTransactions.Seen seen = transactions().begin(request.name(), isNewEnough);
                 TableLookup.DatabaseState table = seen.table();
-                if (!scans) {
-                    TableLookup.requireMatchable(table.found());
-                }
+                TableLookup.requireMatchable(table.found());
                 String end = end(connection, name, table, request);
                 List<Tuple> tuples = new ArrayList<>();
                 whole = copy(

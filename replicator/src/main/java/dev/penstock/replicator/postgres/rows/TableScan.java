@@ -4,12 +4,7 @@ import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.RowReader;
 import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.replicator.feed.SourceFault;
-import dev.penstock.replicator.feed.SourceSession;
 import dev.penstock.replicator.feed.TableShape;
-import dev.penstock.replicator.pgoutput.MalformedMessageException;
-import dev.penstock.replicator.pgoutput.Relation;
-import dev.penstock.replicator.pgoutput.Tuple;
-import dev.penstock.replicator.pgoutput.TypeDefinition;
 import dev.penstock.replicator.postgres.catalog.PgTableShapes;
 import dev.penstock.replicator.postgres.connection.PendingFrame;
 import dev.penstock.replicator.postgres.connection.PgConnections;
@@ -20,9 +15,7 @@ import dev.penstock.replicator.render.NumberForms;
 import dev.penstock.replicator.render.TableRenderer;
 import dev.penstock.storage.json.EventTooLargeException;
 import dev.penstock.storage.json.JsonBytes;
-import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.TableColumn;
-import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
 import java.io.IOException;
 import java.sql.Connection;
@@ -30,13 +23,12 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyOut;
 
@@ -47,7 +39,7 @@ import org.postgresql.copy.CopyOut;
 public final class TableScan implements AutoCloseable {
 
     private static final int CHUNK_BYTES = 512 << 10;
-    private static final int COPY_BYTES = 8 << 20;
+    private static final int BULK_BYTES = 8 << 20;
     private static final int FIRST_ROWS = 200;
 
     /** A chunk from a distant server may have up to this many times the bytes. */
@@ -57,12 +49,54 @@ public final class TableScan implements AutoCloseable {
             select cast(coalesce(sum(greatest(c.reltuples, 0)), 0) as bigint) from pg_catalog.pg_class c
             where cast(c.oid as bigint) = any (?) and c.relkind = 'r'""";
 
+    /** Only keys of one plain column in its type's own order are listed. Without a relation, the deparser takes no lock. */
+    private static final String BOUNDS = """
+            select a.attname, cast(c.oid as bigint), pg_get_expr(c.relpartbound, 0)
+            from pg_partitioned_table p
+                join pg_attribute a on a.attrelid = p.partrelid and a.attnum = p.partattrs[0]
+                join pg_opclass o on o.oid = p.partclass[0] and o.opcdefault
+                join pg_inherits i on i.inhparent = p.partrelid and not i.inhdetachpending
+                join pg_class c on c.oid = i.inhrelid and c.relkind = 'r'
+            where p.partrelid = cast(? as oid) and p.partnatts = 1
+                and not exists (select from pg_collation l where l.oid = p.partcollation[0] and not l.collisdeterministic)""";
+
+    /** A partition directly below its table, with its bound as Postgres writes it. */
+    public record Partition(String column, int oid, String bound) {}
+
+    /**
+     * Some rows of a table. A key has the text of each column, and an empty list is no limit.
+     *
+     * @param condition in SQL
+     */
+    public record Part(String condition, List<String> after, List<String> upTo, List<List<String>> keys) {
+        public static final Part ALL = where("true");
+
+        public static Part where(String condition) {
+            return new Part(condition, List.of(), List.of(), List.of());
+        }
+
+        public Part between(List<String> lower, List<String> upper) {
+            return new Part(condition, lower, upper, keys);
+        }
+
+        public Part at(List<List<String>> only) {
+            return new Part(condition, after, upTo, only);
+        }
+    }
+
     /** Takes the rows of a table. */
     public interface Chunks {
+
         /** Is called before each snapshot is taken. */
         void beforeRead();
 
-        void accept(List<ChangeEvent> rows);
+        int maxRows();
+
+        /** Returns whether the next rows stay lines, so that there is room for many more. */
+        boolean isBulk();
+
+        /** For a table with a key no transaction is open during this call. */
+        void accept(ScannedRows rows) throws BackfillRefused;
 
         /** Returns whether to try again, after another session has held a lock on the table. */
         boolean awaitLock();
@@ -73,13 +107,15 @@ public final class TableScan implements AutoCloseable {
     private final int maxEventBytes;
     private final Connection connection;
     private final PgRowReader reader;
+    private final LockWatch locks;
 
     public TableScan(PgSettings settings, NumberForms forms, int maxEventBytes) throws SourceFault {
         this.settings = settings;
         this.forms = forms;
         this.maxEventBytes = maxEventBytes;
         this.connection = PgConnections.rows(settings);
-        this.reader = new PgRowReader(settings, () -> PgConnections.rows(settings), closed -> {}).forScan();
+        this.reader = new PgRowReader(settings, () -> PgConnections.rows(settings), closed -> {});
+        this.locks = new LockWatch(connection);
     }
 
     public Snapshot snapshot() throws SourceFault {
@@ -105,87 +141,45 @@ public final class TableScan implements AutoCloseable {
         }
     }
 
+    public List<Partition> partitions(int oid) throws SourceFault {
+        try {
+            return Queries.list(
+                    connection,
+                    BOUNDS,
+                    row -> new Partition(row.getString(1), (int) row.getLong(2), row.getString(3)),
+                    Integer.toUnsignedLong(oid));
+        } catch (SQLException e) {
+            throw SqlFaults.of(e, settings, "looking up partitions");
+        }
+    }
+
     /** Reads a table with a key in chunks, each with a snapshot of its own, and any other table in one snapshot. */
-    public void read(TableVersion table, int maxRows, Chunks chunks) throws SourceFault, BackfillRefused {
-        TableName name = table.name();
-        Optional<RowReader.Request> next =
-                Optional.of(new RowReader.Request(name.schema(), name.table(), "", "", Math.min(FIRST_ROWS, maxRows)));
-        while (next.isPresent()) {
+    public void read(TableVersion table, Part part, Chunks chunks) throws SourceFault, BackfillRefused {
+        Part rest = part;
+        for (long rowBytes = 0; ; ) {
             chunks.beforeRead();
+            long room = room(chunks);
+            int limit = (int) Math.min(chunks.maxRows(), rowBytes == 0 ? FIRST_ROWS : 1 + room / rowBytes);
+            ScannedRows rows;
             try {
-                if (table.key().isEmpty()) {
-                    readAtOnce(
-                            next.get(),
-                            (found, copy, pending) -> readWithoutKey(found, copy, pending, maxRows, chunks));
-                    return;
-                }
-                next = readChunk(next.get(), maxRows, chunks);
+                rows = readInOneSnapshot(table, rest, limit, room, chunks);
             } catch (SourceFault fault) {
-                if (!fault.code().equals(RowReader.TABLE_LOCKED) || !chunks.awaitLock()) {
-                    throw fault;
+                if (fault.code().equals(RowReader.TABLE_LOCKED) && chunks.awaitLock()) {
+                    continue;
                 }
+                throw fault;
             }
+            chunks.accept(rows);
+            if (table.key().isEmpty() || (rows.size() < limit && rows.bytes() < 2 * room)) {
+                return;
+            }
+            rowBytes = rows.bytes() / rows.size();
+            rest = part.between(rows.key(rows.size() - 1), part.upTo);
         }
     }
 
-    private Optional<RowReader.Request> readChunk(RowReader.Request request, int maxRows, Chunks chunks)
-            throws SourceFault, BackfillRefused {
-        RowReader.Rows rows = reader.read(request, snapshot -> true);
-        List<Tuple> tuples = rows.tuples();
-        chunks.accept(render(rows.relation(), rows.key(), rows.types(), tuples));
-        if (rows.complete()) {
-            return Optional.empty();
-        }
-        long bytes = tuples.stream().mapToLong(TableScan::weight).sum();
-        int scale = Math.min(MOST_SCALE, reader.chunksPerRead());
-        int fitting = tuples.isEmpty()
-                ? request.maxRows()
-                : (int) Math.min(maxRows, 1 + (long) CHUNK_BYTES * scale * tuples.size() / bytes);
-        return Optional.of(new RowReader.Request(
-                request.schema(),
-                request.table(),
-                "",
-                rows.end().isEmpty() ? rows.cursorAt(tuples.size() - 1) : rows.end(),
-                fitting,
-                scale));
-    }
-
-    /** Even a null takes memory when it is rendered with its name. */
-    private static long weight(Tuple row) {
-        return row.bytes().length + 16L * row.size();
-    }
-
-    /**
-     * Passes on all rows of a table as lines of COPY, some at a time, for as long as they are taken. Returns whether all were. It ends early at a row
-     * that is too large for memory, and if the table has other columns than this version.
-     */
-    public boolean copy(TableVersion table, Predicate<List<byte[]>> takes) throws SourceFault, BackfillRefused {
-        return readAtOnce(
-                new RowReader.Request(table.name().schema(), table.name().table(), "", "", 1),
-                (found, copy, pending) -> {
-                    boolean goesOn = found.relation().oid() == table.origin().oid()
-                            && found.relation().columns().stream()
-                                    .map(Relation.Column::name)
-                                    .toList()
-                                    .equals(table.columns().stream()
-                                            .map(TableColumn::name)
-                                            .toList());
-                    List<byte[]> lines = new ArrayList<>();
-                    for (long bytes = 0; goesOn && pending.oversizedLength() == 0; ) {
-                        byte[] line = copy.readFromCopy();
-                        if (line == null) {
-                            return lines.isEmpty() || takes.test(lines);
-                        }
-                        lines.add(line);
-                        bytes += line.length + 32;
-                        if (bytes >= COPY_BYTES) {
-                            goesOn = takes.test(lines);
-                            lines.clear();
-                            bytes = 0;
-                        }
-                    }
-                    return false;
-                });
+    private long room(Chunks chunks) {
+        return chunks.isBulk() ? BULK_BYTES : (long) CHUNK_BYTES * Math.min(MOST_SCALE, reader.chunksPerRead());
     }
 
     /** Returns the columns of these tables that the publication does not send, each with the name of its table. */
@@ -202,80 +196,98 @@ public final class TableScan implements AutoCloseable {
         }
     }
 
-    private interface CopyReader {
-        boolean read(TableLookup.DatabaseState table, CopyOut copy, PendingFrame pending)
-                throws SQLException, IOException, BackfillRefused;
-    }
-
-    private boolean readAtOnce(RowReader.Request request, CopyReader rows) throws SourceFault, BackfillRefused {
-        String name = new TableName(request.schema(), request.table()).sql();
+    /** Returns the last rows. Only a table without a key has earlier ones, which it passes on. */
+    private ScannedRows readInOneSnapshot(TableVersion table, Part part, int limit, long room, Chunks chunks)
+            throws SourceFault, BackfillRefused {
+        RowReader.Request request =
+                new RowReader.Request(table.name().schema(), table.name().table(), "", "", limit);
         Connection own = reader.connection();
-        boolean whole = false;
+        boolean isAtEnd = false;
         try {
+            Future<?> watch = locks.watch(own);
             try {
-                TableLookup.DatabaseState table = reader.transactions()
-                        .begin(request.name(), snapshot -> true)
-                        .table();
-                Queries.script(own, "set local statement_timeout = 0");
-                String sql = PgRowReader.rest(name, table, request)
-                        + (table.rowFilter().isEmpty() ? "" : " and (" + table.rowFilter() + ")");
+                TableTransactions.Seen seen = reader.transactions().begin(table.name(), snapshot -> true);
+                TableRenderer renderer = renderer(table, seen.table());
+                if (table.key().isEmpty() || !seen.table().rowFilter().isEmpty()) {
+                    Queries.script(own, "set local statement_timeout = 0");
+                }
                 CopyOut copy = own.unwrap(PGConnection.class)
                         .getCopyAPI()
-                        .copyOut("copy (" + sql + ") to stdout" + PgRowReader.encoding(own));
-                whole = rows.read(table, copy, PendingFrame.of(own));
-                return whole;
+                        .copyOut("copy (" + select(table, seen.table(), part, request) + ") to stdout"
+                                + PgRowReader.encoding(own));
+                PendingFrame pending = PendingFrame.of(own);
+                ScannedRows rows = new ScannedRows(seen, renderer);
+                while (rows.readOne(copy, pending)) {
+                    if (table.key().isEmpty() && (rows.size() >= chunks.maxRows() || rows.bytes() >= room)) {
+                        chunks.accept(rows);
+                        rows = new ScannedRows(seen, renderer);
+                    } else if (rows.bytes() >= 2 * room && rows.size() < limit) {
+                        return rows;
+                    }
+                }
+                isAtEnd = true;
+                return rows;
             } finally {
-                reader.endReading(whole);
+                watch.cancel(false);
+                reader.endReading(isAtEnd);
             }
         } catch (SQLException | IOException e) {
+            if (locks.hasGivenWay()) {
+                throw new SourceFault.Retry(
+                        "gave_way", "a migration of " + table.name().text() + " was let through");
+            }
             throw reader.refusedOrFault(
                     e instanceof SQLException failure
                             ? failure
                             : new SQLException("the connection failed during a copy", "08006", e),
                     request,
-                    "reading rows of table " + name);
+                    "reading rows of table " + table.name().sql());
         }
     }
 
-    private boolean readWithoutKey(
-            TableLookup.DatabaseState table, CopyOut copy, PendingFrame pending, int maxRows, Chunks chunks)
-            throws SQLException, BackfillRefused {
-        List<Tuple> tuples = new ArrayList<>();
-        long bytes = 0;
-        for (Tuple row = PgRowReader.nextRow(copy, pending); row != null; row = PgRowReader.nextRow(copy, pending)) {
-            tuples.add(row);
-            bytes += weight(row);
-            if (bytes >= CHUNK_BYTES || tuples.size() == maxRows) {
-                chunks.accept(render(table.relation(), table.key(), table.types(), tuples));
-                tuples.clear();
-                bytes = 0;
-            }
-        }
-        chunks.accept(render(table.relation(), table.key(), table.types(), tuples));
-        return true;
-    }
-
-    private List<ChangeEvent> render(
-            Relation relation, SourceSession.KeyFacts key, Map<Integer, TypeDefinition> types, List<Tuple> tuples)
+    private static String select(
+            TableVersion table, TableLookup.DatabaseState found, Part part, RowReader.Request request)
             throws BackfillRefused {
+        KeyOrderSql order = found.order();
+        return PgRowReader.rest(table.name().sql(), found, request)
+                + Stream.of(
+                                part.condition,
+                                found.rowFilter(),
+                                part.after.isEmpty() ? "" : order.behind(part.after),
+                                part.upTo.isEmpty() ? "" : order.upTo(part.upTo),
+                                part.keys.stream().map(order::at).collect(Collectors.joining(" or ")))
+                        .filter(condition -> !condition.isEmpty())
+                        .map(condition -> " and (" + condition + ")")
+                        .collect(Collectors.joining())
+                + (table.key().isEmpty() ? "" : " order by " + order.sql() + " limit " + request.maxRows());
+    }
+
+    private TableRenderer renderer(TableVersion table, TableLookup.DatabaseState found)
+            throws SourceFault, BackfillRefused {
+        if (!found.found()
+                        .publishedColumns()
+                        .equals(table.columns().stream().map(TableColumn::name).toList())
+                || !(table.key().isEmpty() || table.key().equals(found.order().names()))) {
+            throw new SourceFault.Retry(
+                    "table_altered", "the table " + table.name().text() + " was altered meanwhile");
+        }
         try {
-            TableRenderer renderer = new TableRenderer(
-                            relation, key.primaryKey(), key.deferrable(), types, forms, new JsonBytes(maxEventBytes))
+            return new TableRenderer(
+                            found.relation(),
+                            found.key().primaryKey(),
+                            found.key().deferrable(),
+                            found.types(),
+                            forms,
+                            new JsonBytes(maxEventBytes))
                     .omittingIf(() -> true);
-            List<ChangeEvent> events = new ArrayList<>(tuples.size());
-            for (Tuple tuple : tuples) {
-                events.add(renderer.read(tuple));
-            }
-            return events;
         } catch (EventTooLargeException e) {
-            throw new BackfillRefused("a row is larger than the limit of " + e.limitBytes() + " bytes for an event");
-        } catch (MalformedMessageException e) {
-            throw new BackfillRefused("a row cannot be read: " + e.getMessage());
+            throw new BackfillRefused("the names of its columns are larger than the limit of an event");
         }
     }
 
     @Override
     public void close() {
+        locks.close();
         reader.close();
         PgConnections.abort(connection);
     }

@@ -21,6 +21,7 @@ import dev.penstock.broker.features.destinations.SinkService;
 import dev.penstock.broker.features.destinations.SinkTypes;
 import dev.penstock.broker.features.destinations.StoredSinks;
 import dev.penstock.broker.features.destinations.api.Described.Made;
+import dev.penstock.broker.features.destinations.copies.Cause;
 import dev.penstock.broker.features.destinations.copies.CopyStatus;
 import dev.penstock.broker.features.destinations.copies.TableState;
 import dev.penstock.broker.features.destinations.types.CopySettings;
@@ -234,9 +235,15 @@ public record SinkApi(
                 .change(
                         sink,
                         status -> status.record()
-                                .map((id, table) -> table.phase() == TableState.Phase.PARTIAL
-                                        ? table.filling("the sink is new", SourceTables.Surplus.NONE, status.now())
-                                        : table));
+                                .after(
+                                        status.record().tables().entrySet().stream()
+                                                .filter(table ->
+                                                        table.getValue().phase() == TableState.Phase.PARTIAL)
+                                                .map(table -> Map.<Integer, Cause>entry(
+                                                        table.getKey(),
+                                                        new Cause.Wanted("the sink is new", SourceTables.Surplus.NONE)))
+                                                .toList(),
+                                        status.now()));
     }
 
     /** A program that creates its sink at each start must still find the one that an earlier version has made of the same request. */

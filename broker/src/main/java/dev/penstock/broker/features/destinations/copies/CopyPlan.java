@@ -4,6 +4,7 @@ import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.broker.expressions.EventShape;
 import dev.penstock.broker.expressions.ValueExpression;
+import dev.penstock.broker.expressions.Where;
 import dev.penstock.broker.expressions.formats.Format;
 import dev.penstock.broker.expressions.formats.MessageShape;
 import dev.penstock.broker.expressions.lineage.StreamNames;
@@ -169,6 +170,13 @@ public final class CopyPlan {
                 .findFirst();
     }
 
+    /** Returns whether the rows of a table can have different targets. */
+    public boolean spreads(TableVersion table) {
+        return target().filter(target -> !target.members(EventShape.of(Optional.of(nameOf(table)), Action.INSERT))
+                        .isEmpty())
+                .isPresent();
+    }
+
     /** Returns the id of each column that the filter and the settings read, or nothing where the table has no such column. */
     List<Optional<Long>> decidingColumns(TableVersion table) {
         return decidingNames().map(name -> column(table, name)).toList();
@@ -184,8 +192,61 @@ public final class CopyPlan {
                 .map(TableColumn::id);
     }
 
+    /** Returns why the filter does not select the rows of a table that its author meant. */
+    public Optional<String> outdatedFilter(TableVersion table) {
+        return unknownColumn(table)
+                .map(column -> "the filter reads the column " + column + ", which the table does not have")
+                .or(() -> unknownLabel(table, true)
+                        .map(column -> "the filter compares the column " + column
+                                + " with a label that its enum does not have"));
+    }
+
+    public boolean namesLostLabel(TableVersion table) {
+        return unknownLabel(table, false).isPresent();
+    }
+
+    /**
+     * Returns the column of a label that the enum has lost. A filter may name both the old and the new name of a label.
+     *
+     * @param orNever whether a label counts that no table can have, because retention deletes old versions
+     */
+    private Optional<String> unknownLabel(TableVersion table, boolean orNever) {
+        Map<String, Set<String>> texts =
+                filter.where().map(Where::comparedTexts).orElse(Map.of());
+        return filter.where().stream()
+                .flatMap(where -> where.columnsOf(table.name()).stream())
+                .filter(name -> {
+                    Set<String> named = texts.getOrDefault(name, Set.of());
+                    List<String> present = labels(table, name);
+                    return named.stream()
+                            .filter(text -> !present.isEmpty() && !present.contains(text))
+                            .anyMatch(text -> versions.history(table.tableId()).stream()
+                                    .filter(was -> was.number() < table.number())
+                                    .map(was -> labels(was, name))
+                                    .filter(before -> before.contains(text))
+                                    .reduce((earlier, later) -> later)
+                                    .map(before -> named.stream()
+                                            .filter(present::contains)
+                                            .allMatch(before::contains))
+                                    .orElseGet(() -> orNever
+                                            && tables().stream()
+                                                    .filter(other ->
+                                                            column(other, name).isPresent())
+                                                    .map(other -> labels(other, name))
+                                                    .noneMatch(all -> all.isEmpty() || all.contains(text))));
+                })
+                .findFirst();
+    }
+
+    private List<String> labels(TableVersion table, String name) {
+        return column(table, name)
+                .flatMap(table::column)
+                .map(column -> column.type().labels())
+                .orElse(List.of());
+    }
+
     /** Returns a column that the filter reads from this table, and that the table has lost or that no table has. */
-    public Optional<String> unknownColumn(TableVersion table) {
+    private Optional<String> unknownColumn(TableVersion table) {
         return filter.where().stream()
                 .flatMap(where -> where.columnsOf(table.name()).stream())
                 .filter(name -> column(table, name).isEmpty())

@@ -1,10 +1,12 @@
 package dev.penstock.broker.features.destinations.copies;
 
 import dev.penstock.sinks.SourceTables;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -14,24 +16,41 @@ import java.util.stream.Stream;
  * @param tables by the id of the source's table
  * @param notes what the sink has reported that no comparison of rows can find, the last first
  * @param stamp what the destination has stored with the last repair, or 0
+ * @param targets empty below their feature level
  */
-public record CopyRecord(List<Long> marks, SortedMap<Integer, TableState> tables, List<String> notes, long stamp) {
+public record CopyRecord(
+        List<Long> marks,
+        SortedMap<Integer, TableState> tables,
+        List<String> notes,
+        long stamp,
+        Optional<WrittenTargets> targets) {
     private static final int MAX_NOTES = 20;
 
     /** Changes the states of the tables that the sink writes. */
-    public CopyRecord map(BiFunction<Integer, TableState, TableState> change) {
+    public CopyRecord after(Collection<Map.Entry<Integer, Cause>> causes, TableState.Moment now) {
         SortedMap<Integer, TableState> changed = new TreeMap<>(tables);
-        changed.replaceAll((id, state) -> state.phase() == TableState.Phase.LEFT ? state : change.apply(id, state));
-        return new CopyRecord(marks, changed, notes, stamp);
+        causes.forEach(one -> changed.computeIfPresent(
+                one.getKey(),
+                (id, state) ->
+                        state.phase() == TableState.Phase.LEFT ? state : Transition.after(state, one.getValue(), now)));
+        return new CopyRecord(marks, changed, notes, stamp, targets);
+    }
+
+    public CopyRecord after(Cause ofAll, TableState.Moment now) {
+        return after(tables.keySet().stream().map(id -> Map.entry(id, ofAll)).toList(), now);
     }
 
     public CopyRecord allStale(String reason, TableState.Moment now) {
-        return map((id, state) -> state.stale(reason, SourceTables.Surplus.POSSIBLE, now));
+        return after(new Cause.Doubted(reason, SourceTables.Surplus.POSSIBLE), now);
     }
 
     /** Forgets all that was known of the destination's content. */
-    public CopyRecord unproven() {
-        return map((id, state) -> state.validFrom(0)).stamped(0);
+    public CopyRecord unproven(TableState.Moment now) {
+        return after(new Cause.ValidFrom(0), now).stamped(0);
+    }
+
+    CopyRecord withTargets(Optional<WrittenTargets> others) {
+        return new CopyRecord(marks, tables, notes, stamp, others);
     }
 
     public CopyRecord noting(String note) {
@@ -43,10 +62,10 @@ public record CopyRecord(List<Long> marks, SortedMap<Integer, TableState> tables
     }
 
     public CopyRecord withNotes(List<String> others) {
-        return new CopyRecord(marks, tables, others, stamp);
+        return new CopyRecord(marks, tables, others, stamp, targets);
     }
 
     public CopyRecord stamped(long other) {
-        return new CopyRecord(marks, tables, notes, other);
+        return new CopyRecord(marks, tables, notes, other, targets);
     }
 }

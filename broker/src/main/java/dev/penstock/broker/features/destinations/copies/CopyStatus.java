@@ -81,9 +81,14 @@ public record CopyStatus(
                             traits,
                             type.expressions(setting -> setting.in(settings)),
                             view.tables(sink.streamId()));
-                    Transitions steps = new Transitions(
+                    Causes steps = new Causes(
                             plan,
                             Mark.all(sink, type, view.history()),
+                            Optional.of((long) type.placeOfRows(settings).stream()
+                                            .findFirst()
+                                            .toString()
+                                            .hashCode())
+                                    .filter(any -> view.featureLevel() >= WrittenTargets.FEATURE_LEVEL),
                             Written.of(view, sink),
                             newestBackfills(view, sink),
                             new TableState.Moment(stored.revision() + 1, wallMillis));
@@ -92,8 +97,9 @@ public record CopyStatus(
                             : adopted(steps, VerificationField.of(view, sink));
                     CopyRecord record = steps.advance(was);
                     if (view.featureLevel() < SinkRecord.FEATURE_LEVEL) {
-                        record = record.map((id, state) -> state.after(new TableState.Setback(
-                                "it is reconciled when the upgrade of the cluster is finished", false, wallMillis)));
+                        record = record.after(
+                                new Cause.Hindered("it is reconciled when the upgrade of the cluster is finished"),
+                                steps.now());
                     }
                     return new CopyStatus(
                             plan, record, stored.exists() && record.equals(was), steps.now(), steps.backfills());
@@ -101,7 +107,7 @@ public record CopyStatus(
     }
 
     /** Takes over what a cluster below feature level 7 keeps among the settings of the group. */
-    private static CopyRecord adopted(Transitions steps, VerificationField verifications) {
+    private static CopyRecord adopted(Causes steps, VerificationField verifications) {
         GroupConfig config = steps.plan().sink().config();
         String reason = MigrationField.of(config).map(MigrationField::stale).orElse("");
         boolean awaitsRepair = RemovalField.of(config).refillAfter().isPresent()

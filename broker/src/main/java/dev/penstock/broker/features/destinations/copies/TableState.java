@@ -1,19 +1,22 @@
 package dev.penstock.broker.features.destinations.copies;
 
 import dev.penstock.sinks.SourceTables;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
- * What is known about the copy of one table.
+ * What is known about the copy of one table. Only {@link Transition} changes it.
  *
  * @param doubt is present exactly in the phases {@code FILLING} and {@code STALE}
  * @param keepsRows whether the copy may be the archive of rows that the source has lost
  */
-public record TableState(Phase phase, Fingerprint fingerprint, Optional<Doubt> doubt, Proof proof, boolean keepsRows) {
-    private static final int MAX_REASONS = 4;
+public record TableState(
+        Phase phase,
+        Fingerprint fingerprint,
+        Optional<Doubt> doubt,
+        Proof proof,
+        boolean keepsRows,
+        Optional<Cursor> cursor) {
 
     /** The order is stored. */
     public enum Phase {
@@ -41,12 +44,14 @@ public record TableState(Phase phase, Fingerprint fingerprint, Optional<Doubt> d
     /**
      * @param reasons the newest ones, the last first
      * @param former the versions under whose names the destination may still have rows
+     * @param partitionsSince if not 0, the partitions that the table has had ever since this version are not in doubt
      * @param revision of the record in which it was last raised
      */
     public record Doubt(
             List<String> reasons,
             SourceTables.Surplus surplus,
             List<Integer> former,
+            int partitionsSince,
             long revision,
             long sinceMillis,
             Optional<Setback> setback) {}
@@ -67,6 +72,14 @@ public record TableState(Phase phase, Fingerprint fingerprint, Optional<Doubt> d
         public static final Proof NONE = new Proof(0, 0, false);
     }
 
+    /**
+     * How far an unfinished pass has made the copy equal.
+     *
+     * @param key that of the last row
+     * @param offset as it is stored; only events from here on can have moved a row past the pass
+     */
+    public record Cursor(List<String> key, long rows, long offset) {}
+
     public Optional<Setback> setback() {
         return doubt.flatMap(Doubt::setback);
     }
@@ -84,76 +97,12 @@ public record TableState(Phase phase, Fingerprint fingerprint, Optional<Doubt> d
         return doubt.map(Doubt::former).orElse(List.of());
     }
 
-    public TableState stale(String reason, SourceTables.Surplus surplus, Moment now) {
-        return stale(reason, surplus, List.of(), now);
+    public int partitionsSince() {
+        return doubt.map(Doubt::partitionsSince).orElse(0);
     }
 
-    TableState stale(String reason, SourceTables.Surplus surplus, List<Integer> former, Moment now) {
-        Doubt raised = new Doubt(
-                Stream.concat(Stream.of(reason), doubt.stream().flatMap(was -> was.reasons.stream()))
-                        .distinct()
-                        .limit(MAX_REASONS)
-                        .toList(),
-                Collections.max(List.of(
-                        surplus, surplus(), phase == Phase.DIFFERENT ? SourceTables.Surplus.POSSIBLE : surplus)),
-                Stream.concat(former().stream(), former.stream()).distinct().toList(),
-                now.revision,
-                doubt.filter(was -> isDue()).map(Doubt::sinceMillis).orElse(now.wallMillis),
-                Optional.empty());
-        return new TableState(
-                phase == Phase.FILLING ? phase : Phase.STALE,
-                fingerprint,
-                Optional.of(raised),
-                proof,
-                keepsRows || surplus == SourceTables.Surplus.KEPT);
-    }
-
-    public TableState filling(String reason, SourceTables.Surplus surplus, Moment now) {
-        return new TableState(Phase.FILLING, fingerprint, stale(reason, surplus, now).doubt, proof, keepsRows);
-    }
-
-    public TableState after(Setback setback) {
-        return new TableState(
-                phase,
-                fingerprint,
-                doubt.map(was -> new Doubt(
-                        was.reasons, was.surplus, was.former, was.revision, was.sinceMillis, Optional.of(setback))),
-                proof,
-                keepsRows);
-    }
-
-    /** Ends the doubt. */
-    public TableState in(Phase next) {
-        return new TableState(next, fingerprint, Optional.empty(), proof, keepsRows);
-    }
-
-    public TableState accepted() {
-        return phase == Phase.STALE || setback().isPresent()
-                ? new TableState(Phase.PARTIAL, fingerprint, Optional.empty(), proof, true)
-                : this;
-    }
-
-    /** The copy has exactly the rows of its table. */
-    public TableState equal(long validFrom, long wallMillis) {
-        return new TableState(
-                Phase.CURRENT,
-                fingerprint,
-                Optional.empty(),
-                new Proof(Math.max(validFrom, proof.validFrom), wallMillis, proof.hasReadValues),
-                false);
-    }
-
-    public TableState validFrom(long offset) {
-        return new TableState(
-                phase, fingerprint, doubt, new Proof(offset, proof.equalMillis, proof.hasReadValues), keepsRows);
-    }
-
-    public TableState withReadValues() {
-        return new TableState(
-                phase, fingerprint, doubt, new Proof(proof.validFrom, proof.equalMillis, true), keepsRows);
-    }
-
-    TableState at(Fingerprint other) {
-        return new TableState(phase, other, doubt, proof, keepsRows);
+    /** A difference that an operator has accepted stays. */
+    public boolean isComparedInBackground() {
+        return phase == Phase.CURRENT || phase == Phase.DIFFERENT;
     }
 }

@@ -4,6 +4,7 @@ import dev.penstock.sinks.Migration;
 import dev.penstock.sinks.SourceTables;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -83,5 +84,11 @@ final class PendingRequests implements SourceTables {
     @Override
     public void warn(List<String> warnings) {
         cluster.warn(warnings);
+    }
+
+    /** The row stays hidden whether this transaction commits or not. */
+    @Override
+    public void reportMissedDelete(TableVersion table, String reason) {
+        cluster.reportMissedDelete(table, reason);
     }
 }

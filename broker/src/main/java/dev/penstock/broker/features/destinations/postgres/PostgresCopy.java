@@ -12,7 +12,9 @@ import dev.penstock.broker.features.destinations.postgres.tables.TableCatalog;
 import dev.penstock.broker.features.destinations.postgres.tables.TableDefinitions;
 import dev.penstock.broker.features.destinations.postgres.tables.Tables;
 import dev.penstock.broker.features.destinations.postgres.tables.TargetTable;
+import dev.penstock.broker.features.destinations.postgres.values.SqlType;
 import dev.penstock.broker.features.destinations.types.Copy;
+import dev.penstock.broker.features.destinations.types.OpenRanges;
 import dev.penstock.sinks.EventParts;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.Outcome;
@@ -57,7 +59,8 @@ final class PostgresCopy implements Copy {
             with recursive above(oid) as (
                 select cast(pg_catalog.to_regclass(?) as oid)
                 union select k.confrelid from pg_catalog.pg_constraint k join above on k.conrelid = above.oid and k.contype = 'f')
-            select pg_catalog.count(*) from above""";
+            select pg_catalog.count(*) from above
+            where exists (select from pg_catalog.pg_constraint k where k.contype = 'f' and above.oid in (k.conrelid, k.confrelid))""";
 
     private static final String OVERLAPPING = """
             select nspname, relname from pg_catalog.to_regclass(?) t,
@@ -89,8 +92,31 @@ final class PostgresCopy implements Copy {
 
     @Override
     public Optional<String> home(SinkEvent sample) {
-        TableVersion version = sample.version().orElseThrow();
-        return settings.home(version.name(), sample).map(target -> remember(target, version));
+        Optional<String> home =
+                settings.home(sample.version().orElseThrow().name(), sample).map(TableName::exactText);
+        home.ifPresent(target -> assign(target, sample));
+        return home;
+    }
+
+    @Override
+    public String target(SinkEvent event) {
+        TableName target = settings.target(event);
+        if (!PostgresSettings.isName(target.table())) {
+            throw new InvalidEventException("target_table gives no legal name");
+        }
+        return target.exactText();
+    }
+
+    @Override
+    public void assign(String target, SinkEvent sample) {
+        versions.putIfAbsent(target, sample.version().orElseThrow());
+    }
+
+    @Override
+    public boolean isEmpty(String target) {
+        TableName name = TableName.parse(target);
+        return reading.transaction(session -> !new TableDefinitions(session).exists(name)
+                || !(session.hasRowSecurity(name) || session.hasRows("select from " + name.sql() + " limit 1")));
     }
 
     private String remember(TableName name, TableVersion version) {
@@ -283,26 +309,57 @@ final class PostgresCopy implements Copy {
     }
 
     @Override
-    public void list(String target, Consumer<String> ids) {
-        boolean unused = reading.transaction(session -> {
-            Optional<ComparedTable> table = find(TableName.parse(target), version(target), session);
-            if (table.isPresent()) {
-                list(table.get(), ids, session);
-            }
-            return true;
+    public void list(String target, Optional<OpenRanges> within, Consumer<String> ids) {
+        boolean unused = reading.transaction(session -> fetchIds(declareIds(target, within, session), ids, session));
+    }
+
+    @Override
+    public long listAtPosition(String target, Optional<OpenRanges> within, SinkBatch of, Consumer<String> ids) {
+        return reading.transaction(session -> {
+            session.flush();
+            Map.Entry<Integer, Long> pageAndPosition = writing.transaction(locking -> {
+                new CopyRepair(locking, settings, new Feedback(locking, source)).excludeSink();
+                return Map.entry(
+                        declareIds(target, within, session),
+                        new Position(locking, settings, 0).bookmarks(of).next());
+            });
+            boolean unused = fetchIds(pageAndPosition.getKey(), ids, session);
+            return pageAndPosition.getValue();
         });
     }
 
-    private static void list(ComparedTable table, Consumer<String> ids, Session session) throws SQLException {
-        boolean areShort = table.key().size() <= 4
-                && table.key().stream().allMatch(column -> SHORT_TYPES.contains(column.baseType()));
+    /** Opens a cursor, and returns how many ids fit into a response. That is 0 for a missing table. */
+    private int declareIds(String target, Optional<OpenRanges> within, Session session)
+            throws SQLException, NotWritten {
+        ComparedTable table =
+                find(TableName.parse(target), version(target), session).orElse(null);
+        if (table == null) {
+            return 0;
+        }
+        if (within.map(OpenRanges::column)
+                .filter(column -> table.columns().stream()
+                        .noneMatch(own -> own.name().equals(column.name())
+                                && own.storedType()
+                                        .equals(SqlType.of(column.type().sql()))))
+                .isPresent()) {
+            throw new OpenRanges.Undecided();
+        }
         session.execute("declare ids no scroll cursor for select " + table.storedId() + " from "
-                + table.table().onlySql() + " t");
-        List<String> page;
-        do {
-            page = session.query("fetch " + (areShort ? SHORT_IDS : LONG_IDS) + " from ids", row -> row.getString(1));
+                + table.table().onlySql() + " t where "
+                + within.map(OpenRanges::sql).orElse("true"));
+        return table.key().size() <= 4
+                        && table.key().stream().allMatch(column -> SHORT_TYPES.contains(column.baseType()))
+                ? SHORT_IDS
+                : LONG_IDS;
+    }
+
+    private static boolean fetchIds(int pageSize, Consumer<String> ids, Session session) throws SQLException {
+        for (boolean hasMore = pageSize > 0; hasMore; ) {
+            List<String> page = session.query("fetch " + pageSize + " from ids", row -> row.getString(1));
             page.forEach(ids);
-        } while (!page.isEmpty());
+            hasMore = page.size() == pageSize;
+        }
+        return true;
     }
 
     /** Ids and digests depend on the types of the columns, so a table must stay as it was first seen. */

@@ -9,7 +9,12 @@ import dev.penstock.broker.features.destinations.postgres.values.SqlType;
 import dev.penstock.broker.features.destinations.types.Copy;
 import dev.penstock.storage.model.ColumnType;
 import dev.penstock.storage.model.TableColumn;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /** Passes the lines of a source's COPY on to a table of the destination. For one thread. */
 final class TableLoad implements Copy.Load {
@@ -17,7 +22,7 @@ final class TableLoad implements Copy.Load {
     private final PostgresSettings settings;
     private final Source source;
     private final ComparedTable table;
-    private boolean hasLeftOutRows;
+    private boolean hasMetRows;
 
     TableLoad(CopySession connection, PostgresSettings settings, Source source, ComparedTable table) {
         this.connection = connection;
@@ -29,6 +34,10 @@ final class TableLoad implements Copy.Load {
     /** Returns whether the table stores the source's texts as they are. */
     static boolean takesTexts(ComparedTable table) {
         return table.lacking().isEmpty()
+                && (table.key().isEmpty()
+                        || table.table()
+                                .uniqueKeys()
+                                .contains(Set.copyOf(table.version().key())))
                 && !table.table().constraints().hasTriggers()
                 && table.version().columns().stream().allMatch(column -> {
                     SqlType stored = table.table().column(column.name()).storedType();
@@ -40,53 +49,51 @@ final class TableLoad implements Copy.Load {
     }
 
     @Override
-    public boolean isEmpty() {
-        return !connection.transaction(
-                session -> session.hasRows("select from " + table.table().onlySql() + " limit 1"));
-    }
-
-    @Override
-    public boolean hasLeftOutRows() {
-        return hasLeftOutRows;
-    }
-
-    @Override
-    public boolean add(List<byte[]> lines, Runnable beforeCommit) {
-        String name = table.table().name().sql();
+    public Optional<List<Integer>> add(Supplier<List<byte[]>> wanted) {
         String columns = Ddl.names(
                 table.version().columns().stream().map(TableColumn::name).toList());
+        String copy = "copy " + table.table().name().sql() + " (" + columns + ") from stdin";
         return connection.transaction(session -> {
             Feedback feedback = new Feedback(session, source);
             feedback.refusePublished(List.of(table.table().name()));
             new CopyRepair(session, settings, feedback).excludeSink();
-            // The sink has written the rows that have changed since the fill began.
-            Session.Work withoutKnown = () -> {
-                hasLeftOutRows = true;
-                session.execute("create temporary table penstock_load on commit drop as select " + columns + " from "
-                        + name + " limit 0");
-                session.copy("copy pg_temp.penstock_load from stdin", lines);
-                session.execute("insert into " + name + " (" + columns
-                        + ") overriding system value select * from pg_temp.penstock_load on conflict do nothing");
+            List<byte[]> lines = wanted.get();
+            List<Integer> present = new ArrayList<>();
+            Session.Work load = () -> {
+                if (table.key().isEmpty()) {
+                    session.copy(copy, lines);
+                } else if (hasMetRows
+                        || session.attempt(() -> session.copy(copy, lines), "23505")
+                                .isPresent()) {
+                    present.addAll(addLacking(lines, columns, session));
+                    hasMetRows = !present.isEmpty();
+                }
+                session.checkDeferred();
             };
-            boolean isAdded = session.attempt(
-                            () -> {
-                                if (session.attempt(
-                                                () -> session.copy(
-                                                        "copy " + name + " (" + columns + ") from stdin", lines),
-                                                "23505")
-                                        .isPresent()) {
-                                    withoutKnown.run();
-                                }
-                                session.checkDeferred();
-                            },
-                            "0A",
-                            "22",
-                            "23",
-                            "42",
-                            "55000")
-                    .isEmpty();
-            beforeCommit.run();
-            return isAdded;
+            return session.attempt(load, "0A", "22", "23", "42", "55000").isEmpty()
+                    ? Optional.of(present)
+                    : Optional.empty();
         });
+    }
+
+    /** The sink has written the rows that have changed since the fill began. Returns their indexes. */
+    private List<Integer> addLacking(List<byte[]> lines, String columns, Session session) throws SQLException {
+        String name = table.table().name().sql();
+        session.execute("create temporary table penstock_load on commit drop as select " + columns + " from " + name
+                + " limit 0; alter table pg_temp.penstock_load add penstock_line serial");
+        session.copy("copy pg_temp.penstock_load (" + columns + ") from stdin", lines);
+        // The limit keeps the planner from reading the whole table for each chunk.
+        List<Integer> present = session.query(
+                "delete from pg_temp.penstock_load v where (select true from "
+                        + table.table().onlySql() + " t where "
+                        + ComparedTable.joined(
+                                table.key(),
+                                " and ",
+                                column -> "t." + ComparedTable.name(column) + " = v." + ComparedTable.name(column))
+                        + " limit 1) returning penstock_line - 1",
+                row -> row.getInt(1));
+        session.execute("insert into " + name + " (" + columns + ") overriding system value select " + columns
+                + " from pg_temp.penstock_load");
+        return present;
     }
 }

@@ -2,6 +2,7 @@ package dev.penstock.broker.features.destinations.redis;
 
 import dev.penstock.broker.features.destinations.queues.SinkFailure;
 import dev.penstock.broker.features.destinations.types.Copy;
+import dev.penstock.broker.features.destinations.types.OpenRanges;
 import dev.penstock.broker.features.groups.inspect.GroupInspection.Place;
 import dev.penstock.broker.raft.state.Repair;
 import dev.penstock.sinks.SinkEvent;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 final class CacheCopy implements Copy {
     private static final String ANY_KEY = "*";
     private static final long READ_BYTES = 4 << 20;
+
+    /** Redis looks at all its keys for a prefix. With more than about a million, only a whole listing tells that it has none. */
+    private static final int MAX_QUICK_STEPS = 200;
 
     private final RedisSettings settings;
     private final CacheKeys keys;
@@ -46,7 +51,18 @@ final class CacheCopy implements Copy {
 
     @Override
     public Optional<String> home(SinkEvent sample) {
-        return Optional.of(lists() ? keys.startOf(sample.schema(), sample.table()) : ANY_KEY);
+        return Optional.of(target(sample));
+    }
+
+    @Override
+    public String target(SinkEvent event) {
+        return lists() ? keys.startOf(event.schema(), event.table()) : ANY_KEY;
+    }
+
+    @Override
+    public boolean isEmpty(String target) {
+        List<String> found = new ArrayList<>();
+        return scan(target, found::add, step -> found.isEmpty() && step < MAX_QUICK_STEPS) && found.isEmpty();
     }
 
     @Override
@@ -111,12 +127,40 @@ final class CacheCopy implements Copy {
     }
 
     @Override
-    public void list(String target, Consumer<String> ids) {
+    public void list(String target, Optional<OpenRanges> within, Consumer<String> ids) {
+        boolean unused = scan(
+                target,
+                id -> {
+                    if (within.isEmpty()
+                            || within.get()
+                                    .contains(partitionKey(
+                                            id.substring(target.length()),
+                                            within.get().indexInKey()))) {
+                        ids.accept(id);
+                    }
+                },
+                step -> true);
+    }
+
+    private static String partitionKey(String values, int index) {
+        String[] all = values.split(":", -1);
+        if (index < 0 || index >= all.length) {
+            throw new OpenRanges.Undecided();
+        }
+        return all[index].replace("%3A", ":").replace("%25", "%");
+    }
+
+    /** Returns whether it has come to the end. */
+    private boolean scan(String target, Consumer<String> ids, IntPredicate goesOn) {
         String cursor = RedisConnection.START;
-        do {
+        for (int step = 0; goesOn.test(step); step++) {
             String from = cursor;
             cursor = call(redis -> redis.scan(from, target, ids));
-        } while (!cursor.equals(RedisConnection.START));
+            if (cursor.equals(RedisConnection.START)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.penstock.broker.features.destinations.search;
 
 import dev.penstock.broker.base.httpclient.EndpointAddress;
 import dev.penstock.broker.features.destinations.types.Copy;
+import dev.penstock.broker.features.destinations.types.OpenRanges;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SinkEvent;
@@ -10,6 +11,7 @@ import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableVersion;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.locks.Lock;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -169,8 +172,56 @@ final class SearchCopy implements Copy {
     }
 
     @Override
-    public void list(String target, Consumer<String> ids) {
-        halving(List.of(target), one -> reader.list(target, ids));
+    public String target(SinkEvent event) {
+        return mapper.index(event);
+    }
+
+    @Override
+    public boolean isEmpty(String target) {
+        try {
+            list(target, Optional.empty(), first -> {
+                throw new CancellationException();
+            });
+            return true;
+        } catch (CancellationException atTheFirst) {
+            return false;
+        }
+    }
+
+    @Override
+    public void list(String target, Optional<OpenRanges> within, Consumer<String> ids) {
+        List<Place> page = new ArrayList<>();
+        halving(
+                List.of(target),
+                one -> reader.list(
+                        target,
+                        within.isEmpty()
+                                ? ids
+                                : id -> {
+                                    page.add(new Place(target, id));
+                                    if (page.size() == READ_DOCUMENTS) {
+                                        select(page, within.get(), ids);
+                                    }
+                                }));
+        within.ifPresent(ranges -> select(page, ranges, ids));
+    }
+
+    /** Reads the documents, because an id may be a digest of the key. Empties the page. */
+    private void select(List<Place> page, OpenRanges ranges, Consumer<String> ids) {
+        String column = ranges.column().name();
+        read(page, (place, found) -> {
+            JsonSlice value = found.document().slice().member(column);
+            if (value.isNull()
+                    || mapper.mapping().body().isPresent()
+                    || layout(place.target()).addsFields()
+                    || layout(place.target()).idField().equals(Optional.of(column))) {
+                throw new OpenRanges.Undecided();
+            }
+            if (ranges.contains(value.text())) {
+                ids.accept(place.id());
+            }
+        });
+        page.clear();
     }
 
     /** No comparison looks at the types of fields. */

@@ -16,9 +16,6 @@ import java.util.function.Supplier;
  */
 public interface Copy extends AutoCloseable {
 
-    /** Its repetition is no news, because no comparison ends this doubt while the destination {@link #hidesRows}. */
-    String MISSED_DELETE = "a delete has not found its row under row-level security";
-
     /** @param id is shown to users as the name of a surplus row */
     record Place(String target, String id) {}
 
@@ -57,14 +54,32 @@ public interface Copy extends AutoCloseable {
     /** Returns the target of a table, unless it depends on the row. It does not connect. The sample has a version, but no values. */
     Optional<String> home(SinkEvent sample);
 
+    /** Returns the target of an event, or throws {@link InvalidEventException}. It does not connect. */
+    String target(SinkEvent event);
+
+    /** Says that a target has had rows of the sample's table, although none may belong there at present. */
+    default void assign(String target, SinkEvent sample) {}
+
+    /** Returns true if the target is known to be missing or to have no rows. It takes little time. */
+    boolean isEmpty(String target);
+
     /** Returns a row for each event. Throws {@link InvalidEventException} if the destination cannot hold one of them. */
     List<Row> rows(List<SinkEvent> events);
 
     /** Returns the digests of what the copy has at the places of these rows. */
     Map<Place, Map<String, Long>> stored(List<Row> rows);
 
-    /** Passes on the id of each row that the target has throughout the call. An id may come twice, unless the target {@link #isKeyless}. */
-    void list(String target, Consumer<String> ids);
+    /**
+     * Passes on the id of each row that the target has throughout the call. An id may come twice, unless the target {@link #isKeyless}.
+     *
+     * @throws OpenRanges.Undecided if it cannot tell which rows are within the ranges
+     */
+    void list(String target, Optional<OpenRanges> within, Consumer<String> ids);
+
+    /** Lists a target that {@link #isKeyless} as it is at one position of the sink, and returns that position. The batch has no events. */
+    default long listAtPosition(String target, Optional<OpenRanges> within, SinkBatch of, Consumer<String> ids) {
+        throw new UnsupportedOperationException("all rows of this copy have a key");
+    }
 
     /** Returns true if an id stands for all values of a row, so that equal rows must be counted. */
     default boolean isKeyless(String target) {
@@ -76,7 +91,7 @@ public interface Copy extends AutoCloseable {
         return Set.of();
     }
 
-    /** Returns a higher number for a target than for those to which its rows refer. */
+    /** Returns a higher number for a target than for those to which its rows refer, and 0 if it has no part in a foreign key. */
     default int depth(String target) {
         return 0;
     }
@@ -116,12 +131,12 @@ public interface Copy extends AutoCloseable {
 
     /** Takes rows in the text format of COPY. */
     interface Load {
-        boolean isEmpty();
-
-        boolean hasLeftOutRows();
-
-        /** Adds those of the rows that the target lacks. Returns false if it refuses one, and has then added none. */
-        boolean add(List<byte[]> lines, Runnable beforeCommit);
+        /**
+         * Keeps the sink from writing, and only then asks for the lines. Adds those whose key the target lacks, and returns the indexes of the others.
+         *
+         * @return nothing if the target refuses a row, and then none is added
+         */
+        Optional<List<Integer>> add(Supplier<List<byte[]>> lines);
     }
 
     /**

@@ -4,8 +4,11 @@ import dev.penstock.broker.engine.settings.SinkFields;
 import dev.penstock.broker.features.groups.GroupWriter;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupChange;
+import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.Losses;
+import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.model.Webhook;
@@ -30,6 +33,34 @@ public record StoredSink(GroupState group, String stream, Optional<WebhookState>
         }
         return Optional.of(new StoredSink(
                 group, view.stream(group.streamId()).map(StreamState::name).orElse(""), row));
+    }
+
+    /** Returns a sink as it would be if it were created now. */
+    public static StoredSink unsaved(String name, String stream, int streamId, GroupConfig config) {
+        GroupState group = new GroupState(
+                0,
+                name,
+                streamId,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                config,
+                new StartPosition.Earliest(),
+                false,
+                0,
+                Losses.NONE,
+                0,
+                0,
+                0,
+                true,
+                true);
+        return new StoredSink(group, stream, Optional.empty());
     }
 
     /** Returns all sinks, without reading the rows of other groups. */

@@ -82,7 +82,7 @@ record SinkVerification(
             @Safe Instant startedAt,
             @Safe @Nullable Instant endedAt,
 
-            @Safe @Doc("The rows that it has read from the source in this pass.")
+            @Safe @Doc("The rows that it has read from the source.")
             long rows,
 
             @Safe long estimatedRows,
@@ -153,10 +153,7 @@ record SinkVerification(
     private static VerificationRun running(Request request, Optional<Comparison> comparison) {
         Optional<Findings> findings = comparison.map(Comparison::findings);
         Counts counts = findings.map(Findings::counts).orElse(Counts.NONE);
-        String activity = comparison
-                .map(one -> (one.pass() > 1 ? "pass " + one.pass() + " " : "")
-                        + one.findings().activity())
-                .orElse("waits for its turn");
+        String activity = findings.map(Findings::activity).orElse("waits for its turn");
         return new VerificationRun(
                 request.number(),
                 "running",

@@ -1,51 +1,48 @@
 package dev.penstock.broker.features.verification.compare;
 
 import dev.penstock.broker.base.ports.AppliedState;
-import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.base.ports.SourceView;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
-import dev.penstock.broker.engine.settings.VerificationField.Counts;
-import dev.penstock.broker.engine.settings.VerificationField.Request;
 import dev.penstock.broker.engine.settings.VerificationField.Result;
 import dev.penstock.broker.engine.settings.VerificationField.Verdict;
-import dev.penstock.broker.features.destinations.CopyRecords;
-import dev.penstock.broker.features.destinations.Rewinds;
 import dev.penstock.broker.features.destinations.SinkService;
 import dev.penstock.broker.features.destinations.StoredSinks;
-import dev.penstock.broker.features.destinations.copies.CopyStatus;
-import dev.penstock.broker.features.destinations.types.Copy;
+import dev.penstock.broker.features.destinations.copies.Cause;
+import dev.penstock.broker.features.destinations.copies.Ownership;
+import dev.penstock.broker.features.destinations.types.OpenRanges;
 import dev.penstock.broker.features.destinations.types.SinkPorts;
 import dev.penstock.broker.features.destinations.types.StoredSink;
 import dev.penstock.broker.features.groups.waits.GroupWaits;
-import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.storage.model.ErrorText;
-import dev.penstock.storage.model.ForeignText;
 import dev.penstock.storage.model.TableVersion;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** One verification or reconciliation on one leader, which makes as many passes as it needs. One thread runs it, and any other may watch or stop it. */
+/** Makes the passes of one assignment, one after the other. One that fails holds up no other. One thread runs it, and any other may watch or stop it. */
 public final class Comparison {
-
-    private static final Logger LOG = LoggerFactory.getLogger(Comparison.class);
 
     /** A pass begins again after a migration or a lost connection, with a pause that doubles. */
     private static final int MAX_ATTEMPTS = 5;
 
     private static final long FIRST_PAUSE_MILLIS = 1_000;
+
+    /** A pass is made again at once if it has prepared the ground for itself. */
     private static final int MAX_PASSES = 10;
-    private static final long CONFIRM_MILLIS = 10_000;
 
     /** @param scratch a directory for temporary files */
     public record Ports(
@@ -69,35 +66,78 @@ public final class Comparison {
         }
     }
 
-    /** The state of the copy and the end of the log when a pass began. */
-    private record Basis(long revision, long offset, List<String> disprovable) {}
-
     private final Ports ports;
-
-    private final Request request;
-    private final long term;
+    private final Assignment assignment;
+    private final Siblings siblings;
+    private final Journal journal;
     private final Pace pace;
-    private volatile Findings findings = new Findings();
-    private final AtomicInteger pass = new AtomicInteger(1);
-    private StoredSink sink;
-    private Basis basis = new Basis(0, 0, List.of());
-    private long stamp;
+    private final Findings ended = new Findings();
+    private volatile Findings outline = new Findings();
+    private volatile Findings current = new Findings();
 
-    public Comparison(Ports ports, StoredSink sink, Request request, long term) {
+    /** By target. */
+    private final Map<Optional<String>, Integer> passes = new HashMap<>();
+
+    private final Set<Optional<String>> done = new HashSet<>();
+    private final Set<Integer> concluded = new HashSet<>();
+
+    /** A table that has left rows in a former target has two passes. */
+    private final Map<Integer, Map<Optional<String>, Cause.Compared>> results = new HashMap<>();
+
+    private List<String> disprovable = List.of();
+    private boolean usesRanges = true;
+    private boolean joinsTargets = true;
+
+    /** Guarded by this, as are the next three fields. */
+    private Set<Integer> held;
+
+    private Set<Integer> inPass = Set.of();
+    private long passNanos;
+    private boolean isNarrowed;
+
+    public Comparison(Ports ports, StoredSink sink, Assignment assignment, Siblings siblings, long term) {
         this.ports = ports;
-        this.sink = sink;
-        this.request = request;
-        this.term = term;
-        this.pace = new Pace(request.rate());
+        this.assignment = assignment;
+        this.siblings = siblings;
+        this.journal = new Journal(ports, sink, assignment, siblings, term);
+        this.pace = new Pace(
+                assignment.request().rate(),
+                assignment.is(Assignment.Kind.BACKGROUND) ? siblings.backgroundDueNanos : siblings.dueNanos);
+        this.held = Set.copyOf(assignment.request().tables());
     }
 
-    /** Returns those of the present pass. After a repair that has succeeded they are what was wrong at first. */
+    public static Findings findings(Collection<Comparison> all) {
+        Findings sum = new Findings();
+        all.forEach(one -> List.of(one.outline, one.ended, one.current).forEach(sum::addAll));
+        return sum;
+    }
+
     public Findings findings() {
-        return findings;
+        return findings(List.of(this));
     }
 
-    public int pass() {
-        return pass.get();
+    /** Returns the tables that it will answer for. */
+    public synchronized Set<Integer> held() {
+        return Stream.concat(held.stream(), journal.unstored().stream()).collect(Collectors.toSet());
+    }
+
+    /** Leaves all other tables to another comparison if the present pass has taken longer than this. Returns whether that has happened. */
+    public synchronized boolean narrow(long millis) {
+        if (!isNarrowed
+                && !inPass.isEmpty()
+                && !assignment.is(Assignment.Kind.VERIFICATION)
+                && System.nanoTime() - passNanos > TimeUnit.MILLISECONDS.toNanos(millis)) {
+            isNarrowed = true;
+            held = inPass;
+        }
+        return isNarrowed;
+    }
+
+    private synchronized boolean enter(Set<Integer> tables) {
+        boolean isOwn = !isNarrowed || !Collections.disjoint(held, tables);
+        inPass = isOwn ? tables : Set.of();
+        passNanos = System.nanoTime();
+        return isOwn;
     }
 
     public void stop() {
@@ -105,136 +145,205 @@ public final class Comparison {
     }
 
     /** Throws {@link CancellationException} if it was stopped. */
-    public Conclusion run() {
-        boolean isWhole = makePass();
-        Findings first = findings;
-        long repaired = first.counts().repaired();
-        long fewest = first.counts().differences();
-        // A repair can uncover more differences, so one pass without progress is allowed.
-        for (int futile = 0; isWhole && findings.needsAnotherPass() && futile < 2 && pass.get() < MAX_PASSES; ) {
-            pass.incrementAndGet();
-            isWhole = makePass();
-            Counts counts = findings.counts();
-            repaired += counts.repaired();
-            futile = counts.differences() < fewest ? 0 : futile + 1;
-            fewest = Math.min(fewest, counts.differences());
+    public Result run() {
+        for (int attempt = 1; !attempt(attempt == MAX_ATTEMPTS); attempt++) {
+            pace.pause(FIRST_PAUSE_MILLIS << (attempt - 1));
+            joinsTargets &= attempt < 2;
         }
-        if (isWhole && findings.counts().repaired() > 0) {
-            findings.differAgain();
-        }
-        return conclude(first, repaired, isWhole);
-    }
-
-    private Conclusion conclude(Findings first, long repaired, boolean isWhole) {
-        String reason = findings.reason();
-        Verdict verdict = findings.counts().differences() > 0
-                ? Verdict.DIFFERENT
-                : reason.isEmpty() ? Verdict.EQUAL : Verdict.FAILED;
-        Conclusion.Kind failure = Comparability.obstacle(ports, sink, request).isPresent()
-                ? Conclusion.Kind.HINDERED
-                : Conclusion.Kind.UNFINISHED;
-        Map<Integer, Conclusion.OfTable> tables = new HashMap<>(isWhole ? findings.ofTables() : Map.of());
-        request.tables()
-                .forEach(id -> tables.putIfAbsent(
-                        id,
-                        new Conclusion.OfTable(
-                                isWhole ? Conclusion.Kind.HINDERED : failure,
-                                isWhole ? "the source does not publish it" : reason)));
-        findings = verdict == Verdict.EQUAL ? first : findings;
-        Counts found = findings.counts();
-        Result result = new Result(
-                request,
+        Findings all = findings();
+        String reason = all.reason();
+        Verdict verdict =
+                all.hasDifferencesLeft() ? Verdict.DIFFERENT : reason.isEmpty() ? Verdict.EQUAL : Verdict.FAILED;
+        journal.store(verdict == Verdict.EQUAL && assignment.request().isWhole() ? disprovable : List.of());
+        return new Result(
+                assignment.request(),
                 verdict,
-                new Counts(found.rows(), found.missing(), found.different(), found.surplus(), repaired),
+                all.counts(),
                 reason.isEmpty() ? "" : ErrorText.cut(reason),
                 ports.wallClock().millis());
-        return new Conclusion(
-                result,
-                basis.revision,
-                basis.offset,
-                tables,
-                verdict == Verdict.EQUAL && request.isWhole() ? basis.disprovable : List.of(),
-                stamp);
     }
 
-    /** Returns the stored state of the copy, once the sink has passed all migrations that this state knows of. */
-    private CopyStatus caughtUp() {
-        CopyStatus copy = stored();
-        Comparability.obstacle(ports, sink, request).ifPresent(reason -> {
-            throw NotCompared.because(reason);
-        });
-        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            List<TableVersion> before = copy.plan().tables();
-            new CatchUp(ports, pace, findings).await(sink);
-            copy = stored();
-            if (before.equals(copy.plan().tables())
-                    && (copy.isStored() || !ports.sinks().copies().areStored())) {
-                return copy;
-            }
-        }
-        throw NotCompared.forNow("its tables are being altered");
-    }
-
-    private CopyStatus stored() {
-        CopyRecords copies = ports.sinks().copies();
-        pace.await(copies.change(sink.group(), CopyStatus::record), CONFIRM_MILLIS);
-        CopyStatus copy = copies.status(sink.group()).orElseThrow(() -> NotCompared.because(Comparability.NO_COPY));
-        sink = new StoredSink(copy.plan().sink(), sink.stream(), sink.row());
-        basis = new Basis(copy.now().revision() - (copies.areStored() ? 1 : 0), 0, List.of());
-        return copy;
-    }
-
-    /** Returns false if the pass has not come to its end. */
-    private boolean makePass() {
-        for (int attempt = 1; ; attempt++) {
-            findings = new Findings();
-            try {
-                tryPass();
-                return true;
-            } catch (NotCompared e) {
-                if (!e.mayPass || attempt == MAX_ATTEMPTS) {
-                    findings.problem(Optional.empty(), String.valueOf(e.getMessage()), "");
-                    return false;
-                }
-                findings.doing("begins again, because " + e.getMessage());
-                pace.pause(FIRST_PAUSE_MILLIS << (attempt - 1));
-            }
-        }
-    }
-
-    private void tryPass() {
+    /** Returns whether all passes have a result. */
+    private boolean attempt(boolean isLast) {
+        Set<Optional<String>> postponed = new HashSet<>();
         try {
-            CopyStatus copy = caughtUp();
-            try (Pass one = new Pass(
-                    ports, sink, new Scope(copy, request, pass.get() == 1), pace, findings, this::confirmLeader)) {
-                basis = new Basis(basis.revision, one.offset(), one.disprovable());
-                one.run();
+            boolean isOutdated = true;
+            while (isOutdated) {
+                try (Agenda agenda = Agenda.make(ports, assignment, journal, pace, current)) {
+                    outline = agenda.outline();
+                    if (done.isEmpty()) {
+                        disprovable = agenda.scope().copy().record().notes().stream()
+                                .filter(agenda.sides().copy::disproves)
+                                .toList();
+                    }
+                    isOutdated = !follow(agenda, postponed, isLast);
+                }
+                if (ports.sinks().copies().areStored() && (isOutdated || !postponed.isEmpty())) {
+                    journal.store(List.of());
+                }
             }
-            stamp = request.repair() && ports.sinks().copies().areStored()
-                    ? new Rewinds(ports.sinks()).stamp(sink, basis.revision)
-                    : 0;
-        } catch (NotCompared | CancellationException e) {
-            throw e;
-        } catch (Copy.Failed e) {
-            String reason = String.valueOf(e.getMessage());
-            throw e.mayPass() ? NotCompared.forNow(reason) : NotCompared.because(reason);
-        } catch (Refused | InvalidEventException e) {
-            throw NotCompared.forNow(String.valueOf(e.getMessage()));
-        } catch (IOException | UncheckedIOException e) {
-            throw NotCompared.because(
-                    "the leader cannot write a temporary file in its data directory: " + e.getMessage());
+            return postponed.isEmpty() || isLast;
         } catch (RuntimeException e) {
             pace.pause(0);
-            LOG.error("The verification of sink {} has failed", sink.name(), ForeignText.forLog(e));
-            throw NotCompared.because(
-                    "the comparison has failed with " + e.getClass().getName() + "; the leader's log has more");
+            NotCompared failure = NotCompared.of(e);
+            if (failure.mayPass && !isLast) {
+                current.doing("begins again, because " + failure.reason());
+                return false;
+            }
+            ended.problem(Optional.empty(), failure.reason(), "");
+            giveUp(id -> true, failure);
+            return true;
         }
     }
 
-    private void confirmLeader() {
-        CompletableFuture<?> confirmed = ports.node().confirmLeader().apply(term);
-        if (!pace.await(confirmed, CONFIRM_MILLIS) || confirmed.isCompletedExceptionally()) {
-            throw NotCompared.forNow("no majority has confirmed that this node leads");
+    private void giveUp(Predicate<Integer> tables, NotCompared failure) {
+        List<Integer> open = held().stream()
+                .filter(id -> !concluded.contains(id) && tables.test(id))
+                .toList();
+        siblings.tried(open, ports.wallClock().millis());
+        if (!assignment.is(Assignment.Kind.BACKGROUND)) {
+            open.forEach(id -> journal.add(id, journal.result(failure.outcome, failure.reason())));
         }
+    }
+
+    /** Returns false after a pass that may have outdated the agenda or its connections. */
+    private boolean follow(Agenda agenda, Set<Optional<String>> postponed, boolean isLast) {
+        Set<Integer> answered = answers(agenda.units());
+        giveUp(id -> !answered.contains(id), NotCompared.hindered("the source does not publish it"));
+        for (List<Scope.Unit> all :
+                joinsTargets ? agenda.passes() : agenda.units().map(List::of).toList()) {
+            List<Scope.Unit> units = all.stream()
+                    .filter(unit -> !done.contains(unit.target()) && !postponed.contains(unit.target()))
+                    .toList();
+            List<Optional<String>> targets =
+                    units.stream().map(Scope.Unit::target).toList();
+            if (units.isEmpty()
+                    || !enter(units.stream()
+                            .flatMap(unit -> unit.members().stream())
+                            .map(TableVersion::tableId)
+                            .collect(Collectors.toSet()))) {
+                continue;
+            }
+            if (!siblings.take(targets)) {
+                postponed.addAll(targets);
+                continue;
+            }
+            siblings.tried(answers(units.stream()), ports.wallClock().millis());
+            try {
+                if (!makePass(agenda, units, targets)) {
+                    ended.addRepairsOf(current);
+                    return false;
+                }
+                units.forEach(unit -> conclude(agenda, unit, current.of(unit)));
+                ended.addAll(current);
+            } catch (IOException | RuntimeException e) {
+                pace.pause(0);
+                usesRanges &= !(e instanceof OpenRanges.Undecided);
+                postponed.addAll(failed(agenda, units, NotCompared.of(e), isLast) ? targets : List.of());
+                return false;
+            } finally {
+                current = new Findings();
+            }
+            pace.took(
+                    assignment.is(Assignment.Kind.BACKGROUND)
+                            ? assignment.request().rate()
+                            : 0);
+        }
+        return true;
+    }
+
+    /** Returns false if the pass has to be made again. */
+    private boolean makePass(Agenda agenda, List<Scope.Unit> units, List<Optional<String>> targets) throws IOException {
+        Sides sides = agenda.sides();
+        int number = passes.merge(targets.get(0), 1, Integer::sum);
+        try {
+            if (assignment.request().repair() && claims(sides, units)) {
+                return false;
+            }
+            SettledPartitions settled = new SettledPartitions(sides, agenda.scope());
+            try (Pass pass = new Pass(
+                    sides,
+                    agenda.scope(),
+                    usesRanges ? units.stream().map(settled::leftOutOf).toList() : units,
+                    current,
+                    journal)) {
+                pass.run();
+            }
+        } finally {
+            siblings.release(targets);
+            alertIfUnexplained(agenda, units);
+        }
+        if (current.hasRefusals() && !siblings.areIdle()) {
+            throw NotCompared.forNow("the destination refuses rows while other tables are being reconciled");
+        }
+        return !current.hasRefusals() || current.counts().repaired() == 0 || number >= MAX_PASSES;
+    }
+
+    /** Returns true if a target with rows has become the mirror's own. Its events were withheld until now, so the pass needs a new beginning. */
+    private boolean claims(Sides sides, List<Scope.Unit> units) throws IOException {
+        List<Ownership.Look> looks = new ArrayList<>();
+        for (Scope.Unit unit : units) {
+            Map<String, Integer> occupied = sides.targets(unit);
+            occupied.keySet().removeIf(journal.ownership()::mayWrite);
+            Census.requireKnown(sides, unit, occupied.keySet(), current);
+            occupied.forEach((target, tableId) ->
+                    looks.add(new Ownership.Look(target, tableId, List.of(), Ownership.Found.OWN)));
+        }
+        return journal.record(looks);
+    }
+
+    private void alertIfUnexplained(Agenda agenda, List<Scope.Unit> units) {
+        for (Scope.Unit unit : assignment.is(Assignment.Kind.BACKGROUND) ? units : List.<Scope.Unit>of()) {
+            if (current.hasFound(unit)) {
+                journal.alert(
+                        unit.answers(),
+                        "the background comparison has found rows of " + nameOf(agenda, unit)
+                                + " that differed for no known cause, and corrects them; look for another writer at the destination");
+            }
+        }
+    }
+
+    /** Returns true if the pass is postponed until the next attempt. */
+    private boolean failed(Agenda agenda, List<Scope.Unit> units, NotCompared failure, boolean isLast) {
+        boolean isPostponed = failure.mayPass && !isLast;
+        if (isPostponed || units.size() > 1) {
+            joinsTargets &= isPostponed;
+            ended.addRepairsOf(current);
+        } else {
+            current.problem(Optional.empty(), failure.reason(), "");
+            ended.addAll(current);
+            conclude(agenda, units.get(0), Map.entry(failure.outcome, failure.reason()));
+        }
+        return isPostponed;
+    }
+
+    private void conclude(Agenda agenda, Scope.Unit unit, Map.Entry<Cause.Outcome, String> found) {
+        done.add(unit.target());
+        Cause.Outcome outcome = agenda.scope().outcome(unit, found.getKey());
+        if (assignment.is(Assignment.Kind.BACKGROUND)
+                && (outcome == Cause.Outcome.HINDERED || outcome == Cause.Outcome.DIFFERENT)) {
+            journal.alert(
+                    unit.answers(),
+                    "the background comparison cannot make " + nameOf(agenda, unit) + " equal: " + found.getValue());
+        }
+        for (int id : unit.answers()) {
+            Map<Optional<String>, Cause.Compared> ofTable = results.computeIfAbsent(id, first -> new HashMap<>());
+            ofTable.put(unit.target(), journal.result(outcome, found.getValue()));
+            if (agenda.units()
+                    .noneMatch(other -> other.answers().contains(id) && !ofTable.containsKey(other.target()))) {
+                concluded.add(id);
+                journal.add(
+                        id,
+                        ofTable.values().stream().reduce(Cause.Compared::and).orElseThrow());
+            }
+        }
+    }
+
+    private static Set<Integer> answers(Stream<Scope.Unit> units) {
+        return units.flatMap(unit -> unit.answers().stream()).collect(Collectors.toSet());
+    }
+
+    private static String nameOf(Agenda agenda, Scope.Unit unit) {
+        return agenda.sides().plan.nameOf(unit.members().get(0)).text();
     }
 }

@@ -7,7 +7,6 @@ import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
 import dev.penstock.broker.engine.planning.LogBatch;
 import dev.penstock.broker.engine.sinks.log.SinkReader;
-import dev.penstock.broker.expressions.EventShape;
 import dev.penstock.broker.expressions.FilterResult;
 import dev.penstock.broker.expressions.transforms.TransformFailed;
 import dev.penstock.broker.features.destinations.copies.CopyPlan;
@@ -75,14 +74,8 @@ final class ExpectedRows {
 
     /** Returns the target of a table, unless it depends on the row. */
     Optional<String> home(TableVersion table) {
-        EventShape shape = EventShape.of(Optional.of(plan.nameOf(table)), Action.INSERT);
         return homes.computeIfAbsent(
-                table.number(),
-                first -> plan.target()
-                                .filter(target -> !target.members(shape).isEmpty())
-                                .isPresent()
-                        ? Optional.empty()
-                        : copy.home(sample(table)));
+                table.number(), first -> plan.spreads(table) ? Optional.empty() : copy.home(sample(table)));
     }
 
     /** Returns an event of the table that has no values. */
@@ -165,8 +158,7 @@ final class ExpectedRows {
             for (int i = 0; i < rows.size(); i++) {
                 try {
                     // The filter may need a large value that an update lacks.
-                    boolean matches = !RowStates.isWhole(rows.get(i))
-                            || filter.evaluate(batch, i).verdict() != FilterResult.Verdict.DOES_NOT_MATCH;
+                    boolean matches = !RowStates.isWhole(rows.get(i)) || selects(batch, i);
                     if (matches == occasion.matches) {
                         SinkEvent event = ofSink(renderer.render(batch, batch.baseOffset() + i));
                         // For an event of the log only the place of the row matters.
@@ -184,6 +176,15 @@ final class ExpectedRows {
             }
         }
         return events;
+    }
+
+    private boolean selects(LogBatch batch, int i) {
+        FilterResult result = filter.evaluate(batch, i);
+        if (result.verdict() == FilterResult.Verdict.FAILED) {
+            throw NotCompared.hindered("the filter of the sink " + sink.name() + " fails on a row (" + result.reason()
+                    + "); correct the filter");
+        }
+        return result.verdict() == FilterResult.Verdict.MATCHES;
     }
 
     private SinkEvent ofSink(RenderedEvent event) {

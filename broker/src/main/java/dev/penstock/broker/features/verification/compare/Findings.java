@@ -2,30 +2,23 @@ package dev.penstock.broker.features.verification.compare;
 
 import dev.penstock.broker.base.alerts.Words;
 import dev.penstock.broker.engine.settings.VerificationField;
+import dev.penstock.broker.features.destinations.copies.Cause;
 import dev.penstock.broker.features.destinations.types.Copy;
 import dev.penstock.sinks.EventParts;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.TableName;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BinaryOperator;
 
-/** What one pass has done and found so far. Thread-safe. */
+/** What one or more passes have done and found so far. Thread-safe. */
 public final class Findings {
-
-    /** Of each kind. */
-    private static final int MAX_NAMED = 1_000;
 
     private static final int MAX_PROBLEMS = 100;
     private static final int MAX_KEY_CHARACTERS = 300;
@@ -38,21 +31,36 @@ public final class Findings {
     }
 
     /** @param table of the source; empty for a surplus row */
-    public record Difference(Kind kind, String table, String target, String key, List<String> columns) {}
+    public record Difference(Kind kind, String table, String target, String key, List<String> columns) {
 
-    private final Map<Kind, Long> counts = new EnumMap<>(Kind.class);
-    private final List<Difference> named = new ArrayList<>();
+        static Difference of(Kind kind, Copy.Row row, List<String> columns) {
+            SinkEvent event = row.event();
+            return new Difference(
+                    kind,
+                    TableName.text(event.schema(), event.table()),
+                    row.place().target(),
+                    nameOf(event),
+                    columns.stream().limit(MAX_COLUMNS).map(Findings::cut).toList());
+        }
+
+        static Difference surplus(Copy.Place place) {
+            return new Difference(Kind.SURPLUS, "", place.target(), cut(place.id()), List.of());
+        }
+    }
+
+    private final Differences found = new Differences();
+
+    /** Those that the copy still has. */
+    private final Differences left = new Differences();
 
     /** The first row that each problem concerns, or the empty text. */
     private final Map<String, String> problems = new LinkedHashMap<>();
 
     private final Set<String> ignoredFields = new TreeSet<>();
     private final Set<String> uncompared = new TreeSet<>();
-    private final Map<String, Map<Kind, Long>> ofTarget = new HashMap<>();
+
     private final Map<Optional<String>, String> problemOfTarget = new HashMap<>();
-    private final Set<String> repairedTargets = new HashSet<>();
-    private List<Scope.Unit> units = List.of();
-    private boolean isUncertain;
+    private boolean hasRefusals;
     private long rows;
     private long estimate;
     private long repaired;
@@ -70,25 +78,42 @@ public final class Findings {
                 : text.substring(0, text.offsetByCodePoints(0, MAX_KEY_CHARACTERS)) + "...";
     }
 
-    void add(Kind kind, Copy.Row row, List<String> columns) {
-        SinkEvent event = row.event();
-        add(new Difference(
-                kind,
-                TableName.text(event.schema(), event.table()),
-                row.place().target(),
-                nameOf(event),
-                columns.stream().limit(MAX_COLUMNS).map(Findings::cut).toList()));
+    synchronized void found(Difference difference) {
+        found.add(difference);
     }
 
-    void addSurplus(Copy.Place place) {
-        add(new Difference(Kind.SURPLUS, "", place.target(), cut(place.id()), List.of()));
+    synchronized void leave(Difference difference) {
+        left.add(difference);
     }
 
-    private synchronized void add(Difference difference) {
-        ofTarget.computeIfAbsent(difference.target, first -> new EnumMap<>(Kind.class))
-                .merge(difference.kind, 1L, Long::sum);
-        if (counts.merge(difference.kind, 1L, Long::sum) <= MAX_NAMED) {
-            named.add(difference);
+    synchronized void leave(Differences all) {
+        left.addAll(all);
+    }
+
+    /** Adds what a pass has repaired that is made again. */
+    void addRepairsOf(Findings earlier) {
+        add(earlier, false);
+    }
+
+    void addAll(Findings other) {
+        add(other, true);
+    }
+
+    private synchronized void add(Findings other, boolean isFinal) {
+        synchronized (other) {
+            repaired += other.repaired;
+            if (isFinal || other.repaired > 0) {
+                found.addAll(other.found);
+            }
+            if (isFinal) {
+                left.addAll(other.left);
+                other.problems.forEach((reason, row) -> problem(Optional.empty(), reason, row));
+                other.uncompared.forEach(this::leaveOut);
+                ignoredFields.addAll(other.ignoredFields);
+                rows += other.rows;
+                estimate += other.estimate;
+                activity = other.activity;
+            }
         }
     }
 
@@ -112,29 +137,45 @@ public final class Findings {
         estimate += more;
     }
 
-    synchronized void repaired(Copy.Place place) {
-        repaired++;
-        repairedTargets.add(place.target());
+    synchronized void repaired(int more) {
+        repaired += more;
     }
 
-    /** Notes that some row may have escaped this pass. */
-    synchronized void doubt() {
-        isUncertain = true;
+    synchronized void refused(Copy.Place place, String reason) {
+        hasRefusals = true;
+        problem(
+                Optional.of(place.target()),
+                "the destination has refused a repair: " + reason,
+                place.id() + " of " + place.target());
     }
 
-    synchronized boolean needsAnotherPass() {
-        return repaired > 0 || isUncertain;
+    synchronized boolean hasFound(Scope.Unit unit) {
+        return found.in(unit.target()) > 0;
     }
 
-    synchronized void differAgain() {
-        repairedTargets.forEach(target -> problem(
-                Optional.of(target),
-                "rows differ again after their repair; look for a trigger, a narrower column or another writer at the destination, and for rows of the source with the same id",
-                ""));
+    synchronized boolean hasRefusals() {
+        return hasRefusals;
+    }
+
+    synchronized boolean hasDifferencesLeft() {
+        return !left.isEmpty();
+    }
+
+    synchronized boolean isFlawless() {
+        return left.isEmpty() && problems.isEmpty();
+    }
+
+    synchronized void differAgain(String target) {
+        if (!problemOfTarget.containsKey(Optional.of(target))) {
+            problem(
+                    Optional.of(target),
+                    "rows differ again after their repair; look for a trigger, a narrower column or another writer at the destination, and for rows of the source with the same id",
+                    "");
+        }
     }
 
     synchronized void leaveOut(String what) {
-        if (uncompared.size() < MAX_NAMED) {
+        if (uncompared.size() < Differences.MAX_NAMED) {
             uncompared.add(what);
         }
     }
@@ -144,38 +185,21 @@ public final class Findings {
         return List.copyOf(uncompared);
     }
 
-    synchronized void cover(List<Scope.Unit> compared) {
-        units = compared;
-    }
-
-    synchronized Map<Integer, Conclusion.OfTable> ofTables() {
-        Map<Integer, Conclusion.OfTable> all = new HashMap<>();
-        units.forEach(unit -> unit.answers()
-                .forEach(id ->
-                        all.merge(id, of(unit), BinaryOperator.maxBy(Comparator.comparing(Conclusion.OfTable::kind)))));
-        return all;
-    }
-
-    private Conclusion.OfTable of(Scope.Unit unit) {
+    /** Returns the outcome of a pass that has come to its end, with the reason why it is not better. */
+    synchronized Map.Entry<Cause.Outcome, String> of(Scope.Unit unit) {
         Optional<String> problem = unit.target().isEmpty()
                 ? problemOfTarget.values().stream().findFirst()
                 : Optional.ofNullable(
                         problemOfTarget.getOrDefault(unit.target(), problemOfTarget.get(Optional.<String>empty())));
-        Map<Kind, Long> found = unit.target()
-                .map(target -> ofTarget.getOrDefault(target, Map.of()))
-                .orElse(counts);
-        if (!found.isEmpty()) {
-            return new Conclusion.OfTable(
-                    Conclusion.Kind.DIFFERENT,
+        long count = left.in(unit.target());
+        if (count > 0) {
+            return Map.entry(
+                    Cause.Outcome.DIFFERENT,
                     problem.orElseGet(() -> unit.target().orElse("the copy") + " at the destination has "
-                            + Words.count(found.getOrDefault(Kind.SURPLUS, 0L), "surplus row")
+                            + Words.count(Math.min(count, left.of(Kind.SURPLUS)), "surplus row")
                             + ", which the sink does not delete unasked"));
         }
-        return new Conclusion.OfTable(
-                problem.isPresent()
-                        ? Conclusion.Kind.HINDERED
-                        : unit.searches() ? Conclusion.Kind.EQUAL : Conclusion.Kind.COMPLETE,
-                problem.orElse(""));
+        return Map.entry(problem.isPresent() ? Cause.Outcome.HINDERED : Cause.Outcome.EQUAL, problem.orElse(""));
     }
 
     synchronized void doing(String now) {
@@ -192,15 +216,16 @@ public final class Findings {
 
     public synchronized VerificationField.Counts counts() {
         return new VerificationField.Counts(
-                rows,
-                counts.getOrDefault(Kind.MISSING, 0L),
-                counts.getOrDefault(Kind.DIFFERENT, 0L),
-                counts.getOrDefault(Kind.SURPLUS, 0L),
-                repaired);
+                rows, shown().of(Kind.MISSING), shown().of(Kind.DIFFERENT), shown().of(Kind.SURPLUS), repaired);
+    }
+
+    /** After a repair that has succeeded, users see what was wrong at first. */
+    private Differences shown() {
+        return left.isEmpty() ? found : left;
     }
 
     public synchronized List<Difference> differences() {
-        return List.copyOf(named);
+        return shown().named();
     }
 
     public synchronized List<String> ignoredFields() {

@@ -33,6 +33,10 @@ final class LogTail {
     private final BiPredicate<TableVersion, Boolean> isCompared;
     private final ArrayDeque<Integer> unseenXids = new ArrayDeque<>();
     private final GroupFilter filter;
+
+    /** Whether a migration or a gap ends the pass. */
+    private final boolean isStrict;
+
     private long next;
 
     /** @param isCompared takes a table, and whether the filter selects it */
@@ -41,6 +45,7 @@ final class LogTail {
         this.sink = plan.sink();
         this.isCompared = isCompared;
         this.filter = GroupFilter.of(sink);
+        this.isStrict = true;
         this.next = stream().end();
         try (MachineView view = ports.state().openView()) {
             // The log is read from the first migration that the plan does not know.
@@ -50,6 +55,16 @@ final class LogTail {
                     .orElse(next);
         }
         ports.turn().run(() -> {}, this::noteRecentTransactions);
+    }
+
+    /** Begins at a stored offset. */
+    LogTail(LogTail other, long from, BiPredicate<TableVersion, Boolean> isCompared) {
+        this.ports = other.ports;
+        this.sink = other.sink;
+        this.filter = other.filter;
+        this.isCompared = isCompared;
+        this.next = from;
+        this.isStrict = false;
     }
 
     private void noteRecentTransactions() {
@@ -95,9 +110,14 @@ final class LogTail {
         return stream().shown(next);
     }
 
-    /** Passes on the changes of rows up to the present end of the log, some at a time. */
-    void readToEnd(Consumer<List<ChangeEvent>> changes) {
-        for (long end = stream().end(); next < end; ) {
+    /** Returns the same as it is stored. */
+    long next() {
+        return next;
+    }
+
+    /** Passes on the changes of rows up to a stored offset or the present end of the log, some at a time. */
+    void readTo(long limit, Consumer<List<ChangeEvent>> changes) {
+        for (long end = Math.min(limit, stream().end()); next < end; ) {
             List<ChangeEvent> events = new ArrayList<>();
             ports.turn().run(() -> {}, () -> read(end, events));
             changes.accept(events);
@@ -112,34 +132,35 @@ final class LogTail {
                                 () -> NotCompared.forNow("the retention has deleted events that the comparison needs"));
                 noteTransactions(batch);
                 if (batch.header().groupId() == 0 || batch.header().groupId() == sink.id()) {
-                    collect(batch, events);
+                    collect(batch, Math.min(end, batch.endOffset()), events);
                 }
                 bytes += batch.columns().unpackedBytes();
-                next = batch.endOffset();
+                next = Math.min(end, batch.endOffset());
             }
         }
     }
 
-    private void collect(LogBatch batch, List<ChangeEvent> events) {
+    private void collect(LogBatch batch, long end, List<ChangeEvent> events) {
         boolean[] selected = filter.subjects(batch);
-        for (int i = 0; i < batch.size(); i++) {
+        for (int i = (int) (next - batch.baseOffset()); i < end - batch.baseOffset(); i++) {
             Action action = batch.columns().action(i);
 
-            if (action == Action.GAP) {
+            if (action == Action.GAP && isStrict) {
                 throw NotCompared.forNow("the source had a gap meanwhile");
             }
             TableVersion table = batch.version(i).orElse(null);
             if (table != null && isCompared.test(table, selected[batch.columns().subject(i)])) {
-                if (action == Action.SCHEMA || action == Action.TRUNCATE) {
+                if (action != Action.SCHEMA && action != Action.TRUNCATE) {
+                    events.add(batch.decoded().event(i));
+                } else if (isStrict) {
                     throw NotCompared.forNow(
                             "the table " + table.name().text() + " was altered or truncated meanwhile");
                 }
-                events.add(batch.decoded().event(i));
             }
         }
     }
 
-    private StreamState stream() {
+    StreamState stream() {
         try (MachineView view = ports.state().openView()) {
             return view.stream(sink.streamId()).orElseThrow(() -> NotCompared.forNow("a stream was deleted meanwhile"));
         }

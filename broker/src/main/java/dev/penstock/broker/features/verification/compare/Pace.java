@@ -1,9 +1,9 @@
 package dev.penstock.broker.features.verification.compare;
 
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Keeps a comparison at its rate, and ends it on request. Any thread may call {@link #stop}. */
 final class Pace {
@@ -12,23 +12,30 @@ final class Pace {
 
     private final int rate;
     private final CountDownLatch stopped = new CountDownLatch(1);
-    private long dueNanos = System.nanoTime();
+    private final AtomicLong dueNanos;
 
-    /** @param rate rows in a second, or 0 for no limit */
-    Pace(int rate) {
+    /**
+     * @param rate rows in a second, or 0 for no limit
+     * @param dueNanos is the same for all that share the rate
+     */
+    Pace(int rate, AtomicLong dueNanos) {
         this.rate = rate;
+        this.dueNanos = dueNanos;
     }
 
     int chunkRows() {
-        return rate == 0 ? MAX_CHUNK_ROWS : Math.max(1, Math.min(MAX_CHUNK_ROWS, rate / 4));
+        return rate == 0 ? MAX_CHUNK_ROWS : Math.max(1, Math.min(MAX_CHUNK_ROWS, rate / 10));
     }
 
     /** Waits until these rows have had their time. */
     void took(long rows) {
         long now = System.nanoTime();
-        long restNanos = rate == 0 ? 0 : Math.max(0, dueNanos - now + TimeUnit.SECONDS.toNanos(rows) / rate);
-        dueNanos = now + restNanos;
-        pause(TimeUnit.NANOSECONDS.toMillis(restNanos));
+        long nanos = rate == 0 ? 0 : TimeUnit.SECONDS.toNanos(rows) / rate;
+        pause(
+                nanos == 0
+                        ? 0
+                        : TimeUnit.NANOSECONDS.toMillis(
+                                dueNanos.updateAndGet(due -> now + Math.max(0, due - now + nanos)) - now));
     }
 
     /** Throws {@link CancellationException} if the comparison is to end. */
@@ -41,15 +48,6 @@ final class Pace {
             Thread.currentThread().interrupt();
         }
         throw new CancellationException();
-    }
-
-    /** Returns whether the future has completed within the time. */
-    boolean await(CompletableFuture<?> future, long millis) {
-        boolean isDone = future.handle((result, failure) -> true)
-                .completeOnTimeout(false, millis, TimeUnit.MILLISECONDS)
-                .join();
-        pause(0);
-        return isDone;
     }
 
     void stop() {

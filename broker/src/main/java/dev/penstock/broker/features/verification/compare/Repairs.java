@@ -35,6 +35,7 @@ final class Repairs {
     private final Runnable catchUp;
     private final List<Correction> pending = new ArrayList<>();
     private final List<Refusal> refused = new ArrayList<>();
+    private final List<Suspect> written = new ArrayList<>();
     private long pendingBytes;
     private long refusedBytes;
     private int splits;
@@ -83,13 +84,26 @@ final class Repairs {
             refusedBytes = 0;
         }
         refused.forEach(this::giveUp);
+        refused.clear();
+        refusedBytes = 0;
+    }
+
+    boolean hasRefused() {
+        return !refused.isEmpty();
+    }
+
+    /** Returns the rows with a key that were written since the last call. They are still watched. */
+    List<Suspect> takeWritten() {
+        List<Suspect> taken = List.copyOf(written);
+        written.clear();
+        return taken;
     }
 
     private void attempt(List<Correction> corrections) {
         try {
-            feed.copy.repair(() -> stillNeeded(corrections));
-            corrections.forEach(correction -> findings.repaired(correction.place));
-            corrections.forEach(this::forget);
+            feed.sides.copy.repair(() -> stillNeeded(corrections));
+            findings.repaired(corrections.size());
+            corrections.forEach(correction -> keyedRow(correction).ifPresent(written::add));
         } catch (InvalidEventException e) {
             if (corrections.size() > 1 && ++splits <= MAX_SPLITS) {
                 attempt(corrections.subList(0, corrections.size() / 2));
@@ -113,7 +127,7 @@ final class Repairs {
                 writes.add(suspect.row());
             }
         }
-        return new Copy.Repair(writes, deletes, feed.sink.fields().streamOrigin(), feed.offset());
+        return new Copy.Repair(writes, deletes, feed.sides.sink.fields().streamOrigin(), feed.log.offset());
     }
 
     private void keep(Refusal refusal) {
@@ -126,17 +140,16 @@ final class Repairs {
     }
 
     private void giveUp(Refusal refusal) {
-        Copy.Place place = refusal.correction.place;
-        findings.problem(
-                Optional.of(place.target()),
-                "the destination has refused a repair: " + refusal.reason,
-                place.id() + " of " + place.target());
-        forget(refusal.correction);
+        findings.refused(refusal.correction.place, refusal.reason);
+        keyedRow(refusal.correction).ifPresent(suspect -> {
+            findings.leave(suspect.difference());
+            feed.forget(suspect);
+        });
     }
 
-    private void forget(Correction correction) {
-        if (correction.suspect != null) {
-            feed.forget(correction.suspect);
-        }
+    /** Whether any other correction has worked shows when its target is listed again. */
+    private Optional<Suspect> keyedRow(Correction correction) {
+        return Optional.ofNullable(correction.suspect)
+                .filter(any -> !feed.sides.copy.isKeyless(correction.place.target()));
     }
 }

@@ -43,6 +43,19 @@ final class RowStates {
         return identity;
     }
 
+    /** Returns whether an update gives its row another key without all values, which the sink then takes from the copy. */
+    static boolean movesValues(ChangeEvent event, TableVersion table) {
+        return !isWhole(event) && !table.isDerived() && !identity(event, table).equals(identity(before(event), table));
+    }
+
+    /** Returns the key as Postgres reads it. */
+    static List<String> key(ChangeEvent event, TableVersion table) {
+        Map<String, JsonSlice> values = JsonSlice.of(event.record()).members();
+        return table.key().stream()
+                .map(column -> values.getOrDefault(column, JsonSlice.NULL).text())
+                .toList();
+    }
+
     private static byte[] overlaid(byte[] row, byte[] values) {
         Map<String, JsonSlice> all = JsonSlice.of(row).members();
         all.putAll(JsonSlice.of(values).members());

@@ -10,6 +10,7 @@ import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.flow.DocumentPages;
 import dev.penstock.replicator.flow.Replicator;
+import dev.penstock.replicator.postgres.rows.ScannedRows;
 import dev.penstock.replicator.postgres.rows.TableScan;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.json.Omissions;
@@ -21,9 +22,8 @@ import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +33,22 @@ final class SourceRows implements AutoCloseable {
 
     private static final long LOCK_PAUSE_MILLIS = 800;
     private static final int MAX_LOCK_PAUSES = 60;
+
+    /** @param key that of the last row, if there is one */
+    record Chunk(List<ChangeEvent> rows, List<String> key, Snapshot snapshot) {}
+
+    /** Takes the rows of a table. */
+    interface Reader {
+
+        void accept(Chunk chunk);
+
+        /** Returns how many lines of COPY it takes at once, in place of rendered rows, or 0. */
+        default int maxLines() {
+            return 0;
+        }
+
+        default void acceptLines(ScannedRows lines) {}
+    }
 
     private final Comparison.Ports ports;
     private final StoredSink sink;
@@ -67,13 +83,17 @@ final class SourceRows implements AutoCloseable {
     }
 
     void scan(
-            TableVersion table, Runnable beforeRead, ExpectedRows.Refusals refusals, Consumer<List<ChangeEvent>> rows) {
-        Versioned chunks = new Versioned(table, beforeRead, rows);
+            TableVersion table,
+            TableScan.Part part,
+            Runnable beforeRead,
+            ExpectedRows.Refusals refusals,
+            Reader reader) {
+        Versioned chunks = new Versioned(table, beforeRead, reader);
         try {
             if (table.isDerived()) {
-                scanDocuments(table.name(), chunks, refusals);
+                scanDocuments(table.name(), part, chunks, refusals);
             } else {
-                connected().read(table, pace.chunkRows(), chunks);
+                connected().read(table, part, chunks);
             }
         } catch (BackfillRefused refused) {
             refusals.add(String.valueOf(refused.getMessage()), "");
@@ -82,12 +102,9 @@ final class SourceRows implements AutoCloseable {
         }
     }
 
-    /** Returns whether all lines of the table were taken. A comparison names the cause if it cannot be read. */
-    boolean copy(TableVersion table, Predicate<List<byte[]>> takes) {
+    List<TableScan.Partition> partitions(int oid) {
         try {
-            return connected().copy(table, takes);
-        } catch (BackfillRefused refused) {
-            return false;
+            return connected().partitions(oid);
         } catch (SourceFault fault) {
             throw unavailable(fault);
         }
@@ -103,7 +120,8 @@ final class SourceRows implements AutoCloseable {
         }
     }
 
-    private void scanDocuments(TableName name, TableScan.Chunks chunks, ExpectedRows.Refusals refusals)
+    /** It reads on to the end, whatever the upper limit is. */
+    private void scanDocuments(TableName name, TableScan.Part part, Versioned chunks, ExpectedRows.Refusals refusals)
             throws SourceFault, BackfillRefused {
         DocumentDefinition definition;
         try (MachineView view = ports.state().openView()) {
@@ -116,14 +134,14 @@ final class SourceRows implements AutoCloseable {
                     .orElseThrow(() -> new BackfillRefused("its definition was removed"));
         }
         try (DocumentPages pages = DocumentPages.open(config(), definition)) {
-            List<String> cursor = List.of();
+            List<String> cursor = part.after();
             for (boolean complete = false; !complete; ) {
                 chunks.beforeRead();
                 DocumentPages.Page page = pages.after(cursor, pace.chunkRows());
                 page.oversized()
                         .forEach(document -> refusals.add(
                                 "a document is larger than the limit of an event", new String(document.key(), UTF_8)));
-                chunks.accept(page.documents());
+                chunks.pass(page.documents(), page.cursor(), page.snapshot());
                 cursor = page.cursor();
                 complete = page.complete();
             }
@@ -134,10 +152,10 @@ final class SourceRows implements AutoCloseable {
     private final class Versioned implements TableScan.Chunks {
         private final TableVersion table;
         private final Runnable beforeRead;
-        private final Consumer<List<ChangeEvent>> next;
+        private final Reader next;
         private int lockPauses;
 
-        Versioned(TableVersion table, Runnable beforeRead, Consumer<List<ChangeEvent>> next) {
+        Versioned(TableVersion table, Runnable beforeRead, Reader next) {
             this.table = table;
             this.beforeRead = beforeRead;
             this.next = next;
@@ -149,12 +167,34 @@ final class SourceRows implements AutoCloseable {
         }
 
         @Override
-        public void accept(List<ChangeEvent> rows) {
+        public int maxRows() {
+            return isBulk() ? next.maxLines() : pace.chunkRows();
+        }
+
+        @Override
+        public boolean isBulk() {
+            return next.maxLines() > 0;
+        }
+
+        @Override
+        public void accept(ScannedRows rows) throws BackfillRefused {
             lockPauses = 0;
-            if (rows.isEmpty()) {
-                pace.pause(0);
+            if (isBulk()) {
+                next.acceptLines(rows);
                 return;
             }
+            List<ChangeEvent> events = new ArrayList<>(rows.size());
+            for (int i = 0; i < rows.size(); i++) {
+                events.add(rows.event(i));
+            }
+            pass(events, events.isEmpty() ? List.of() : rows.key(rows.size() - 1), rows.snapshot());
+        }
+
+        void pass(List<ChangeEvent> rows, List<String> key, Snapshot snapshot) {
+            next.accept(new Chunk(rows.isEmpty() ? rows : versioned(rows), key, snapshot));
+        }
+
+        private List<ChangeEvent> versioned(List<ChangeEvent> rows) {
             List<String> columns =
                     List.copyOf(JsonSlice.of(rows.get(0).record()).members().keySet());
             if (Omissions.of(rows.get(0)).isEmpty()
@@ -163,9 +203,9 @@ final class SourceRows implements AutoCloseable {
                 throw NotCompared.forNow("the table " + table.name().text() + " was altered meanwhile");
             }
             EventSubject subject = rows.get(0).subject().withVersion(table.number());
-            next.accept(rows.stream()
+            return rows.stream()
                     .map(row -> row.at(row.position(), subject, 0, 0))
-                    .toList());
+                    .toList();
         }
 
         @Override

@@ -73,20 +73,11 @@ final class Suspect {
         }
     }
 
-    /** Returns those of the state that is most like the copy, so that a change in flight does not add to them. */
-    List<String> differingColumns() {
-        return nearest;
-    }
-
     static Stream<String> differing(Map<String, Long> one, Map<String, Long> other) {
         return Stream.concat(one.keySet().stream(), other.keySet().stream())
                 .distinct()
                 .filter(name -> !Objects.equals(one.get(name), other.get(name)))
                 .sorted();
-    }
-
-    Findings.Kind kind() {
-        return stored == null ? Findings.Kind.MISSING : Findings.Kind.DIFFERENT;
     }
 
     Copy.Row row() {
@@ -107,5 +98,10 @@ final class Suspect {
 
     boolean needsRepair() {
         return !cleared && !rewritten;
+    }
+
+    /** It names the columns of the state that is most like the copy, so that a change in flight does not add to them. */
+    Findings.Difference difference() {
+        return Findings.Difference.of(stored == null ? Findings.Kind.MISSING : Findings.Kind.DIFFERENT, row, nearest);
     }
 }

@@ -11,19 +11,19 @@ import java.util.Set;
 /** The tables or indexes of a pass, and whether all rows that belong into them are known. For one thread. */
 final class Targets {
 
-    /** For each target, the rows that belong into it and have not been seen there. */
-    private final Map<String, Long> unseenRows = new LinkedHashMap<>();
+    /** For each target, how many rows belong into it. */
+    private final Map<String, Long> expected = new LinkedHashMap<>();
 
     private final Set<String> incomplete = new HashSet<>();
     private final Set<String> shared = new HashSet<>();
     private boolean allIncomplete;
 
     void add(String target, long rows) {
-        unseenRows.merge(target, rows, Long::sum);
+        expected.merge(target, rows, Long::sum);
     }
 
     Set<String> all() {
-        return unseenRows.keySet();
+        return expected.keySet();
     }
 
     /** Notes that another sink writes to these targets too. */
@@ -36,20 +36,20 @@ final class Targets {
     }
 
     boolean has(String target) {
-        return unseenRows.containsKey(target);
+        return expected.containsKey(target);
     }
 
     int size() {
-        return unseenRows.size();
+        return expected.size();
     }
 
-    boolean lacksRows(String target) {
-        return unseenRows.getOrDefault(target, 0L) > 0;
+    long rows(String target) {
+        return expected.getOrDefault(target, 0L);
     }
 
     /** Returns those in which an unknown row is surplus, in the order in which they were added. */
     List<String> complete() {
-        return unseenRows.keySet().stream()
+        return expected.keySet().stream()
                 .filter(target -> !allIncomplete && !incomplete.contains(target))
                 .toList();
     }

@@ -9,6 +9,8 @@ import dev.penstock.storage.model.StartPosition;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Makes the states of a mirror that selects its rows by the column {@code state}. */
 public final class Copies {
@@ -18,18 +20,31 @@ public final class Copies {
 
     private Copies() {}
 
-    static Transitions transitions(
-            Migrations history, boolean hasColumns, List<Long> marks, Map<Integer, Long> leftOut) {
+    static Causes causes(Migrations history, boolean hasColumns, List<Long> marks, Map<Integer, Long> leftOut) {
         GroupConfig config =
                 new GroupConfig.Builder().where("record.state == 'new'").build();
         GroupState sink = GroupState.created(7, "copy", 1, 1, 0, config, new StartPosition.Earliest(), 0);
         CopyPlan plan =
                 new CopyPlan(sink, new CopyTraits(true, hasColumns, true, false, false), Map.of(), history.stored());
-        return new Transitions(plan, marks, new Written(0, 0, 0, leftOut), Map.of(), NOW);
+        return new Causes(plan, marks, Optional.of(1L), new Written(0, 0, 0, leftOut), Map.of(), NOW);
+    }
+
+    /** Returns the state of a copy of all rows after its stored record, or that of a new one. */
+    public static CopyStatus status(
+            Migrations history, boolean isMirror, long settings, Optional<CopyRecord> stored, TableState.Moment now) {
+        GroupState sink = GroupState.created(
+                7, "copy", 1, 1, 0, new GroupConfig.Builder().build(), new StartPosition.Earliest(), 0);
+        CopyPlan plan =
+                new CopyPlan(sink, new CopyTraits(isMirror, false, true, false, false), Map.of(), history.stored());
+        List<Long> marks = Stream.of(Mark.values())
+                .map(mark -> mark == Mark.TARGET ? settings : 0)
+                .toList();
+        Causes causes = new Causes(plan, marks, Optional.of(settings), new Written(0, 0, 0, Map.of()), Map.of(), now);
+        return new CopyStatus(plan, causes.advance(stored.orElseGet(causes::first)), true, now, Map.of());
     }
 
     public static CopyStatus filling() {
-        Transitions first = transitions(new Migrations().run("create t id state"), true, MARKS, Map.of());
+        Causes first = causes(new Migrations().run("create t id state"), true, MARKS, Map.of());
         return new CopyStatus(first.plan(), first.first(), true, NOW, Map.of());
     }
 }

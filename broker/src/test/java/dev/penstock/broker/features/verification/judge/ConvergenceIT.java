@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /**
  * The judge of copies. It draws {@link Step}s for a {@link World}, asks for a {@link Verdict} after each wait, and shortens a list that fails.
@@ -118,7 +119,7 @@ class ConvergenceIT {
     }
 
     private void judge(int seeds, int length, Function<String, Place> places) {
-        ExecutorService threads = Executors.newFixedThreadPool(4);
+        ExecutorService threads = Executors.newFixedThreadPool(Integer.getInteger("judge.threads", 4));
         List<CompletableFuture<Optional<String>>> runs = LongStream.range(Seed.VALUE, Seed.VALUE + seeds)
                 .mapToObj(seed -> CompletableFuture.supplyAsync(
                         () -> shortened(Step.draw(seed, length), steps -> failure(cluster, seed, steps, places)),
@@ -161,9 +162,14 @@ class ConvergenceIT {
             }
             new Verdict(world).require();
             new Verdict(world).requireAfterRepair();
+            if (world.isMirror) {
+                world.dropOldestDay();
+            }
             return Optional.empty();
         } catch (Exception | AssertionError e) {
-            return Optional.of("%nseed %d, %s %s: %s%nafter %s".formatted(seed, place.type(), name, e, taken));
+            String failure = "%nseed %d, %s %s: %s%nafter %s".formatted(seed, place.type(), name, e, taken);
+            LoggerFactory.getLogger(ConvergenceIT.class).warn("A world has failed: {}", failure);
+            return Optional.of(failure);
         }
     }
 }

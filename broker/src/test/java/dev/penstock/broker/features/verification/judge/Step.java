@@ -30,6 +30,14 @@ record Step(String what, String table, int number) {
             alter table @ alter v type text using upper(v)
             alter table @ alter shown type boolean using not shown
             alter table @ alter id type bigint using id + 1000
+            alter table @ drop constraint @_pkey, add primary key (id, stage)
+            alter table @ add k# serial, drop constraint if exists @_pkey, add primary key (k#)
+            alter table @ alter note type varchar(10#)
+            alter type stage add value 'l#'
+            alter type stage rename value 'live' to 'published'
+            create table logs_3 partition of logs for values from (200) to (300); alter table logs_3 replica identity full; insert into logs (id, shown) values (200 + #, true)
+            drop table logs_1
+            truncate logs_2
             alter table extra rename to later
             alter table later rename to extra
             drop table extra
@@ -63,15 +71,20 @@ record Step(String what, String table, int number) {
             "go-back",
             "transfer-leader",
             "row-security",
-            "second-writer");
+            "second-writer",
+            "view",
+            "foreign-rows");
 
     static List<Step> draw(long seed, int count) {
         Random random = new Random(new SplittableRandom(seed).nextLong());
         List<List<String>> kinds = List.of(WRITES, WRITES, MIGRATIONS, MIGRATIONS, ACTIONS, ACTIONS, List.of("wait"));
-        return Stream.generate(() ->
-                        new Step(any(any(kinds, random), random), any(World.TABLES, random), 1 + random.nextInt(20)))
+        return Stream.generate(() -> draw(any(kinds, random), random))
                 .limit(count)
                 .toList();
+    }
+
+    static Step draw(List<String> kind, Random random) {
+        return new Step(any(kind, random), any(World.TABLES, random), 1 + random.nextInt(20));
     }
 
     private static <T> T any(List<T> all, Random random) {

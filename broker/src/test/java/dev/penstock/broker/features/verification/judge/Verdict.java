@@ -32,8 +32,7 @@ record Verdict(World world) {
         return world.call("GET", "/v1/sinks/" + world.name + "/verification", "");
     }
 
-    private void require(boolean mayBeStale) throws Exception {
-        world.sink("resume", "{}");
+    private void awaitCopy(boolean mayBeStale) throws Exception {
         try {
             world.cluster.client().waitFor(world.name, TIMEOUT);
         } catch (PenstockException e) {
@@ -46,6 +45,14 @@ record Verdict(World world) {
                             verification())
                     .isTrue();
         }
+    }
+
+    /** The tables have to become current while the application still writes. */
+    void require(boolean mayBeStale) throws Exception {
+        world.sink("resume", "{}");
+        awaitCopy(mayBeStale);
+        world.stopWriting();
+        awaitCopy(mayBeStale);
         JsonNode states = verification();
         for (String published : query(
                 "select prrelid::regclass || ' ' || coalesce(pg_get_expr(prqual, prrelid), 'true') from pg_publication_rel where prrelid <> 'other.comments'::regclass")) {

@@ -1,6 +1,7 @@
 package dev.penstock.broker.features.verification.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -15,13 +16,16 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 
 /** A source with a database of its own, a sink with the same name, and the steps that happen to them. */
 final class World implements AutoCloseable {
-    static final List<String> TABLES = List.of("posts", "comments", "visits", "parts", "extra");
+    static final List<String> TABLES = List.of("posts", "comments", "visits", "parts", "extra", "logs");
 
     private static final String SCHEMA = """
-            create table posts (id int primary key, shown boolean, v text, note text, big text);
+            create type stage as enum ('draft', 'live');
+            create table posts (id int primary key, shown boolean, v text, note varchar(20), big text, stage stage default 'live');
             alter table posts alter big set storage external;
             create table comments (like posts including all, post int references posts on update cascade on delete cascade);
             create index on comments (post);
@@ -30,6 +34,14 @@ final class World implements AutoCloseable {
             create table parts (like posts including all) partition by range (id);
             create table parts_1 partition of parts for values from (0) to (6);
             create table parts_2 partition of parts for values from (6) to (200);
+            create table logs (like posts) partition by range (id);
+            create table logs_1 partition of logs for values from (0) to (6);
+            create table logs_2 partition of logs for values from (6) to (200);
+            alter table logs replica identity full; alter table logs_1 replica identity full; alter table logs_2 replica identity full;
+            create table days (id int, shown boolean, v text, day timestamptz, primary key (id, day)) partition by range (day);
+            create table days_1 partition of days for values from ('2026-01-01') to ('2026-01-02');
+            create table days_2 partition of days for values from ('2026-01-02') to ('2026-01-03');
+            insert into days values (7, true, 'v', '2026-01-01 23:59:59.5'), (8, true, 'v', '2026-01-02');
             create table extra (like posts including all);
             create schema other;
             create table other.comments (like comments including all);
@@ -37,8 +49,9 @@ final class World implements AutoCloseable {
             insert into comments select *, 1 + id / 3 from posts;
             insert into visits select * from posts union all select * from posts where id < 3;
             insert into parts select * from posts;
+            insert into logs select * from visits;
             insert into extra select * from posts;
-            create publication pub for table posts, comments, parts, other.comments""";
+            create publication pub for table posts, comments, parts, days, other.comments""";
 
     /** No world moves the leader during another one's request that cannot be repeated. */
     private static final Object LEADER = new Object();
@@ -61,6 +74,7 @@ final class World implements AutoCloseable {
     boolean hasForeignRow;
 
     private boolean hasSnapshot;
+    private Optional<Application> application = Optional.empty();
 
     World(InProcessCluster cluster, String name, Place place, boolean isMirror) {
         this.cluster = cluster;
@@ -73,17 +87,19 @@ final class World implements AutoCloseable {
         cluster.postgres()
                 .execute(
                         "create database " + name,
+                        "alter role postgres in database " + name + " set track_counts = off",
                         "create role " + name + "_copy login superuser password 'secret'",
                         "create role " + name + " login replication password 'secret' in role pg_read_all_data",
                         "create database %1$s_copy owner %1$s_copy".formatted(name));
-        source(SCHEMA + (place instanceof Place.Postgres ? ", visits" : "") + " with (publish_via_partition_root = "
-                + viaRoot + ")");
+        source(SCHEMA + (place instanceof Place.Postgres ? ", visits, logs" : "")
+                + " with (publish_via_partition_root = " + viaRoot + ")");
         call(
                 "POST",
                 "/v1/sources",
                 "{'name':'%1$s','url':'%2$s','slot':'%1$s','publication':'pub'}"
                         .formatted(name, cluster.postgres().url(name + ":secret", name)));
         awaitSource("streaming");
+        write(0);
         call(
                 "POST",
                 "/v1/documents",
@@ -92,7 +108,7 @@ final class World implements AutoCloseable {
         call(
                 "POST",
                 "/v1/sinks",
-                "{'name':'%1$s','stream':'%1$s','type':'%2$s',%3$s,%4$s,'%5$s':true}"
+                "{'name':'%1$s','stream':'%1$s','type':'%2$s',%3$s,%4$s,'%5$s':true,'verify_rate':50}"
                         .formatted(
                                 name,
                                 place.type(),
@@ -106,8 +122,22 @@ final class World implements AutoCloseable {
                 .formatted(name, condition.get(0).isEmpty() ? "" : ",'where':'" + condition.get(0) + "'");
     }
 
+    private void write(long seed) {
+        application = application.or(() -> Optional.of(new Application(cluster.postgres(), name, seed)));
+    }
+
+    void stopWriting() throws InterruptedException, ExecutionException {
+        Optional<Application> running = application;
+        application = Optional.empty();
+        if (running.isPresent()) {
+            running.get().stop();
+        }
+    }
+
+    /** The application writes until the next verdict. */
     void take(Step step) throws Exception {
         int n = step.number();
+        write(step.toString().hashCode());
         switch (step.what()) {
             case "wait" -> new Verdict(this).require();
             case "seek" ->
@@ -165,6 +195,8 @@ final class World implements AutoCloseable {
             case "row-security" -> hideRow();
             case "restore" -> restore(step);
             case "second-writer" -> secondWriter();
+            case "view" -> view(step);
+            case "foreign-rows" -> foreignRows();
             default -> attempt(step.sql());
         }
     }
@@ -186,7 +218,7 @@ final class World implements AutoCloseable {
             hasExcuse |= sql.endsWith("drop table extra");
             hasForeignRow &= !sql.contains("comments alter id");
         } catch (SQLException refused) {
-            assertThat(refused.getSQLState()).as(refused.getMessage()).matches("(23|42|0A|40P).*");
+            assertThat(refused.getSQLState()).as(refused.getMessage()).matches("(23|2B|42|0A|40P).*");
         }
     }
 
@@ -307,6 +339,54 @@ final class World implements AutoCloseable {
         }
     }
 
+    private void view(Step step) throws Exception {
+        if (place instanceof Place.Postgres copy) {
+            new Verdict(this).require();
+            try {
+                cluster.postgres()
+                        .executeIn(
+                                copy.database(),
+                                "create view t%1$d.report%2$d as table t%1$d.%3$s"
+                                        .formatted(target, step.number(), step.table()));
+            } catch (SQLException refused) {
+                assertThat(refused.getSQLState()).startsWith("42P");
+            }
+        }
+    }
+
+    /** The mirror is pointed at a table with other data, which has some of the same keys. */
+    private void foreignRows() throws Exception {
+        if (isMirror && place instanceof Place.Postgres copy) {
+            new Verdict(this).require();
+            hasForeignRow = false;
+            String table = "t" + ++target + ".posts";
+            cluster.postgres()
+                    .executeIn(
+                            copy.database(),
+                            "set role %s; create schema t%d; create table %3$s (id int primary key, v text); insert into %3$s select g, 'real' from generate_series(-200, 50) g"
+                                    .formatted(copy.database(), target, table));
+            change(place.sink(target));
+            source("update posts set v = 'mirrored'; delete from posts where id = 3");
+            new Verdict(this).require(true);
+            assertThat(cluster.postgres()
+                            .queryIn(copy.database(), "select count(*) from " + table + " where v = 'real'"))
+                    .containsExactly("251");
+            cluster.postgres().executeIn(copy.database(), "drop table " + table);
+            new Verdict(this).requireAfterRepair();
+        }
+    }
+
+    /** Postgres counts only the reads of Penstock's role. */
+    void dropOldestDay() throws Exception {
+        String read = "select seq_tup_read + idx_tup_fetch from pg_stat_user_tables where relname = 'days_2'";
+        List<String> before = cluster.postgres().queryIn(name, read);
+        source("drop table days_1");
+        new Verdict(this).require();
+        assertThat(cluster.postgres().queryIn(name, read))
+                .as("the rows read from the other partition")
+                .isEqualTo(before);
+    }
+
     private void awaitSource(String state) {
         await().atMost(Verdict.TIMEOUT)
                 .untilAsserted(() -> assertThat(call("GET", "/v1/sources/" + name, "")
@@ -343,6 +423,7 @@ final class World implements AutoCloseable {
 
     @Override
     public void close() throws SQLException {
+        assertThatCode(this::stopWriting).doesNotThrowAnyException();
         synchronized (LEADER) {
             cluster.deleteSource(name);
         }

@@ -10,7 +10,6 @@ import dev.penstock.broker.features.destinations.postgres.tables.Constraints;
 import dev.penstock.broker.features.destinations.postgres.tables.Ddl;
 import dev.penstock.broker.features.destinations.postgres.tables.TargetTable;
 import dev.penstock.broker.features.destinations.postgres.values.Value;
-import dev.penstock.broker.features.destinations.types.Copy;
 import dev.penstock.sinks.BatchMemory;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SinkBatch;
@@ -177,11 +176,11 @@ public final class ChangeWriter {
         if (!hasRowSecurity(route.table().name())) {
             run(set, Statements::delete);
         } else if (!notFound(set, sql -> sql.delete() + " returning v.n").isEmpty()) {
+            String reason = "a delete has not found its row under row-level security";
             route.version()
                     .ifPresentOrElse(
-                            table ->
-                                    batch.tables().invalidate(table, Copy.MISSED_DELETE, SourceTables.Surplus.POSSIBLE),
-                            () -> batch.tables().reportStale(Copy.MISSED_DELETE));
+                            table -> batch.tables().reportMissedDelete(table, reason),
+                            () -> batch.tables().reportStale(reason));
         }
     }
 

@@ -8,6 +8,7 @@ import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StreamTables;
+import dev.penstock.storage.model.TableChange;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableOrigin;
 import dev.penstock.storage.model.TableVersion;
@@ -18,13 +19,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Brings a {@link CopyRecord} up to the present. Pure, and a second call changes nothing.
+ * Finds what has happened since a {@link CopyRecord} was stored, and brings it up to the present. Pure, and a second call changes nothing.
  *
+ * @param server that of the {@link WrittenTargets}; empty below their feature level
  * @param backfills for each table, the last backfill of all its rows that the sink gets
  */
-record Transitions(
+record Causes(
         CopyPlan plan,
         List<Long> marks,
+        Optional<Long> server,
         Written written,
         Map<TableName, BackfillState> backfills,
         TableState.Moment now) {
@@ -45,9 +48,15 @@ record Transitions(
             TableState state = unknown(passed, keepsRows);
             tables.put(
                     table.tableId(),
-                    plan.traits().isMirror() ? state.filling("the sink is new", Surplus.POSSIBLE, now) : state);
+                    plan.traits().isMirror()
+                            ? after(state, new Cause.Wanted("the sink is new", Surplus.POSSIBLE))
+                            : state);
         }
-        return new CopyRecord(marks, tables, List.of(), 0);
+        return new CopyRecord(marks, tables, List.of(), 0, noTargets(false));
+    }
+
+    private Optional<WrittenTargets> noTargets(boolean isInherited) {
+        return server.map(digest -> new WrittenTargets(digest, isInherited, new TreeMap<>()));
     }
 
     private static TableState unknown(TableVersion table, boolean keepsRows) {
@@ -56,11 +65,12 @@ record Transitions(
                 new TableState.Fingerprint(table.number(), 0, 0),
                 Optional.empty(),
                 TableState.Proof.NONE,
-                keepsRows);
+                keepsRows,
+                Optional.empty());
     }
 
     CopyRecord advance(CopyRecord stored) {
-        CopyRecord record = afterMarks(stored);
+        CopyRecord record = afterMarks(stored.withTargets(stored.targets().or(() -> noTargets(true))));
         boolean wantsRows = !backfills.isEmpty()
                 || record.tables().values().stream()
                         .anyMatch(state -> state.phase() != Phase.PARTIAL && state.phase() != Phase.LEFT);
@@ -70,17 +80,18 @@ record Transitions(
             if (table.isPublished() && plan.selects(table)) {
                 tables.put(table.tableId(), present(was == null ? entered(table, wantsRows) : was, table));
             } else if (was != null) {
-                TableState state = absent(was, table)
-                        .at(new TableState.Fingerprint(
+                TableState state = after(
+                        absent(was, table),
+                        new Cause.Seen(new TableState.Fingerprint(
                                 table.number(),
                                 was.fingerprint().backfill(),
-                                was.fingerprint().leftOut()));
+                                was.fingerprint().leftOut())));
                 if (state.phase() != Phase.LEFT || !table.isDropped()) {
                     tables.put(table.tableId(), state);
                 }
             }
         }
-        return new CopyRecord(marks, tables, record.notes(), record.stamp());
+        return new CopyRecord(marks, tables, record.notes(), record.stamp(), record.targets());
     }
 
     @SuppressWarnings("EnumOrdinal") // The order of the marks is stored.
@@ -92,12 +103,22 @@ record Transitions(
             }
             record = plan.isReconcilable()
                     ? record.allStale(mark.reason, now)
-                    : record.map((id, state) -> state.doubt().isEmpty() ? state.in(Phase.PARTIAL) : state);
+                    : record.after(Cause.Plain.UNKNOWABLE, now);
+            if (mark == Mark.TARGET) {
+                record = record.withTargets(record.targets()
+                        .map(was -> was.afterNewSettings(
+                                server.orElseThrow(), plan.traits().isMirror())));
+            }
             if (mark != Mark.SEEK) {
-                record = record.unproven();
+                record = record.unproven(now);
             } else if (plan.traits().isMirror()) {
-                record = record.map(
-                        (id, state) -> state.validFrom(Math.max(state.proof().validFrom(), written.next())));
+                record = record.after(
+                        record.tables().entrySet().stream()
+                                .filter(table -> table.getValue().proof().validFrom() < written.next())
+                                .map(table ->
+                                        Map.<Integer, Cause>entry(table.getKey(), new Cause.ValidFrom(written.next())))
+                                .toList(),
+                        now);
             }
         }
         return record;
@@ -108,23 +129,23 @@ record Transitions(
         TableState state = unknown(plan.versions().history(table.tableId()).get(0), false);
         String reason = "it has entered the publication or the filter";
         if (plan.traits().isMirror()) {
-            return state.filling(reason, plan.isPart(table) ? Surplus.NONE : Surplus.POSSIBLE, now);
+            return after(state, new Cause.Wanted(reason, plan.isPart(table) ? Surplus.NONE : Surplus.POSSIBLE));
         }
         if (!table.replaces().isEmpty()) {
-            return state.stale("it has taken the name of another table", Surplus.POSSIBLE, now);
+            return after(state, new Cause.Doubted("it has taken the name of another table", Surplus.POSSIBLE));
         }
         return (wantsRows || plan.isPart(table)) && plan.isReconcilable()
-                ? state.stale(reason, Surplus.NONE, now)
+                ? after(state, new Cause.Doubted(reason, Surplus.NONE))
                 : state;
     }
 
     private TableState present(TableState was, TableVersion table) {
         TableState state = was.phase() == Phase.LEFT
-                ? was.stale("the sink did not get its changes for some time", Surplus.POSSIBLE, now)
+                ? after(was, new Cause.Doubted("the sink did not get its changes for some time", Surplus.POSSIBLE))
                 : afterMigrations(was, table);
         long leftOut = written.leftOutOf(table.tableId());
         if (leftOut != was.fingerprint().leftOut()) {
-            state = state.stale("an event was skipped or became a dead letter", Surplus.POSSIBLE, now);
+            state = after(state, new Cause.Doubted("an event was skipped or became a dead letter", Surplus.POSSIBLE));
         }
         long lastBackfill = was.fingerprint().backfill();
         BackfillState backfill = backfills.get(table.name());
@@ -132,14 +153,15 @@ record Transitions(
             state = plan.takes(table, Action.READ) ? afterBackfill(state, backfill, table) : state;
             lastBackfill = backfill.id();
         }
-        return state.at(new TableState.Fingerprint(table.number(), lastBackfill, leftOut));
+        return after(state, new Cause.Seen(new TableState.Fingerprint(table.number(), lastBackfill, leftOut)));
     }
 
     private TableState afterMigrations(TableState was, TableVersion table) {
         TableVersion before =
                 plan.versions().version(was.fingerprint().version()).orElse(null);
         if (before == null) {
-            return was.stale("retention has deleted the version that the copy had", Surplus.POSSIBLE, now);
+            return after(
+                    was, new Cause.Doubted("retention has deleted the version that the copy had", Surplus.POSSIBLE));
         }
         TableState state = was;
         for (TableVersion after : plan.versions().history(table.tableId())) {
@@ -154,35 +176,47 @@ record Transitions(
     private TableState afterMigration(TableState state, TableVersion before, TableVersion after) {
         boolean isRenamedInPlace = plan.traits().hasColumns() && !plan.isPart(before) && !plan.isPart(after);
         if (!plan.nameOf(before).equals(plan.nameOf(after)) && !isRenamedInPlace) {
-            return state.stale(
-                    "its rows have moved from " + plan.nameOf(before).text(),
-                    plan.isPart(before) ? Surplus.KEPT : Surplus.POSSIBLE,
-                    List.of(before.number()),
-                    now);
+            return after(
+                    state,
+                    new Cause.Doubted(
+                            "its rows have moved from " + plan.nameOf(before).text(),
+                            plan.isPart(before) ? Surplus.KEPT : Surplus.POSSIBLE,
+                            List.of(before.number()),
+                            0));
         }
         return HarmlessChanges.harm(new Migration(before, after), plan)
-                .map(harm -> state.stale(harm.reason(), harm.surplus(), now))
+                .map(harm -> after(
+                        state,
+                        new Cause.Doubted(
+                                harm.reason(),
+                                harm.surplus(),
+                                List.of(),
+                                sparesOtherPartitions(before, after) ? before.number() : 0)))
                 .orElse(state);
+    }
+
+    /** Returns whether partitions have come or gone, and no other one was truncated or was away for a while. */
+    private static boolean sparesOtherPartitions(TableVersion before, TableVersion after) {
+        TableOrigin was = before.origin();
+        TableOrigin is = after.origin();
+        return TableChange.between(before, after).stream()
+                .allMatch(change -> change.kind() == TableChange.Kind.PARTITION_ATTACHED
+                        || (change.kind() == TableChange.Kind.PARTITION_REMOVED
+                                && was.files() == is.files()
+                                && was.terms().attachedBy() == is.terms().attachedBy()));
     }
 
     /** The backfill of a table without a key begins by emptying its copy. */
     private TableState afterBackfill(TableState state, BackfillState backfill, TableVersion table) {
         return switch (backfill.phase()) {
-            case DONE ->
-                state.phase() == Phase.PARTIAL
-                        ? state.in(Phase.CURRENT)
-                        : state.setback().isEmpty()
-                                ? state
-                                : plan.isReconcilable()
-                                        ? state.stale("a backfill has sent its rows", Surplus.NONE, now)
-                                        : state.in(Phase.PARTIAL);
+            case DONE -> after(state, new Cause.Backfilled(plan.isReconcilable()));
             case FAILED ->
                 backfill.isExclusive() || state.phase() == Phase.PARTIAL
-                        ? state.filling("its backfill has failed", Surplus.NONE, now)
+                        ? after(state, new Cause.Wanted("its backfill has failed", Surplus.NONE))
                         : state;
             default ->
                 backfill.isExclusive() && table.key().isEmpty()
-                        ? state.stale("its backfill was canceled", Surplus.NONE, now)
+                        ? after(state, new Cause.Doubted("its backfill was canceled", Surplus.NONE))
                         : state;
         };
     }
@@ -198,24 +232,30 @@ record Transitions(
                 && table.origin().terms().membership() == TableOrigin.Terms.UNPUBLISHED
                 && plan.selects(table)
                 && !plan.isPart(table)) {
-            TableState state =
-                    before.isPresent() ? was.stale("it has left the publication", Surplus.POSSIBLE, now) : was;
+            TableState state = before.isPresent()
+                    ? after(was, new Cause.Doubted("it has left the publication", Surplus.POSSIBLE))
+                    : was;
             return state.isDue()
-                    ? state.after(new TableState.Setback(
-                            "publish it again, or leave it out of the sink's filter", false, now.wallMillis()))
-                    : state.doubt().isEmpty() ? state.in(Phase.LEFT) : state;
+                    ? after(state, new Cause.Hindered("publish it again, or leave it out of the sink's filter"))
+                    : state.doubt().isEmpty() ? after(state, Cause.Plain.LEFT) : state;
         }
         if (before.isPresent()
                 && (plan.isPart(before.get())
                         || (table.isDropped()
                                 && !table.isDerived()
                                 && plan.traits().isMirror()))) {
-            return was.stale(
-                    table.name().text() + " was dropped or detached",
-                    Surplus.KEPT,
-                    List.of(before.get().number()),
-                    now);
+            return after(
+                    was,
+                    new Cause.Doubted(
+                            table.name().text() + " was dropped or detached",
+                            Surplus.KEPT,
+                            List.of(before.get().number()),
+                            0));
         }
-        return was.former().isEmpty() ? was.in(Phase.LEFT) : was;
+        return was.former().isEmpty() ? after(was, Cause.Plain.LEFT) : was;
+    }
+
+    private TableState after(TableState state, Cause cause) {
+        return Transition.after(state, cause, now);
     }
 }

@@ -7,17 +7,19 @@ import dev.penstock.broker.features.destinations.copies.TableState.Phase;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-class TransitionsTest {
+class CausesTest {
 
     private final Migrations history = new Migrations().run("create t id state name; create u id state");
-    private final CopyRecord current =
-            Copies.transitions(history, true, Copies.MARKS, Map.of()).first().map((id, state) -> state.equal(5, 1));
+    private final CopyRecord current = Copies.causes(history, true, Copies.MARKS, Map.of())
+            .first()
+            .after(new Cause.Compared(1, Cause.Outcome.EQUAL, "", true, 5), new TableState.Moment(2, 1));
 
     @ParameterizedTest
     @CsvSource({
@@ -32,9 +34,9 @@ class TransitionsTest {
     void shouldMakeATableStaleUnlessItsMigrationIsHarmless(String migration, Phase inPostgres, Phase inAnIndex) {
         history.run(migration);
 
-        assertThat(phases(Copies.transitions(history, true, Copies.MARKS, Map.of())))
+        assertThat(phases(Copies.causes(history, true, Copies.MARKS, Map.of())))
                 .containsExactly(inPostgres, Phase.CURRENT);
-        assertThat(phases(Copies.transitions(history, false, Copies.MARKS, Map.of())))
+        assertThat(phases(Copies.causes(history, false, Copies.MARKS, Map.of())))
                 .containsExactly(inAnIndex, Phase.CURRENT);
     }
 
@@ -44,23 +46,22 @@ class TransitionsTest {
         List<Long> marks =
                 Stream.of(Mark.values()).map(mark -> mark == changed ? 1L : 0L).toList();
 
-        assertThat(phases(Copies.transitions(history, true, marks, Map.of())))
-                .containsExactly(Phase.STALE, Phase.STALE);
+        assertThat(phases(Copies.causes(history, true, marks, Map.of()))).containsExactly(Phase.STALE, Phase.STALE);
     }
 
     @Test
     void shouldMarkASkippedEventAndFillANewTable() {
         history.run("create w id state");
 
-        assertThat(phases(Copies.transitions(history, true, Copies.MARKS, Map.of(2, 1L))))
+        assertThat(phases(Copies.causes(history, true, Copies.MARKS, Map.of(2, 1L))))
                 .containsExactly(Phase.CURRENT, Phase.STALE, Phase.FILLING);
     }
 
     @Test
     void shouldKeepItsStoredBytes() {
-        CopyRecord record = new CopyRecord(List.of(1L), current.tables(), List.of("n"), 9)
+        CopyRecord record = new CopyRecord(List.of(1L), current.tables(), List.of("n"), 9, Optional.empty())
                 .allStale("why", Copies.NOW)
-                .map((id, state) -> state.after(new TableState.Setback("no", true, 2)));
+                .after(new Cause.Compared(1, Cause.Outcome.UNFINISHED, "no", true, 0), new TableState.Moment(2, 2));
 
         assertThat(HexFormat.of().formatHex(CopyRecordCodec.encode(record)))
                 .isEqualTo("01000000000000000101016e09" + "020202000001010003776879010001d00f0100026e6f0104050200"
@@ -68,9 +69,32 @@ class TransitionsTest {
         assertThat(CopyRecordCodec.decode(CopyRecordCodec.encode(record))).isEqualTo(record);
     }
 
-    private List<Phase> phases(Transitions transitions) {
-        CopyRecord next = transitions.advance(current);
-        assertThat(transitions.advance(next)).as("a second call").isEqualTo(next);
+    @Test
+    void shouldKeepTheStoredBytesOfTargetsAndCursors() {
+        CopyRecord record = new CopyRecord(
+                        List.of(),
+                        current.tables().headMap(2),
+                        List.of(),
+                        0,
+                        current.targets().map(all -> all.with(Map.of("t", new WrittenTargets.Target(true, 1)))))
+                .after(new Cause.Advanced(1, new TableState.Cursor(List.of("k"), 3, 4)), Copies.NOW);
+
+        assertThat(HexFormat.of().formatHex(CopyRecordCodec.encode(record)))
+                .isEqualTo("000000" + "000000000000000001000101740102" + "02000101016b0304" + "0102000000050200");
+    }
+
+    @Test
+    void shouldTakeOverARecordWithoutTargetsAndDoubtNothing() {
+        CopyRecord upgraded =
+                Copies.causes(history, true, Copies.MARKS, Map.of()).advance(current.withTargets(Optional.empty()));
+
+        assertThat(upgraded.tables()).isEqualTo(current.tables());
+        assertThat(upgraded.targets().orElseThrow().isInherited()).isTrue();
+    }
+
+    private List<Phase> phases(Causes causes) {
+        CopyRecord next = causes.advance(current);
+        assertThat(causes.advance(next)).as("a second call").isEqualTo(next);
         return next.tables().values().stream().map(TableState::phase).toList();
     }
 }

@@ -1,0 +1,133 @@
+package dev.penstock.broker.features.verification.compare;
+
+import dev.penstock.broker.base.ports.SourceView;
+import dev.penstock.broker.features.destinations.SinkPositions;
+import dev.penstock.broker.features.destinations.copies.CopyPlan;
+import dev.penstock.broker.features.destinations.copies.CopyStatus;
+import dev.penstock.broker.features.destinations.types.Copy;
+import dev.penstock.broker.features.destinations.types.StoredSink;
+import dev.penstock.sinks.SinkBatch;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
+import java.nio.ByteBuffer;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The source and the destination of one sink, for as long as its plan holds. They connect at their first use. For one thread. */
+final class Sides implements AutoCloseable {
+
+    final Comparison.Ports ports;
+    final StoredSink sink;
+    final CopyStatus status;
+    final CopyPlan plan;
+    final Pace pace;
+    final Copy copy;
+    final ExpectedRows expected;
+    final SourceRows source;
+
+    /** The name under which each table of the plan is written, by its id. */
+    final Map<Integer, TableName> names = new HashMap<>();
+
+    final List<TableVersion> tables;
+
+    private final Map<List<Object>, Optional<Sides>> others = new HashMap<>();
+
+    Sides(Comparison.Ports ports, StoredSink sink, CopyStatus status, Pace pace) {
+        this.ports = ports;
+        this.sink = sink;
+        this.status = status;
+        this.plan = status.plan();
+        this.pace = pace;
+        this.copy = ports.sinks().destinations().copy(sink).orElseThrow();
+        this.expected = new ExpectedRows(ports, sink, plan, copy);
+        this.source = new SourceRows(ports, sink, pace);
+        plan.tables().forEach(table -> names.put(table.tableId(), plan.nameOf(table)));
+        // Below feature level 7 only the source knows which tables are still published.
+        SourceView.Published published = ports.sources().published(sink.stream());
+        this.tables = plan.tables().stream()
+                .filter(table -> table.origin().terms().membership() > 0
+                        || table.isDerived()
+                        || !published.known()
+                        || published.columns().containsKey(table.name().text()))
+                .sorted(Comparator.comparing(table -> table.name().text()))
+                .toList();
+    }
+
+    /** Returns those of all other sinks that keep a copy at present. */
+    List<Sides> others() {
+        List<StoredSink> all;
+        try (MachineView view = ports.state().openView()) {
+            all = StoredSink.all(view);
+        }
+        return all.stream()
+                .filter(other -> !other.name().equals(sink.name()))
+                .flatMap(other -> others
+                        .computeIfAbsent(
+                                definition(other),
+                                first -> ports.sinks()
+                                        .copies()
+                                        .status(other.group())
+                                        .map(its -> new Sides(ports, other, its, pace)))
+                        .stream())
+                .toList();
+    }
+
+    /** Returns whether the destination has no key for the rows of a table, so that equal ones are counted. */
+    boolean counts(TableVersion table) {
+        return table.key().isEmpty() && plan.traits().hasColumns();
+    }
+
+    SinkBatch emptyBatch() {
+        return new SinkPositions(ports.sinks()).emptyBatch(sink.group());
+    }
+
+    void requireSameSink() {
+        if (!ports.sinks().find(sink.name()).map(Sides::definition).equals(Optional.of(definition(sink)))) {
+            throw NotCompared.forNow("the sink " + sink.name() + " was changed or moved meanwhile");
+        }
+    }
+
+    private static List<Object> definition(StoredSink sink) {
+        GroupState group = sink.group();
+        return List.of(
+                group.id(),
+                group.generation(),
+                group.config().filter(),
+                group.config().mode(),
+                ByteBuffer.wrap(group.config().settings().get(GroupConfig.TRANSFORM_TAG)),
+                sink.fields().settings());
+    }
+
+    @Override
+    public void close() {
+        others.values().forEach(other -> other.ifPresent(Sides::close));
+        source.close();
+        copy.close();
+    }
+
+    /** Returns all targets of a unit that the sink has written or should have, each with the id of one of its tables. */
+    Map<String, Integer> targets(Scope.Unit unit) {
+        Map<String, Integer> all = new LinkedHashMap<>();
+        unit.members().forEach(table -> expected.home(table).ifPresent(home -> all.putIfAbsent(home, table.tableId())));
+        if (unit.target().isEmpty()) {
+            status.record()
+                    .targets()
+                    .ifPresent(written -> written.byName()
+                            .forEach((name, target) -> unit.members().stream()
+                                    .filter(table -> table.tableId() == target.tableId() && plan.spreads(table))
+                                    .findFirst()
+                                    .ifPresent(table -> {
+                                        copy.assign(name, expected.sample(table));
+                                        all.putIfAbsent(name, table.tableId());
+                                    })));
+        }
+        return all;
+    }
+}
