@@ -37,7 +37,7 @@ export const typesOf = (purpose, installed) => [
 ];
 
 const OF_THE_PURPOSE = ['write_mode', 'structure'];
-const FOR_ROWS = ['mirror', 'verify_every', 'verify_rate', 'apply_drops', 'ttl'];
+const FOR_ROWS = ['mirror', 'verify_every', 'verify_rate', 'background_rate', 'background_pause', 'apply_drops', 'ttl'];
 const FOR_EVENTS = ['max_length', 'flatten'];
 const NOT_FOR_MIRRORS = ['create_tables', 'truncate', 'apply_drops', 'ttl', 'key'];
 
