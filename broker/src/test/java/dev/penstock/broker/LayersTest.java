@@ -125,6 +125,20 @@ class LayersTest {
     }
 
     @Test
+    void shouldKeepTheTypesOfSinksAwayFromTheRunnerAndTheOtherFeatures() {
+        noClasses()
+                .that()
+                .resideInAPackage(BROKER + "features.destinations.*..")
+                .and()
+                .resideOutsideOfPackages(inBroker("features.destinations.api", "features.destinations.copies"))
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching(BROKER
+                        + "(engine[.](?!settings|events[.](EventRenderer|Offsets))|features[.](?!destinations)).*")
+                .check(CLASSES);
+    }
+
+    @Test
     void shouldHaveNoCyclesBetweenPackages() {
         slices().matching("dev.penstock.(**)").should().beFreeOfCycles().check(CLASSES);
     }

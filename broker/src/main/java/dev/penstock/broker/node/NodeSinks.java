@@ -54,7 +54,9 @@ record NodeSinks(SinkService service, StoredSinks stored, SinkTask task) {
                 term -> confirmLeader(ports, term),
                 Clock.systemUTC(),
                 ports,
-                sources::all,
+                () -> sources.all().stream()
+                        .map(ClusterSources.ConfiguredSource::config)
+                        .toList(),
                 (url, given) -> logins.password(DatabaseUrl.parse(url), given),
                 new SinkCredentials(aws),
                 new WriteLocks());

@@ -1,13 +1,12 @@
 package dev.penstock.broker.engine.events;
 
+import dev.penstock.broker.base.text.Ulid;
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.SourcePosition;
-import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 
@@ -25,11 +24,6 @@ import java.util.UUID;
  */
 public final class EventId {
 
-    private static final String DIGITS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
-    private static final byte[] ALPHABET = DIGITS.getBytes(StandardCharsets.US_ASCII);
-    static final int ULID_CHARACTERS = 26;
-    private static final int UUID_CHARACTERS = 36;
-
     private static final long BY_POSITION = 0x8000;
     private static final long LOW_HALF = 0xffff_ffffL;
 
@@ -39,25 +33,14 @@ public final class EventId {
     private EventId() {}
 
     static UUID of(GroupEvent event) {
-        return event.batch().isRemoval() ? ofRemoval(ofStored(event)) : ofStored(event);
-    }
-
-    /** A removal differs from its update in the lowest bit of the time, so that a reader which has seen the one still takes the other. */
-    private static UUID ofRemoval(UUID id) {
-        return new UUID(id.getMostSignificantBits() ^ (1L << 16), id.getLeastSignificantBits());
-    }
-
-    public static boolean isRemoval(String id, long commitMicros) {
-        return parse(id)
-                .filter(parsed -> ((parsed.getMostSignificantBits() >>> 16) ^ Math.floorDiv(commitMicros, 1000L)) == 1)
-                .isPresent();
+        return event.batch().isRemoval() ? Ulid.ofRemoval(ofStored(event)) : ofStored(event);
     }
 
     /** Returns whether an id is that of a stored event, or of the removal that a group makes of it. */
     static boolean names(UUID id, GroupEvent event) {
         Action action = event.batch().columns().action(event.index());
         return id.equals(of(event))
-                || ((action == Action.UPDATE || action == Action.READ) && id.equals(ofRemoval(of(event))));
+                || ((action == Action.UPDATE || action == Action.READ) && id.equals(Ulid.ofRemoval(of(event))));
     }
 
     private static UUID ofStored(GroupEvent event) {
@@ -93,49 +76,5 @@ public final class EventId {
         long salted = (id.getMostSignificantBits() << 32) | (id.getLeastSignificantBits() >>> 32);
         long lsn = (near.commitLsn().value() & ~LSN_MASK) | ((salted - ids.salt()) & LSN_MASK);
         return new SourcePosition(near.epoch(), new Lsn(lsn), id.getLeastSignificantBits() & LOW_HALF);
-    }
-
-    /** Parses an id in either textual form, in upper or lower case; empty if it is none. */
-    public static Optional<UUID> parse(String text) {
-        if (text.length() == UUID_CHARACTERS) {
-            try {
-                return Optional.of(UUID.fromString(text))
-                        .filter(id -> id.toString().equalsIgnoreCase(text));
-            } catch (IllegalArgumentException notOne) {
-                return Optional.empty();
-            }
-        }
-        // 26 characters hold 130 bits: the first is below 8.
-        if (text.length() != ULID_CHARACTERS || text.charAt(0) > '7') {
-            return Optional.empty();
-        }
-        long high = 0;
-        long low = 0;
-        for (int i = 0; i < ULID_CHARACTERS; i++) {
-            int digit = DIGITS.indexOf(Character.toUpperCase(text.charAt(i)));
-            if (digit < 0) {
-                return Optional.empty();
-            }
-            high = (high << 5) | (low >>> 59);
-            low = (low << 5) | digit;
-        }
-        return Optional.of(new UUID(high, low));
-    }
-
-    public static String text(UUID id) {
-        return new String(ulid(id), StandardCharsets.US_ASCII);
-    }
-
-    /** The text in ASCII. */
-    static byte[] ulid(UUID id) {
-        byte[] ulid = new byte[ULID_CHARACTERS];
-        long high = id.getMostSignificantBits();
-        long low = id.getLeastSignificantBits();
-        for (int i = ULID_CHARACTERS - 1; i >= 0; i--) {
-            ulid[i] = ALPHABET[(int) (low & 31)];
-            low = (low >>> 5) | (high << 59);
-            high >>>= 5;
-        }
-        return ulid;
     }
 }

@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.events;
 
+import dev.penstock.broker.base.text.Ulid;
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.LogBatch;
 import dev.penstock.broker.engine.planning.Removals;
@@ -203,7 +204,7 @@ public final class EventRenderer {
 
     private RenderedEvent abbreviated(GroupEvent event, EventBody body) {
         out.ensure(body.to() - body.from() + ENVELOPE_BYTES);
-        out.u8('[').u8('"').raw(EventId.ulid(EventId.of(event))).u8('"');
+        out.u8('[').u8('"').raw(Ulid.ascii(EventId.of(event))).u8('"');
         Json fragments = new Json(body.bytes(), body.from());
         fragments.fragment(COMMA, NULL);
         fragments.fragment(COMMA, EMPTY_OBJECT);
@@ -285,7 +286,7 @@ public final class EventRenderer {
 
         out.ensure(body.to() - body.from() + columns.contexts().length(i) + ENVELOPE_BYTES);
         Json json = new Json(body.bytes(), body.from());
-        out.raw(ID).raw(EventId.ulid(EventId.of(event)));
+        out.raw(ID).raw(Ulid.ascii(EventId.of(event)));
         out.raw(OFFSET).raw(Offsets.ascii(event.shownOffset()));
         json.fragment(action, NULL);
         json.fragment(CHANGES, EMPTY_OBJECT);

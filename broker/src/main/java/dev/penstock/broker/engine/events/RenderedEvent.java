@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.events;
 
+import dev.penstock.broker.base.text.Ulid;
 import dev.penstock.broker.expressions.transforms.TableRules;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.Lsn;
@@ -107,7 +108,7 @@ public record RenderedEvent(
 
     /** The id as the event has it: a ULID. */
     public String ulid() {
-        return EventId.text(id);
+        return Ulid.text(id);
     }
 
     /** Returns {@code schema.table}, or null if the event has no table. */

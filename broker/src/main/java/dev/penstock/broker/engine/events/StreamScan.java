@@ -4,6 +4,7 @@ import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.base.ports.Streams;
+import dev.penstock.broker.base.text.Ulid;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
@@ -111,7 +112,7 @@ public final class StreamScan implements AutoCloseable {
      * @param event its id, as ULID or UUID, or its offset
      */
     public GroupEvent event(String event) {
-        Optional<UUID> id = EventId.parse(event);
+        Optional<UUID> id = Ulid.parse(event);
         if (id.isEmpty()) {
             return atOffset(event, offset(event));
         }

@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.sinks;
 
+import dev.penstock.broker.engine.settings.SinkLimits;
 import dev.penstock.broker.engine.sinks.log.Allowance;
 import dev.penstock.sinks.BatchMemory;
 import dev.penstock.sinks.SinkEvent;
@@ -11,7 +12,7 @@ final class BatchClaim implements Allowance, BatchMemory {
 
     final PushMemory.Claim memory;
 
-    private final SinkSpec.Limits limits;
+    private final SinkLimits limits;
     private final int maxEvents;
     private final long maxSize;
     private final long room;
@@ -19,7 +20,7 @@ final class BatchClaim implements Allowance, BatchMemory {
     private long eventBytes;
 
     /** @param minBytes what the batch is known to need from an earlier attempt, or 0 */
-    BatchClaim(PushMemory.Account account, SinkSpec.Limits limits, int maxEvents, long maxSize, long minBytes) {
+    BatchClaim(PushMemory.Account account, SinkLimits limits, int maxEvents, long maxSize, long minBytes) {
         this.memory = account.newClaim(0);
         this.limits = limits;
         this.maxEvents = maxEvents;

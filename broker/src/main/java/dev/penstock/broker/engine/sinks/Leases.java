@@ -2,6 +2,7 @@ package dev.penstock.broker.engine.sinks;
 
 import dev.penstock.broker.engine.delivery.DeliveredMessage;
 import dev.penstock.broker.engine.delivery.ReceiveResult;
+import dev.penstock.broker.engine.settings.SinkLimits;
 import dev.penstock.broker.engine.sinks.log.SinkReader;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
@@ -56,7 +57,7 @@ final class Leases {
      * takes its JSON and an even part of the other memory along.
      */
     Leases take(long maxBytes, Suspects suspects) {
-        SinkSpec.Limits limits = spec.limits();
+        SinkLimits limits = spec.limits();
         Suspects.Kind kind = suspects.kind(messages.element());
         int maxEvents = Math.min(limits.events(), kind.maxEvents());
         List<DeliveredMessage> taken = new ArrayList<>();

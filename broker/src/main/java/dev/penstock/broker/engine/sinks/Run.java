@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.sinks;
 
+import dev.penstock.broker.engine.settings.SinkLimits;
 import dev.penstock.broker.engine.settings.SinkSettings;
 import dev.penstock.broker.engine.sinks.log.Course;
 import dev.penstock.broker.engine.sinks.log.Portion;
@@ -84,7 +85,7 @@ final class Run {
     void succeeded(Batch batch, long nowMillis) {
         hasSucceeded = true;
         activeMillis = nowMillis;
-        SinkSpec.Limits limits = spec.limits();
+        SinkLimits limits = spec.limits();
         boolean grows = limits.events() == SinkSettings.GROWING_BATCH_SIZE
                 && limits.concurrency() == 1
                 && nowMillis - batch.sentMillis < limits.timeoutMillis() / QUICK_PART;

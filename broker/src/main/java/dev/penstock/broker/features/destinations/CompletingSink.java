@@ -230,8 +230,7 @@ final class CompletingSink implements Sink {
                 SourceConfig config = ports.sources().get().stream()
                         .filter(one -> one.name().equals(source))
                         .findFirst()
-                        .orElseThrow(() -> unreadable("the source has been removed"))
-                        .config();
+                        .orElseThrow(() -> unreadable("the source has been removed"));
                 reader = new LargeValueReader(Replicator.settings(config, 0), config.numbers());
             }
             return reader.read(

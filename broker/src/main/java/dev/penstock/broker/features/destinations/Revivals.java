@@ -58,7 +58,8 @@ final class Revivals {
                         Ignored.outcome(service.write(
                                 sink.name(),
                                 now -> now.revision() == sink.revision()
-                                        ? now.withHealth(
+                                        ? SinkHealth.edit(
+                                                now,
                                                 new GroupChange.Builder()
                                                         .paused(false)
                                                         .build(),

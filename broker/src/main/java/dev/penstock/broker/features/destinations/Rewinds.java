@@ -87,7 +87,7 @@ public record Rewinds(SinkService service) {
                     + "; to write those again that the log still has, seek the sink to earliest before you resume it";
             ClusterTables.await(service.write(
                     sink.name(),
-                    stored -> stored.withHealth(
+                    stored -> SinkHealth.edit(stored, 
                             new GroupChange.Builder().paused(true).build(), Optional.of(reason), 0)));
         }
         ClusterTables.await(service.groups()

@@ -241,7 +241,7 @@ public final class SinkService {
     /** Pauses or resumes a sink. Either way it is not disabled any more, so an operator can end that alert by a pause. */
     public CompletableFuture<Long> pause(String name, boolean paused) {
         GroupChange change = new GroupChange.Builder().paused(paused).build();
-        return write(name, sink -> sink.withHealth(change, Optional.empty(), 0))
+        return write(name, sink -> SinkHealth.edit(sink, change, Optional.empty(), 0))
                 .thenCompose(index -> retryIf(!paused, name, index));
     }
 

@@ -234,7 +234,7 @@ public final class StoredSinks implements SinkCatalog {
                     String shown = sink.isWebhook() && reason.endsWith("status 410")
                             ? "the endpoint answered 410 Gone"
                             : reason;
-                    return sink.withHealth(pause, Optional.of(shown), sink.failingSinceWallMillis());
+                    return SinkHealth.edit(sink, pause, Optional.of(shown), sink.failingSinceWallMillis());
                 })
                 .thenRun(() -> LOG.warn(
                         "Sink {} is disabled: {}; 'penstock sinks show' has the whole reason. Resume it once its test succeeds",
@@ -244,7 +244,7 @@ public final class StoredSinks implements SinkCatalog {
 
     @Override
     public CompletableFuture<?> recordFailingSince(SinkSpec spec, long wallMillis) {
-        return write(spec, sink -> sink.withHealth(SinkService.NO_CHANGE, Optional.empty(), wallMillis));
+        return write(spec, sink -> SinkHealth.edit(sink, SinkService.NO_CHANGE, Optional.empty(), wallMillis));
     }
 
     private CompletableFuture<?> write(SinkSpec spec, Function<StoredSink, GroupWriter.Edit> edit) {

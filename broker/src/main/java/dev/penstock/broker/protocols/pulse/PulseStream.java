@@ -6,7 +6,7 @@ import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.CommandExecutor;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
-import dev.penstock.broker.engine.events.EventId;
+import dev.penstock.broker.base.text.Ulid;
 import dev.penstock.broker.engine.events.EventReader.Page;
 import dev.penstock.broker.engine.events.EventSelector;
 import dev.penstock.broker.engine.events.RenderedEvent;
@@ -345,7 +345,7 @@ final class PulseStream implements Response.Feed, Response.Listener {
     public void received(String text) {
         cursor.ifPresent(kept -> {
             try {
-                EventId.parse(Json.object(text.getBytes(StandardCharsets.UTF_8))
+                Ulid.parse(Json.object(text.getBytes(StandardCharsets.UTF_8))
                                 .path("id")
                                 .asText())
                         .ifPresent(kept::acknowledge);

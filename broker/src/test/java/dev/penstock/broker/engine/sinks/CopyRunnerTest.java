@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.sinks;
 
+import dev.penstock.broker.engine.settings.SinkLimits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.engine.delivery.HeldEvent;
@@ -45,7 +46,7 @@ class CopyRunnerTest {
                         .ordering(GroupConfig.Ordering.KEY)
                         .tables(List.of("public.orders"))
                         .maxDeliveries(maxDeliveries),
-                new SinkSpec.Limits(3, 1 << 20, event -> 1, 1, 5_000, true),
+                new SinkLimits(3, 1 << 20, event -> 1, 1, 5_000, true),
                 new Writing(true, keepsEveryEvent),
                 copy);
         stepped.newTask(sinks, () -> 0.5, 100, name -> stepped.newThread()).start();

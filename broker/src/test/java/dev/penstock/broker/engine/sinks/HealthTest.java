@@ -2,6 +2,7 @@ package dev.penstock.broker.engine.sinks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.broker.engine.settings.SinkLimits;
 import dev.penstock.sinks.FileSink;
 import dev.penstock.sinks.Outcome;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ class HealthTest {
                 "",
                 false,
                 wallMillis,
-                SinkSpec.Limits.DEFAULT,
+                SinkLimits.DEFAULT,
                 () -> new FileSink(Path.of("")),
                 Optional.empty());
     }

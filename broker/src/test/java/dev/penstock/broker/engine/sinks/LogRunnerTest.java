@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.penstock.broker.engine.delivery.HeldEvents;
 import dev.penstock.broker.engine.events.Events;
+import dev.penstock.broker.engine.settings.SinkLimits;
 import dev.penstock.sinks.BatchMemory;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SinkBatch;
@@ -55,7 +56,7 @@ class LogRunnerTest {
     }
 
     private void start(GroupConfig.Builder config) {
-        sinks.add("copy", config, SinkSpec.Limits.DEFAULT, (term, batch) -> {
+        sinks.add("copy", config, SinkLimits.DEFAULT, (term, batch) -> {
             sent.add(batch);
             return script.isEmpty() ? accepted(batch) : script.remove();
         });
@@ -88,15 +89,11 @@ class LogRunnerTest {
     @CsvSource({"1000, 20, true", "1000, 2000, false", "999, 20, false"})
     void shouldLetOnlyQuickBatchesOfTheUsualSizeGrow(int batchSize, long batchMillis, boolean grows) {
         events.insert(Events.ORDERS, 5_000);
-        sinks.add(
-                "copy",
-                ordered(),
-                new SinkSpec.Limits(batchSize, 4 << 20, event -> 1, 1, 30_000, true),
-                (term, batch) -> {
-                    sent.add(batch);
-                    stepped.advance(batchMillis);
-                    return accepted(batch);
-                });
+        sinks.add("copy", ordered(), new SinkLimits(batchSize, 4 << 20, event -> 1, 1, 30_000, true), (term, batch) -> {
+            sent.add(batch);
+            stepped.advance(batchMillis);
+            return accepted(batch);
+        });
 
         stepped.newTask(sinks, () -> 0.5, 100, name -> stepped.newThread()).start();
         stepped.run();
@@ -244,7 +241,7 @@ class LogRunnerTest {
     @Test
     void shouldGiveEachTermItsOwnSinkAndEachSeekItsOwnGeneration() {
         List<Long> terms = new ArrayList<>();
-        sinks.add("fenced", ordered(), SinkSpec.Limits.DEFAULT, (term, batch) -> {
+        sinks.add("fenced", ordered(), SinkLimits.DEFAULT, (term, batch) -> {
             terms.add(term);
             return accepted(batch);
         });
@@ -272,7 +269,7 @@ class LogRunnerTest {
     void shouldServeOthersAndHoldOneBatchWhileACallHangsForEver() {
         CompletableFuture<Void> socket = new CompletableFuture<>();
         AtomicInteger calls = new AtomicInteger();
-        sinks.add("hanging", ordered().maxDeliveries(0), SinkSpec.Limits.DEFAULT, (term, batch) -> {
+        sinks.add("hanging", ordered().maxDeliveries(0), SinkLimits.DEFAULT, (term, batch) -> {
             calls.incrementAndGet();
             socket.join();
             throw new IOException("reset");
@@ -297,7 +294,7 @@ class LogRunnerTest {
     @Test
     void shouldInterruptACallAfterItsTimeoutAndSendTheBatchAgain() {
         AtomicInteger calls = new AtomicInteger();
-        sinks.add("hanging", ordered(), SinkSpec.Limits.DEFAULT, (term, batch) -> {
+        sinks.add("hanging", ordered(), SinkLimits.DEFAULT, (term, batch) -> {
             if (calls.incrementAndGet() == 1) {
                 new CountDownLatch(1).await();
             }
@@ -322,7 +319,7 @@ class LogRunnerTest {
     @Test
     void shouldCountTheCopiesThatASinkMakes() {
         List<Long> counted = new ArrayList<>();
-        sinks.add("counting", ordered(), SinkSpec.Limits.DEFAULT, (term, batch) -> {
+        sinks.add("counting", ordered(), SinkLimits.DEFAULT, (term, batch) -> {
             counted.add(stepped.memory.bytes());
             return accepted(batch);
         });
@@ -339,7 +336,7 @@ class LogRunnerTest {
         List<Long> counted = new ArrayList<>();
         List<SinkBatch> refused = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
-            sinks.add("reading" + i, ordered(), SinkSpec.Limits.DEFAULT, (term, batch) -> {
+            sinks.add("reading" + i, ordered(), SinkLimits.DEFAULT, (term, batch) -> {
                 if (!batch.memory().reserve(30 << 20)) {
                     refused.add(batch);
                     return List.of(BatchMemory.WAITS);

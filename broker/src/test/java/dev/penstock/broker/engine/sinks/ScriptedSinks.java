@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.sinks;
 
+import dev.penstock.broker.engine.settings.SinkLimits;
 import dev.penstock.broker.engine.sinks.log.Writing;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.sinks.Outcome;
@@ -38,11 +39,11 @@ final class ScriptedSinks implements SinkCatalog {
         this.groups = groups;
     }
 
-    void add(String name, GroupConfig.Builder config, SinkSpec.Limits limits, Script script) {
+    void add(String name, GroupConfig.Builder config, SinkLimits limits, Script script) {
         add(name, config, limits, new Writing(false, false), script);
     }
 
-    void add(String name, GroupConfig.Builder config, SinkSpec.Limits limits, Writing writing, Script script) {
+    void add(String name, GroupConfig.Builder config, SinkLimits limits, Writing writing, Script script) {
         groups.create(name, "main", new StartPosition.Earliest(), config.build())
                 .join();
         specs.add(() -> new SinkSpec(

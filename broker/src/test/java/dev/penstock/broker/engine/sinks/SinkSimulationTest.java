@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.sinks;
 
+import dev.penstock.broker.engine.settings.SinkLimits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.engine.delivery.DeliveredMessage;
@@ -120,7 +121,7 @@ class SinkSimulationTest {
                             .ordering(ordering)
                             .tables(List.of("public.orders"))
                             .maxDeliveries(maxDeliveries),
-                    new SinkSpec.Limits(
+                    new SinkLimits(
                             1 + random.nextInt(20),
                             1 << 20,
                             event -> event.body().length,

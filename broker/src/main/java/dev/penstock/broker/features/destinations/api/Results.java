@@ -1,7 +1,7 @@
 package dev.penstock.broker.features.destinations.api;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.penstock.broker.engine.events.EventId;
+import dev.penstock.broker.base.text.Ulid;
 import dev.penstock.broker.engine.events.Offsets;
 import dev.penstock.broker.engine.sinks.Attempt;
 import dev.penstock.broker.features.destinations.SinkTester;
@@ -126,9 +126,9 @@ final class Results {
 
     /** @param wanted an id, as ULID or UUID, or an offset, as a trace takes them */
     private static Predicate<Attempt> hasEvent(String wanted) {
-        Optional<UUID> id = EventId.parse(wanted);
+        Optional<UUID> id = Ulid.parse(wanted);
         if (id.isPresent()) {
-            String ulid = EventId.text(id.get());
+            String ulid = Ulid.text(id.get());
             return attempt -> attempt.events().contains(ulid);
         }
         try {

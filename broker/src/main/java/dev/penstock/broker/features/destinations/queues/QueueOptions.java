@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.destinations.queues;
 
+import dev.penstock.broker.engine.settings.SinkLimits;
 import dev.penstock.broker.engine.settings.Setting;
 import dev.penstock.broker.engine.settings.ValueType;
 import dev.penstock.broker.engine.sinks.SinkSpec;
@@ -31,7 +32,7 @@ public record QueueOptions(boolean allowsLoss, int waitMillis) {
         return new QueueOptions(config.get(ALLOW_LOSS), Math.toIntExact(config.timeoutMillis() / 3));
     }
 
-    public static SinkSpec.Limits limits(SinkConfig config) {
+    public static SinkLimits limits(SinkConfig config) {
         return config.limits(BATCH_BYTES, 1, true);
     }
 

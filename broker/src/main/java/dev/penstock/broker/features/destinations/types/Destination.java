@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.destinations.types;
 
+import dev.penstock.broker.engine.settings.SinkLimits;
 import dev.penstock.broker.engine.sinks.SinkSpec;
 import dev.penstock.sinks.Sink;
 import java.util.Optional;
@@ -16,16 +17,16 @@ import java.util.function.Supplier;
 public record Destination(
         String address,
         Object place,
-        SinkSpec.Limits limits,
+        SinkLimits limits,
         Supplier<Sink> sinks,
         Optional<Supplier<Copy>> copies,
         Optional<Bookmarks> bookmarks) {
 
-    public Destination(String address, Object place, SinkSpec.Limits limits, Supplier<Sink> sinks) {
+    public Destination(String address, Object place, SinkLimits limits, Supplier<Sink> sinks) {
         this(address, place, limits, sinks, Optional.empty(), Optional.empty());
     }
 
-    public Destination(String address, SinkSpec.Limits limits, Supplier<Sink> sinks) {
+    public Destination(String address, SinkLimits limits, Supplier<Sink> sinks) {
         this(address, address, limits, sinks);
     }
 

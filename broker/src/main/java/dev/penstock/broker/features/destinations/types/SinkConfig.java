@@ -2,8 +2,8 @@ package dev.penstock.broker.features.destinations.types;
 
 import dev.penstock.broker.engine.settings.Setting;
 import dev.penstock.broker.engine.settings.SettingValues;
+import dev.penstock.broker.engine.settings.SinkLimits;
 import dev.penstock.broker.engine.settings.SinkSettings;
-import dev.penstock.broker.engine.sinks.SinkSpec;
 import dev.penstock.broker.expressions.lineage.ColumnNames;
 import dev.penstock.broker.expressions.lineage.StreamNames;
 import dev.penstock.sinks.SinkEvent;
@@ -54,8 +54,7 @@ public record SinkConfig(
     }
 
     /** Returns limits with the batch size and the timeout that the user has chosen. */
-    public SinkSpec.Limits limits(long bytes, int concurrency, boolean blocks) {
-        return new SinkSpec.Limits(
-                batchSize(), bytes, SinkSpec.Limits.DEFAULT.size(), concurrency, timeoutMillis(), blocks);
+    public SinkLimits limits(long bytes, int concurrency, boolean blocks) {
+        return new SinkLimits(batchSize(), bytes, SinkLimits.DEFAULT.size(), concurrency, timeoutMillis(), blocks);
     }
 }

@@ -3,7 +3,7 @@ package dev.penstock.broker.features.destinations.types;
 import dev.penstock.broker.base.aws.SinkCredentials;
 import dev.penstock.broker.base.httpclient.EndpointClient;
 import dev.penstock.broker.base.ports.AppliedState;
-import dev.penstock.broker.features.sources.ClusterSources;
+import dev.penstock.replicator.SourceConfig;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.util.List;
@@ -29,7 +29,7 @@ public record SinkPorts(
         LongFunction<CompletableFuture<?>> confirmLeader,
         Clock wallClock,
         AppliedState state,
-        Supplier<List<ClusterSources.ConfiguredSource>> sources,
+        Supplier<List<SourceConfig>> sources,
         BinaryOperator<String> databasePassword,
         SinkCredentials aws,
         WriteLocks writes) {}

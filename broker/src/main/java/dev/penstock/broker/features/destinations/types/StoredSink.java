@@ -1,17 +1,12 @@
 package dev.penstock.broker.features.destinations.types;
 
 import dev.penstock.broker.engine.settings.SinkFields;
-import dev.penstock.broker.features.groups.GroupWriter;
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
-import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Losses;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
-import dev.penstock.storage.model.TaggedFields;
-import dev.penstock.storage.model.Webhook;
 import dev.penstock.storage.model.WebhookState;
 import java.util.List;
 import java.util.Optional;
@@ -104,22 +99,5 @@ public record StoredSink(GroupState group, String stream, Optional<WebhookState>
     /** Returns 0 while the destination works. */
     public long failingSinceWallMillis() {
         return isWebhook() ? row.orElseThrow().webhook().failingSinceWallMillis() : fields().failingSinceWallMillis();
-    }
-
-    /** Returns the change of the group, together with a new record of the sink's health. */
-    public GroupWriter.Edit withHealth(GroupChange change, Optional<String> disabled, long failingSinceWallMillis) {
-        if (row.isPresent()) {
-            Webhook changed = row.get()
-                    .webhook()
-                    .change()
-                    .disabled(disabled.orElse(""))
-                    .failingSinceWallMillis(failingSinceWallMillis)
-                    .build();
-            return new GroupWriter.Edit(change, GroupParts.ofWebhook(row.get().revision(), changed, Optional.empty()));
-        }
-        TaggedFields health = disabled.map(SinkFields::disabling)
-                .orElse(SinkFields.RESUMED)
-                .followedBy(SinkFields.failingSince(failingSinceWallMillis));
-        return new GroupWriter.Edit(change.withSettings(change.settings().followedBy(health)), GroupParts.NONE);
     }
 }

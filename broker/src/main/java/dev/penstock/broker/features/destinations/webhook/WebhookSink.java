@@ -2,7 +2,7 @@ package dev.penstock.broker.features.destinations.webhook;
 
 import dev.penstock.broker.base.httpclient.EndpointClient;
 import dev.penstock.broker.base.httpclient.EndpointResponse;
-import dev.penstock.broker.engine.events.EventId;
+import dev.penstock.broker.base.text.Ulid;
 import dev.penstock.broker.engine.events.EventRenderer;
 import dev.penstock.broker.engine.events.Offsets;
 import dev.penstock.sinks.Outcome;
@@ -39,13 +39,13 @@ record WebhookSink(Endpoint endpoint, EndpointClient client, Clock wallClock) im
     /** Sends an event that is in no stream. It has no row, so if its route fails, it goes to the plain URL. */
     private CompletableFuture<EndpointResponse> test() {
         long micros = wallClock.millis() * 1_000;
-        UUID id = EventId.of(micros, 0, 0);
-        byte[] json = ("{\"id\":\"" + EventId.text(id) + "\",\"offset\":\"" + Offsets.format(0)
+        UUID id = Ulid.at(micros);
+        byte[] json = ("{\"id\":\"" + Ulid.text(id) + "\",\"offset\":\"" + Offsets.format(0)
                         + "\",\"action\":\"message\",\"record\":{\"prefix\":\"penstock:test\",\"content\":\"This is a test.\","
                         + "\"transactional\":false},\"changes\":{},\"unchanged\":[],\"metadata\":{\"commit_timestamp\":\""
                         + EventRenderer.timestamp(micros) + "\"}}")
                 .getBytes(StandardCharsets.UTF_8);
-        SinkEvent event = new SinkEvent(0, EventId.text(id), Action.MESSAGE, "", "", micros, new byte[0], json, json);
+        SinkEvent event = new SinkEvent(0, Ulid.text(id), Action.MESSAGE, "", "", micros, new byte[0], json, json);
         EventRoutes.Route route = endpoint.routes().of(event);
         return client.send(endpoint.request(List.of(endpoint.shapedTest(event)), route, micros / 1_000));
     }

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.destinations.webhook;
 
+import dev.penstock.broker.engine.settings.SinkLimits;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.base.httpclient.ClientCertificate;
 import dev.penstock.broker.engine.settings.GroupSettings;
@@ -53,7 +54,7 @@ public final class WebhookType implements SinkType {
     @Override
     public Destination destination(SinkConfig config, SinkPorts ports) {
         Endpoint to = Endpoint.of(config);
-        SinkSpec.Limits limits = new SinkSpec.Limits(
+        SinkLimits limits = new SinkLimits(
                 to.batchSize(),
                 MAX_BATCH_BYTES - WebhookBody.DATA_BYTES,
                 to::bytesInBatch,

@@ -230,8 +230,7 @@ final class SourceRows implements AutoCloseable {
         return ports.node().sources().get().stream()
                 .filter(source -> source.name().equals(sink.stream()))
                 .findFirst()
-                .orElseThrow(() -> NotCompared.because("the source " + sink.stream() + " has been removed"))
-                .config();
+                .orElseThrow(() -> NotCompared.because("the source " + sink.stream() + " has been removed"));
     }
 
     private NotCompared unavailable(SourceFault fault) {

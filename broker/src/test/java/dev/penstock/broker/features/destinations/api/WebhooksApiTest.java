@@ -9,9 +9,9 @@ import dev.penstock.broker.base.httpclient.ClientCertificate;
 import dev.penstock.broker.base.httpclient.EndpointProxy;
 import dev.penstock.broker.base.httpclient.EndpointRequest;
 import dev.penstock.broker.base.httpclient.EndpointTransport;
+import dev.penstock.broker.base.text.Ulid;
 import dev.penstock.broker.base.tls.CertificateAuthority;
 import dev.penstock.broker.base.tls.CertificateAuthority.Issued;
-import dev.penstock.broker.engine.events.EventId;
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
@@ -222,7 +222,7 @@ class WebhooksApiTest {
         await().until(() ->
                 call(200, "GET", "/hook/attempts", "").path("attempts").size() == 2);
         String ulid = node.webhooks.sinks.attempts("hook").get(0).events().get(0);
-        UUID id = EventId.parse(ulid).orElseThrow();
+        UUID id = Ulid.parse(ulid).orElseThrow();
 
         for (String form : List.of(ulid, ulid.toLowerCase(Locale.ROOT), "" + id, "" + id.getLeastSignificantBits())) {
             assertThat(call(200, "GET", "/hook/attempts?event=" + form, "").path("attempts"))

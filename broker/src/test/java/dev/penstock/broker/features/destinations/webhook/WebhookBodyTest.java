@@ -2,7 +2,7 @@ package dev.penstock.broker.features.destinations.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.broker.engine.events.EventId;
+import dev.penstock.broker.base.text.Ulid;
 import dev.penstock.broker.features.destinations.webhook.WebhookBody.Framing;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.model.Action;
@@ -72,7 +72,7 @@ class WebhookBodyTest {
 
     private static SinkEvent event(long offset, Action action, String schema, String table) {
         byte[] json = ("{\"offset\":" + offset + "}").getBytes(StandardCharsets.UTF_8);
-        String id = EventId.text(new UUID(1, offset));
+        String id = Ulid.text(new UUID(1, offset));
         return new SinkEvent(offset, id, action, schema, table, 1_795_255_200_123_456L, new byte[0], json, json);
     }
 }

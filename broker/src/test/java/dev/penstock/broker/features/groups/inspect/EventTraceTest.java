@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.LocalLog;
 import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.base.text.Ulid;
 import dev.penstock.broker.engine.delivery.ReceiveRequest;
 import dev.penstock.broker.engine.events.EventId;
 import dev.penstock.broker.engine.events.KeyedEvents;
@@ -119,7 +120,7 @@ class EventTraceTest {
     @Test
     void shouldRefuseWhatIsNoEventOfTheStream() {
         events.append(Action.UPDATE, 1, 0);
-        String other = EventId.text(EventId.of(1, 1, 0));
+        String other = Ulid.text(EventId.of(1, 1, 0));
 
         for (String unknown : List.of(other, "1", "0000000000000001")) {
             assertThatThrownBy(() -> groups.trace("main", unknown, any -> true))

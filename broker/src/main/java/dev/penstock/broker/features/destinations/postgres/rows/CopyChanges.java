@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.destinations.postgres.rows;
 
+import dev.penstock.broker.base.text.Ulid;
 import dev.penstock.broker.engine.events.EventId;
 import dev.penstock.broker.features.destinations.postgres.connection.NotWritten;
 import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings;
@@ -102,7 +103,7 @@ public final class CopyChanges {
             case DELETE ->
                 ofRow(event, from, batch, isReplay)
                         .map(change ->
-                                EventId.isRemoval(event.id(), event.commitMicros()) ? change.asRemoval() : change);
+                                Ulid.isRemoval(event.id(), event.commitMicros()) ? change.asRemoval() : change);
             case TRUNCATE -> beginsBackfill(event) ? ofBackfill(event, batch) : ofTruncate(event, from, batch);
             case MESSAGE, GAP -> Optional.empty();
             case SCHEMA -> {

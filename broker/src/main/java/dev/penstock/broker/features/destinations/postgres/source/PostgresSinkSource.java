@@ -2,7 +2,7 @@ package dev.penstock.broker.features.destinations.postgres.source;
 
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.features.destinations.postgres.connection.NotWritten;
-import dev.penstock.broker.features.sources.ClusterSources;
+import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.flow.Replicator;
 import dev.penstock.replicator.postgres.rows.SourceTableReader;
@@ -21,13 +21,12 @@ import org.jspecify.annotations.Nullable;
 /** Asks the source of a stream for one Postgres sink, with the source's own role. Only the sink's thread calls it. */
 public final class PostgresSinkSource implements Source {
 
-    private final Supplier<List<ClusterSources.ConfiguredSource>> sources;
+    private final Supplier<List<SourceConfig>> sources;
     private final AppliedState state;
     private final String name;
     private @Nullable SourceTableReader reader;
 
-    public PostgresSinkSource(
-            Supplier<List<ClusterSources.ConfiguredSource>> sources, AppliedState state, String name) {
+    public PostgresSinkSource(Supplier<List<SourceConfig>> sources, AppliedState state, String name) {
         this.sources = sources;
         this.state = state;
         this.name = name;
@@ -168,9 +167,9 @@ public final class PostgresSinkSource implements Source {
 
     private Optional<SourceTableReader> connect() throws SourceFault {
         if (reader == null) {
-            for (ClusterSources.ConfiguredSource source : sources.get()) {
+            for (SourceConfig source : sources.get()) {
                 if (source.name().equals(name)) {
-                    reader = new SourceTableReader(Replicator.settings(source.config(), 0));
+                    reader = new SourceTableReader(Replicator.settings(source, 0));
                 }
             }
         }
