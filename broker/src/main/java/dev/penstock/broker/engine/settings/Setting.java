@@ -31,12 +31,25 @@ public record Setting<T>(
         Optional<T> defaultValue,
         String defaultMeaning,
         boolean isSecret,
-        boolean isRequired) {
+        boolean isRequired,
+        Role role) {
+
+    /** What a setting of a sink says about its destination. Digests of the roles are stored, so a role never changes after a release. */
+    public enum Role {
+        /** Names the server or the database. */
+        SERVER,
+        /** Decides where the rows or the position are kept there. */
+        PLACE,
+        /** May change what is written, as each setting that declares no role. */
+        CONTENT,
+        /** A copy is as right after its change as before. */
+        HARMLESS
+    }
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     public static <T> Setting<T> tagged(int tag, int level, String name, ValueType<T> type, String description) {
-        return new Setting<>(name, type, description, tag, level, Optional.empty(), "", false, false);
+        return new Setting<>(name, type, description, tag, level, Optional.empty(), "", false, false, Role.CONTENT);
     }
 
     static <T> Setting<T> released(String name, ValueType<T> type, String description) {
@@ -57,15 +70,23 @@ public record Setting<T>(
     }
 
     public Setting<T> byDefault(T value, String meaning) {
-        return new Setting<>(name, type, description, tag, level, Optional.of(value), meaning, isSecret, isRequired);
+        return new Setting<>(
+                name, type, description, tag, level, Optional.of(value), meaning, isSecret, isRequired, role);
     }
 
+    /** A secret is harmless, because it only opens a destination. */
     public Setting<T> secret() {
-        return new Setting<>(name, type, description, tag, level, defaultValue, defaultMeaning, true, isRequired);
+        return new Setting<>(
+                name, type, description, tag, level, defaultValue, defaultMeaning, true, isRequired, Role.HARMLESS);
     }
 
     public Setting<T> required() {
-        return new Setting<>(name, type, description, tag, level, defaultValue, defaultMeaning, isSecret, true);
+        return new Setting<>(name, type, description, tag, level, defaultValue, defaultMeaning, isSecret, true, role);
+    }
+
+    public Setting<T> as(Role other) {
+        return new Setting<>(
+                name, type, description, tag, level, defaultValue, defaultMeaning, isSecret, isRequired, other);
     }
 
     public boolean isTagged() {

@@ -177,7 +177,7 @@ final class Follower {
     }
 
     private void confirm(Run of, Portion portion, int written) {
-        progress.confirm(of.group, portion, written);
+        progress.confirm(of, portion, written);
         if (written > 0 && !portion.leavesOpen()) {
             reservedBytes = 0;
         }

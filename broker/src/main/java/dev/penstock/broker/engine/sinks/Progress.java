@@ -57,7 +57,7 @@ final class Progress {
     }
 
     /** Notes that the destination has the first events of a portion. */
-    void confirm(GroupState sink, Portion portion, int written) {
+    void confirm(Run run, Portion portion, int written) {
         hasWritten |= written > 0;
         if (portion.sequence().redriven()) {
             redriven.addAll(portion.superseded());
@@ -66,7 +66,9 @@ final class Progress {
             confirmed = portion.leavesOpen() ? confirmed : portion.rest().position();
             if (written > 0 && !portion.leavesOpen()) {
                 lastWritten = Optional.of(new Checkpoint.Confirmed(
-                        portion.events().get(written - 1).offset() + 1, sink));
+                        portion.events().get(written - 1).offset() + 1,
+                        run.group,
+                        run.spec.writing().orElseThrow().place()));
             }
         } else if (!portion.sequence().continues()) {
             confirmed = portion.messages()[written];

@@ -1,7 +1,9 @@
 package dev.penstock.broker.features.destinations;
 
+import dev.penstock.broker.engine.settings.SinkFields;
 import dev.penstock.broker.engine.sinks.log.Written;
 import dev.penstock.broker.features.destinations.types.Bookmarks;
+import dev.penstock.broker.features.destinations.types.DestinationId;
 import dev.penstock.broker.features.destinations.types.StoredSink;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.storage.machine.MachineView;
@@ -21,6 +23,7 @@ public record Rewinds(SinkService service) {
     /** Asks the destination of a sink that may have nothing to write. Throws {@link Copy.Failed}. */
     public void check(StoredSink sink) {
         GroupState group = sink.group();
+        upgrade(group);
         Written written = written(group);
         long stamp = service.copies()
                 .status(group)
@@ -57,19 +60,42 @@ public record Rewinds(SinkService service) {
                         .orElse(Outcome.ACCEPTED);
     }
 
+    /** A sink without events would keep a digest of all its settings, by which a new password makes a new destination. */
+    private void upgrade(GroupState sink) {
+        try (MachineView view = service.groups().appliedState().openView()) {
+            Written written = Written.of(view, sink);
+            if (written.upgraded(view, sink, place(sink)).equals(written)) {
+                return;
+            }
+        }
+        ClusterTables.await(service.groups()
+                .record(
+                        sink,
+                        SinkRecord.Kind.WRITTEN,
+                        (view, now) -> Written.of(view, now)
+                                .upgraded(view, sink, place(sink))
+                                .encoded()));
+    }
+
+    private long place(GroupState sink) {
+        SinkFields fields = SinkFields.of(sink.config());
+        return DestinationId.of(service.destinations().type(fields.type()), fields.settings())
+                .place();
+    }
+
     private Written written(GroupState sink) {
         try (MachineView view = service.groups().appliedState().openView()) {
             return Written.of(view, sink);
         }
     }
 
-    /** A destination that has no position after a change of the settings is a new one, and has lost nothing. */
+    /** A destination that has no position after a change of its place is a new one, and has lost nothing. */
     private Outcome compare(GroupState sink, Written written, long offset) {
         boolean isInLog;
         try (MachineView view = service.groups().appliedState().openView()) {
             if (written.generation() != sink.generation()
                     || offset >= written.next()
-                    || (offset == 0 && written.place() != Written.placeOf(view, sink))
+                    || (offset == 0 && !written.isAt(view, sink, place(sink)))
                     || view.group(sink.id())
                             .filter(now -> now.generation() == sink.generation())
                             .isEmpty()) {
@@ -87,8 +113,8 @@ public record Rewinds(SinkService service) {
                     + "; to write those again that the log still has, seek the sink to earliest before you resume it";
             ClusterTables.await(service.write(
                     sink.name(),
-                    stored -> SinkHealth.edit(stored, 
-                            new GroupChange.Builder().paused(true).build(), Optional.of(reason), 0)));
+                    stored -> SinkHealth.edit(
+                            stored, new GroupChange.Builder().paused(true).build(), Optional.of(reason), 0)));
         }
         ClusterTables.await(service.groups()
                 .record(

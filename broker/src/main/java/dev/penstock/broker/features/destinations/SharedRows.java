@@ -5,11 +5,11 @@ import dev.penstock.broker.engine.settings.SinkFields;
 import dev.penstock.broker.expressions.EventShape;
 import dev.penstock.broker.features.destinations.copies.CopyPlan;
 import dev.penstock.broker.features.destinations.copies.CopyStatus;
+import dev.penstock.broker.features.destinations.types.DestinationId;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.TableVersion;
-import java.util.List;
 import java.util.Optional;
 
 /** Finds a sink whose rows a filtered copy removes, because both keep the same table in the same place. Stateless. */
@@ -21,15 +21,15 @@ final class SharedRows {
         if (!sink.config().isSink() || GroupFilter.of(sink).removals().isEmpty()) {
             return Optional.empty();
         }
-        List<?> place = placeOf(sink);
+        Optional<Long> place = sharable(sink).map(DestinationId::place);
         return view.sinks().stream()
                 .filter(other -> other.streamId() == sink.streamId()
                         && !other.config()
                                 .filter()
                                 .where()
                                 .equals(sink.config().filter().where())
-                        && !place.isEmpty()
-                        && place.equals(placeOf(other)))
+                        && place.isPresent()
+                        && place.equals(sharable(other).map(DestinationId::place)))
                 .flatMap(
                         other -> view.tables(sink.streamId()).latest().stream()
                                 .filter(table -> writes(sink, table) && writes(other, table))
@@ -43,10 +43,10 @@ final class SharedRows {
 
     /** Returns false if no other table, of this sink or of another one at its destination, can have the same target. */
     static boolean mayShareTarget(MachineView view, CopyPlan plan, TableVersion table) {
-        List<?> place = placeOf(plan.sink());
+        Optional<Long> server = sharable(plan.sink()).map(DestinationId::server);
         return view.sinks().stream()
                 .filter(other ->
-                        !place.isEmpty() && placeOf(other).stream().limit(1).anyMatch(place.get(0)::equals))
+                        server.isPresent() && server.equals(sharable(other).map(DestinationId::server)))
                 .flatMap(other -> CopyRecords.status(view, other, 0).stream())
                 .map(CopyStatus::plan)
                 .anyMatch(other -> other.target().isPresent()
@@ -58,12 +58,16 @@ final class SharedRows {
                                                 || one.tableId() != table.tableId())));
     }
 
-    private static List<?> placeOf(GroupState sink) {
+    /** Returns the destination of a copy whose targets are not named after its sink. */
+    private static Optional<DestinationId> sharable(GroupState sink) {
         SinkFields fields = SinkFields.of(sink.config());
         return SinkTypes.ALL.stream()
                 .filter(type -> type.name().equals(fields.type()))
-                .flatMap(type -> type.placeOfRows(fields.settings()).stream())
-                .toList();
+                .filter(type -> type.copyTraits(fields.settings())
+                        .filter(traits -> !traits.hasOwnNames())
+                        .isPresent())
+                .findFirst()
+                .map(type -> DestinationId.of(type, fields.settings()));
     }
 
     private static boolean writes(GroupState sink, TableVersion table) {

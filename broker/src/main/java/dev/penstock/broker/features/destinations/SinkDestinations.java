@@ -165,7 +165,6 @@ public record SinkDestinations(List<SinkType> types, SinkPorts ports, SettingCod
         Secrets secrets = new Secrets(values, made.address());
         return new Destination(
                 made.address(),
-                made.place(),
                 made.limits(),
                 () -> new RedactingSink(made.sinks(), secrets),
                 made.copies(),

@@ -4,12 +4,14 @@ import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.ReadWhenApplied;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.engine.delivery.HeldEvent;
+import dev.penstock.broker.engine.settings.Setting.Role;
 import dev.penstock.broker.engine.settings.SettingValues;
 import dev.penstock.broker.engine.sinks.Attempt;
 import dev.penstock.broker.engine.sinks.SinkCatalog;
 import dev.penstock.broker.engine.sinks.SinkSpec;
 import dev.penstock.broker.engine.sinks.log.Writing;
 import dev.penstock.broker.features.destinations.types.Destination;
+import dev.penstock.broker.features.destinations.types.DestinationId;
 import dev.penstock.broker.features.destinations.types.SinkPorts;
 import dev.penstock.broker.features.destinations.types.SinkType;
 import dev.penstock.broker.features.destinations.types.StoredSink;
@@ -176,8 +178,9 @@ public final class StoredSinks implements SinkCatalog {
     private Opened open(StoredSink sink) {
         SinkDestinations destinations = service.destinations();
         try {
-            Destination to = destinations.of(sink, sink.group().config(), destinations.open(sink, SettingValues.NONE));
-            return new Opened(sink, Optional.of(spec(sink, to)), to.address(), "");
+            SinkDestinations.Opened settings = destinations.open(sink, SettingValues.NONE);
+            Destination to = destinations.of(sink, sink.group().config(), settings);
+            return new Opened(sink, Optional.of(spec(sink, settings.values(), to)), to.address(), "");
         } catch (RuntimeException e) {
             // The other sinks go on even if the type has a bug, whose message could quote a secret.
             String fault =
@@ -188,11 +191,11 @@ public final class StoredSinks implements SinkCatalog {
     }
 
     /** A webhook needs no position, and its endpoint learns of a gap from the event itself. */
-    private SinkSpec spec(StoredSink sink, Destination to) {
+    private SinkSpec spec(StoredSink sink, SettingValues values, Destination to) {
         return new SinkSpec(
                 sink.name(),
                 sink.revision(),
-                to.place(),
+                values.only(setting -> setting.role() == Role.SERVER).all(),
                 sink.group().config().ordering() == GroupConfig.Ordering.KEY,
                 sink.failingSinceWallMillis(),
                 to.limits(),
@@ -204,7 +207,8 @@ public final class StoredSinks implements SinkCatalog {
         SinkType type = service.destinations().type(sink.type());
         return new Writing(
                 type.writesWholeTransactions(),
-                type.keepsEveryEvent(sink.fields().settings()));
+                type.keepsEveryEvent(sink.fields().settings()),
+                DestinationId.of(type, sink.fields().settings()).place());
     }
 
     @Override

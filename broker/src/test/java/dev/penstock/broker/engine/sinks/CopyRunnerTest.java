@@ -1,10 +1,10 @@
 package dev.penstock.broker.engine.sinks;
 
-import dev.penstock.broker.engine.settings.SinkLimits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.engine.delivery.HeldEvent;
 import dev.penstock.broker.engine.events.Events;
+import dev.penstock.broker.engine.settings.SinkLimits;
 import dev.penstock.broker.engine.sinks.log.Writing;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.storage.command.CommandCodec;
@@ -47,7 +47,7 @@ class CopyRunnerTest {
                         .tables(List.of("public.orders"))
                         .maxDeliveries(maxDeliveries),
                 new SinkLimits(3, 1 << 20, event -> 1, 1, 5_000, true),
-                new Writing(true, keepsEveryEvent),
+                new Writing(true, keepsEveryEvent, 0),
                 copy);
         stepped.newTask(sinks, () -> 0.5, 100, name -> stepped.newThread()).start();
     }

@@ -1,6 +1,5 @@
 package dev.penstock.broker.engine.sinks;
 
-import dev.penstock.broker.engine.settings.SinkLimits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.broker.engine.delivery.DeliveredMessage;
@@ -9,6 +8,7 @@ import dev.penstock.broker.engine.delivery.ReceiveRequest;
 import dev.penstock.broker.engine.delivery.ReceiveResult;
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.engine.events.ResponseMemory;
+import dev.penstock.broker.engine.settings.SinkLimits;
 import dev.penstock.broker.engine.settings.SinkSettings;
 import dev.penstock.broker.engine.sinks.log.Writing;
 import dev.penstock.broker.features.groups.GroupService;
@@ -128,7 +128,7 @@ class SinkSimulationTest {
                             1 + random.nextInt(3),
                             2_000,
                             true),
-                    new Writing(wholeTransactions, false),
+                    new Writing(wholeTransactions, false, 0),
                     copy);
             lease(name);
         }

@@ -6,6 +6,7 @@ import dev.penstock.broker.base.httpclient.EndpointResponse;
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.LocalLog;
 import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.Setting.Role;
 import dev.penstock.broker.engine.settings.ValueType;
 import dev.penstock.broker.features.destinations.types.Destination;
 import dev.penstock.broker.features.destinations.types.SinkConfig;
@@ -36,8 +37,9 @@ public final class MemorySinkType implements SinkType {
     public static final SinkPorts PORTS = ports(
             request -> CompletableFuture.completedFuture(EndpointResponse.failed("no network", 0)), Clock.systemUTC());
 
-    private static final Setting<URI> ENDPOINT =
-            Setting.tagged(1, 5, "endpoint", ValueType.url("mem"), "The list.").required();
+    private static final Setting<URI> ENDPOINT = Setting.tagged(1, 5, "endpoint", ValueType.url("mem"), "The list.")
+            .required()
+            .as(Role.SERVER);
     private static final Setting<String> SECRET = Setting.tagged(
                     2, 5, "password", ValueType.text("TEXT"), "Its password.")
             .secret();

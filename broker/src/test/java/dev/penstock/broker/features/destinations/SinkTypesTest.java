@@ -6,8 +6,16 @@ import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.broker.engine.settings.Setting;
 import dev.penstock.broker.engine.settings.SinkSettings;
 import dev.penstock.broker.engine.settings.ValueType;
+import dev.penstock.broker.features.destinations.postgres.PostgresSinkType;
+import dev.penstock.broker.features.destinations.types.CopySettings;
+import dev.penstock.broker.features.destinations.types.DestinationId;
 import dev.penstock.broker.features.destinations.types.SinkType;
+import dev.penstock.storage.codec.ByteWriter;
+import dev.penstock.storage.codec.Digests;
+import dev.penstock.storage.codec.ModelCodec;
 import dev.penstock.storage.command.CommandCodec;
+import dev.penstock.storage.json.JsonOutput;
+import dev.penstock.storage.model.TaggedFields;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -106,5 +114,55 @@ class SinkTypesTest {
                 throw new ClassNotFoundException(name, e);
             }
         }
+    }
+
+    /** The fingerprints of released copies leave out exactly these settings. */
+    @Test
+    void shouldKeepTheReleasedDigestOfEachCopy() {
+        List<String> harmless = List.of(
+                ("user iam region tls_ca tls_certificate verify_every verify_rate background_rate background_pause"
+                                + " create_tables truncate apply_drops skip_triggers replicas fsync allow_loss")
+                        .split(" ", -1));
+        assertThat(SinkTypes.ALL)
+                .filteredOn(type -> type.settings().contains(CopySettings.MIRROR))
+                .isNotEmpty()
+                .allSatisfy(type -> {
+                    for (Setting<?> setting : type.settings()) {
+                        TaggedFields stored = text(setting.tag(), "a://b@c/?d");
+                        ByteWriter released = new ByteWriter(64);
+                        ModelCodec.writeFields(
+                                released,
+                                setting.isSecret() || harmless.contains(setting.name()) ? TaggedFields.NONE : stored);
+
+                        assertThat(DestinationId.of(type, stored).content())
+                                .as(setting.name())
+                                .isEqualTo(Digests.fingerprint(released.toBytes()));
+                    }
+                });
+    }
+
+    @Test
+    void shouldKnowAServerWhateverTheLoginAndTheTarget() {
+        SinkType type = new PostgresSinkType();
+        TaggedFields first = text(1, "postgresql://ann@db:5432/shop");
+        DestinationId id = DestinationId.of(type, first);
+        DestinationId login = DestinationId.of(
+                type, text(1, "postgresql://bob@db:5432/shop?sslmode=require").followedBy(text(2, "sealed")));
+        DestinationId schema = DestinationId.of(type, first.followedBy(text(5, "copy")));
+
+        assertThat(login.place()).isEqualTo(id.place()).isNotEqualTo(schema.place());
+        assertThat(login.server())
+                .isEqualTo(schema.server())
+                .isNotEqualTo(DestinationId.of(type, text(1, "postgresql://ann@db:5432/crm"))
+                        .server());
+        assertThat(schema)
+                .as("the stored digests")
+                .isEqualTo(new DestinationId(7286174875764393633L, -6533545539760108039L, 8022457758166465271L));
+        assertThat(SinkTypes.ALL)
+                .allMatch(one -> one.settings().stream().anyMatch(setting -> setting.role() == Setting.Role.SERVER));
+    }
+
+    private static TaggedFields text(int tag, String value) {
+        return TaggedFields.NONE.with(tag, JsonOutput.quoted(value).copy());
     }
 }

@@ -20,9 +20,11 @@ import dev.penstock.broker.engine.sinks.SinkTask;
 import dev.penstock.broker.engine.sinks.SteppedSinks;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SinkBatch;
+import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StartPosition;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -35,6 +37,8 @@ import java.util.concurrent.ExecutorService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Stored sinks with their runner, in virtual time. Only the sink with the name {@code hanging} has a real thread. */
 class StoredSinksTest implements SinkObserver {
@@ -123,6 +127,40 @@ class StoredSinksTest implements SinkObserver {
         GroupChange none = new GroupChange.Builder().build();
         by.update(name, new SinkService.Change(stepped.group(name).id(), none, values(members)))
                 .join();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,password,correct horse,false", "true,password,new,false", "true,endpoint,mem://other,true"})
+    void shouldTellAnEmptiedDestinationFromANewOneAfterAnUpgrade(
+            boolean wasChecked, String setting, String value, boolean isNew) {
+        // given
+        SteppedSinks old = new SteppedSinks(7);
+        Events.open(old.log).insert(Events.ORDERS, 1);
+        SinkService released = service(old, MASTER_KEY);
+        released.create(wanted("copy", "one", MemorySinkType.PASSWORD), new StartPosition.Earliest())
+                .join();
+        old.newTask(
+                        new StoredSinks(released, this, new ServedSinks.Observed()),
+                        () -> 0.5,
+                        100,
+                        name -> old.newThread())
+                .start();
+        old.pass(2_000);
+        GroupState sink = old.group("copy");
+        Rewinds rewinds = new Rewinds(released);
+
+        // when
+        old.log.submit(List.of(new Command.RaiseFeatureLevel(8))).join();
+        if (wasChecked) {
+            rewinds.check(released.named("copy"));
+        }
+        released.update(
+                        "copy",
+                        new SinkService.Change(sink.id(), SinkService.NO_CHANGE, values(Map.of(setting, value))))
+                .join();
+
+        // then
+        assertThat(rewinds.resumesAt(sink, sink.generation(), 0).isAccepted()).isEqualTo(isNew);
     }
 
     private SinkFields fields(String name) {

@@ -20,8 +20,8 @@ public record Checkpoint(
         List<Long> redriven,
         Optional<Dead> dead,
         Optional<Confirmed> confirmed) {
-    /** The offset after the last event that the destination has confirmed, and the sink as it was then. */
-    public record Confirmed(long next, GroupState sink) {}
+    /** The offset after the last event that the destination has confirmed, and the sink and its {@link Writing#place} as they were then. */
+    public record Confirmed(long next, GroupState sink, long place) {}
 
     /** @param kind a constant of {@link DeadLetter} */
     public record Dead(long message, String kind, String error, int deliveries) {}

@@ -118,7 +118,8 @@ public final class CheckpointCommands {
                 revision + 1));
         Written now = checkpoint
                 .confirmed()
-                .map(last -> new Written(group.generation(), Written.placeOf(view, last.sink()), last.next(), tables))
+                .map(last -> new Written(
+                        group.generation(), Written.stored(view, last.sink(), last.place()), last.next(), tables))
                 .orElseGet(() -> new Written(was.generation(), was.place(), was.next(), tables));
         return now.equals(was)
                 ? commands

@@ -5,5 +5,6 @@ package dev.penstock.broker.engine.sinks.log;
  *
  * @param wholeTransactions whether it commits only where transactions of the source end
  * @param keepsEveryEvent false if an event replaces the earlier ones of its row
+ * @param place a digest of the settings that say where it writes
  */
-public record Writing(boolean wholeTransactions, boolean keepsEveryEvent) {}
+public record Writing(boolean wholeTransactions, boolean keepsEveryEvent, long place) {}

@@ -15,13 +15,15 @@ import java.util.TreeMap;
  * What the destination of a sink has confirmed, and what the sink has left out. It is stored together with the sink's position, which also
  * passes the events that the filter does not select.
  *
- * @param place see {@link #placeOf}
+ * @param place where the destination has confirmed it, in its {@link #stored} form
  * @param next the offset after the last confirmed event of that generation, as clients know it; 0 if there is none
  * @param leftOut by table id, the revision of this record in which an event was last skipped or became a dead letter
  */
 public record Written(long generation, long place, long next, Map<Integer, Long> leftOut) {
     /** Stands for the tables of a skipped transaction, and for that of an event without a version. */
     public static final int ANY_TABLE = 0;
+
+    private static final int PLACE_LEVEL = 8;
 
     public static Written of(MachineView view, GroupState sink) {
         SinkRecord stored = view.record(sink, SinkRecord.Kind.WRITTEN);
@@ -36,10 +38,32 @@ public record Written(long generation, long place, long next, Map<Integer, Long>
         return written;
     }
 
-    /** Returns a digest of what decides where a destination keeps the sink's position. */
-    public static long placeOf(MachineView view, GroupState sink) {
+    /** Returns the stored form of a {@link Writing#place}. It includes the history, because a destination keeps a position for each. */
+    public static long stored(MachineView view, GroupState sink, long place) {
+        return view.featureLevel() < PLACE_LEVEL
+                ? ofAllSettings(view, sink)
+                : inHistory(view, new ByteWriter(32).i64(place));
+    }
+
+    /** Returns this record with its place in the form of the present feature level, if the sink's settings are still the same. */
+    public Written upgraded(MachineView view, GroupState sink, long present) {
+        return place == ofAllSettings(view, sink)
+                ? new Written(generation, stored(view, sink, present), next, leftOut)
+                : this;
+    }
+
+    public boolean isAt(MachineView view, GroupState sink, long present) {
+        return upgraded(view, sink, present).place == stored(view, sink, present);
+    }
+
+    /** Returns the form that the nodes below {@link #PLACE_LEVEL} know. */
+    private static long ofAllSettings(MachineView view, GroupState sink) {
         ByteWriter out = new ByteWriter(256);
         ModelCodec.writeFields(out, SinkFields.of(sink.config()).settings());
+        return inHistory(view, out);
+    }
+
+    private static long inHistory(MachineView view, ByteWriter out) {
         view.history().ifPresent(history -> out.uuid(history.id()));
         return Digests.fingerprint(out.toBytes());
     }

@@ -4,6 +4,7 @@ import dev.penstock.broker.base.aws.AwsIdentity;
 import dev.penstock.broker.base.aws.AwsKeys;
 import dev.penstock.broker.base.httpclient.EndpointAddress;
 import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.Setting.Role;
 import dev.penstock.broker.engine.settings.ValueType;
 import dev.penstock.broker.features.destinations.queues.QueueMessages;
 import dev.penstock.broker.features.destinations.queues.QueueOptions;
@@ -30,29 +31,32 @@ public record AwsAccess(
         EndpointAddress target, String region, Optional<AwsKeys> ownKeys, SinkPorts ports, QueueOptions options) {
 
     private static final Setting<String> REGION = Setting.tagged(
-            3,
-            QueueOptions.LEVEL,
-            "region",
-            ValueType.text(
-                    "REGION",
-                    (text, name) ->
-                            ValueType.require(text.matches("[a-z0-9-]{1,63}"), "a region such as eu-west-1", name)),
-            "The region for signatures. Without this, it is that of the destination, else aws.region, else us-east-1.");
+                    3,
+                    QueueOptions.LEVEL,
+                    "region",
+                    ValueType.text(
+                            "REGION",
+                            (text, name) -> ValueType.require(
+                                    text.matches("[a-z0-9-]{1,63}"), "a region such as eu-west-1", name)),
+                    "The region for signatures. Without this, it is that of the destination, else aws.region, else us-east-1.")
+            .as(Role.HARMLESS);
     private static final Setting<URI> ENDPOINT = Setting.tagged(
-            4,
-            QueueOptions.LEVEL,
-            "endpoint",
-            ValueType.url("https", "http"),
-            "The server that gets the requests in place of the usual one, such as a VPC endpoint or an emulator.");
+                    4,
+                    QueueOptions.LEVEL,
+                    "endpoint",
+                    ValueType.url("https", "http"),
+                    "The server that gets the requests in place of the usual one, such as a VPC endpoint or an emulator.")
+            .as(Role.SERVER);
     private static final Setting<String> ACCESS_KEY_ID = Setting.tagged(
-            5,
-            QueueOptions.LEVEL,
-            "access_key_id",
-            ValueType.text(
-                    "ID",
-                    (text, name) ->
-                            ValueType.require(text.matches("[!-~]{1,128}"), "the id of a key, without spaces,", name)),
-            "A key of the sink's own. Without this, it uses the node's credentials if aws.sinks allows that.");
+                    5,
+                    QueueOptions.LEVEL,
+                    "access_key_id",
+                    ValueType.text(
+                            "ID",
+                            (text, name) -> ValueType.require(
+                                    text.matches("[!-~]{1,128}"), "the id of a key, without spaces,", name)),
+                    "A key of the sink's own. Without this, it uses the node's credentials if aws.sinks allows that.")
+            .as(Role.HARMLESS);
     private static final Setting<String> SECRET_ACCESS_KEY = Setting.tagged(
                     6, QueueOptions.LEVEL, "secret_access_key", ValueType.text("SECRET"), "The secret of that key.")
             .secret();
@@ -90,7 +94,6 @@ public record AwsAccess(
     public Destination destination(SinkConfig config, String address, Supplier<AwsService> service) {
         return new Destination(
                 address,
-                target,
                 QueueOptions.limits(config),
                 () -> new QueueSink(
                         QueueMessages.of(config, Routing.to("")),

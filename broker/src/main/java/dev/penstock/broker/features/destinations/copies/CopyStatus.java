@@ -6,6 +6,7 @@ import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.broker.engine.settings.SinkFields;
 import dev.penstock.broker.engine.settings.VerificationField;
 import dev.penstock.broker.engine.sinks.log.Written;
+import dev.penstock.broker.features.destinations.types.DestinationId;
 import dev.penstock.broker.features.destinations.types.SinkType;
 import dev.penstock.sinks.SourceTables;
 import dev.penstock.storage.machine.MachineView;
@@ -84,10 +85,7 @@ public record CopyStatus(
                     Causes steps = new Causes(
                             plan,
                             Mark.all(sink, type, view.history()),
-                            Optional.of((long) type.placeOfRows(settings).stream()
-                                            .findFirst()
-                                            .toString()
-                                            .hashCode())
+                            Optional.of(DestinationId.of(type, settings).server())
                                     .filter(any -> view.featureLevel() >= WrittenTargets.FEATURE_LEVEL),
                             Written.of(view, sink),
                             newestBackfills(view, sink),

@@ -1,7 +1,6 @@
 package dev.penstock.broker.features.destinations.copies;
 
 import dev.penstock.broker.engine.settings.GroupSettings;
-import dev.penstock.broker.engine.settings.Setting;
 import dev.penstock.sinks.Migration;
 import dev.penstock.sinks.SourceTables;
 import dev.penstock.storage.model.ColumnType;
@@ -15,24 +14,6 @@ import java.util.stream.Collectors;
 
 /** Lists the changes after which a copy is known to be as right as before. All others make it stale. Pure. */
 final class HarmlessChanges {
-    private static final Set<String> SETTINGS = Set.of(
-            "user",
-            "iam",
-            "region",
-            "tls_ca",
-            "tls_certificate",
-            "verify_every",
-            "verify_rate",
-            "background_rate",
-            "background_pause",
-            "create_tables",
-            "truncate",
-            "apply_drops",
-            "skip_triggers",
-            "replicas",
-            "fsync",
-            "allow_loss");
-
     private static final Set<String> TEXTS = Set.of("text", "varchar");
 
     /** After these, a row with a key is still where it was. */
@@ -44,10 +25,6 @@ final class HarmlessChanges {
             TableChange.Kind.PARTITION_ATTACHED);
 
     private HarmlessChanges() {}
-
-    static boolean includes(Setting<?> setting) {
-        return setting.isSecret() || SETTINGS.contains(setting.name());
-    }
 
     /** Returns what a migration means for the copy, unless it is harmless. */
     static Optional<SourceTables.Stale> harm(Migration migration, CopyPlan plan) {

@@ -1,8 +1,8 @@
 package dev.penstock.broker.features.destinations.copies;
 
 import dev.penstock.broker.engine.settings.RemovalField;
-import dev.penstock.broker.engine.settings.Setting;
 import dev.penstock.broker.engine.settings.SinkFields;
+import dev.penstock.broker.features.destinations.types.DestinationId;
 import dev.penstock.broker.features.destinations.types.SinkType;
 import dev.penstock.storage.codec.ByteWriter;
 import dev.penstock.storage.codec.Digests;
@@ -10,7 +10,6 @@ import dev.penstock.storage.codec.ModelCodec;
 import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
-import dev.penstock.storage.model.TaggedFields;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -42,7 +41,8 @@ enum Mark {
                                 .flag(RemovalField.isOn(config))
                                 .toBytes());
                     case TRANSFORM -> Digests.fingerprint(config.settings().get(GroupConfig.TRANSFORM_TAG));
-                    case TARGET -> target(type, SinkFields.of(config).settings());
+                    case TARGET ->
+                        DestinationId.of(type, SinkFields.of(config).settings()).content();
                     case SEEK -> sink.generation();
                     case LOSS -> sink.losses().atMost();
                     case RESTORE ->
@@ -51,15 +51,5 @@ enum Mark {
                                 .orElse(0L);
                 })
                 .toList();
-    }
-
-    private static long target(SinkType type, TaggedFields settings) {
-        TaggedFields harmless = TaggedFields.NONE;
-        for (Setting<?> setting : type.settings()) {
-            harmless = HarmlessChanges.includes(setting) ? harmless.removing(setting.tag()) : harmless;
-        }
-        ByteWriter out = new ByteWriter(256);
-        ModelCodec.writeFields(out, settings.changedBy(harmless));
-        return Digests.fingerprint(out.toBytes());
     }
 }

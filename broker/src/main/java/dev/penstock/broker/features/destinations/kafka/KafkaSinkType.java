@@ -2,6 +2,7 @@ package dev.penstock.broker.features.destinations.kafka;
 
 import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.Setting.Role;
 import dev.penstock.broker.engine.settings.ValueType;
 import dev.penstock.broker.expressions.ValueExpression;
 import dev.penstock.broker.expressions.formats.Format;
@@ -38,19 +39,22 @@ public final class KafkaSinkType implements SinkType {
                     "brokers",
                     ValueType.texts("HOST:PORT", (broker, name) -> KafkaAccess.checkBroker(broker)),
                     "Some brokers of the cluster, each as host:port.")
-            .required();
+            .required()
+            .as(Role.SERVER);
     private static final Setting<String> TOPIC_PREFIX = Setting.tagged(
-            2,
-            5,
-            "topic_prefix",
-            ValueType.text("PREFIX"),
-            "Each table has the topic PREFIX.SCHEMA.TABLE. Without this, the prefix is the name of the sink.");
+                    2,
+                    5,
+                    "topic_prefix",
+                    ValueType.text("PREFIX"),
+                    "Each table has the topic PREFIX.SCHEMA.TABLE. Without this, the prefix is the name of the sink.")
+            .as(Role.PLACE);
     private static final Setting<String> TOPIC = Setting.tagged(
-            3,
-            5,
-            "topic",
-            EXPRESSION,
-            "An expression that gives the topic of each event. A constant needs quotes, as in 'orders'.");
+                    3,
+                    5,
+                    "topic",
+                    EXPRESSION,
+                    "An expression that gives the topic of each event. A constant needs quotes, as in 'orders'.")
+            .as(Role.PLACE);
     private static final Setting<String> KEY = Setting.tagged(
             4, 5, "key", EXPRESSION, "An expression that gives the key of each record, in place of the row's key.");
     private static final Setting<Boolean> TOMBSTONES = Setting.tagged(
@@ -112,8 +116,9 @@ public final class KafkaSinkType implements SinkType {
     private static final TlsOptions TLS = TlsOptions.tagged(13, 5);
     private static final Setting<String> SASL = Setting.tagged(
             17, 5, "sasl", ValueType.words("plain", "scram-sha-256", "scram-sha-512"), "The mechanism of the login.");
-    private static final Setting<String> USER =
-            Setting.tagged(18, 5, "user", ValueType.text("NAME"), "The user of the login.");
+    private static final Setting<String> USER = Setting.tagged(
+                    18, 5, "user", ValueType.text("NAME"), "The user of the login.")
+            .as(Role.HARMLESS);
     private static final Setting<String> PASSWORD = Setting.tagged(
                     19, 5, "password", ValueType.text("PASSWORD"), "The password of the login.")
             .secret();

@@ -2,6 +2,7 @@ package dev.penstock.broker.features.destinations.nats;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.Setting.Role;
 import dev.penstock.broker.engine.settings.ValueType;
 import dev.penstock.broker.features.destinations.queues.QueueMessages;
 import dev.penstock.broker.features.destinations.queues.QueueOptions;
@@ -26,17 +27,19 @@ public final class NatsSinkType implements SinkType {
             "The server as nats://HOST:PORT, or tls:// for TLS. Several hosts have commas between them.");
 
     private static final Setting<String> PREFIX = Setting.tagged(
-            9,
-            QueueOptions.LEVEL,
-            "prefix",
-            Routing.PREFIX,
-            "Each table has the subject PREFIX.SCHEMA.TABLE. Without this, the prefix is the name of the sink.");
+                    9,
+                    QueueOptions.LEVEL,
+                    "prefix",
+                    Routing.PREFIX,
+                    "Each table has the subject PREFIX.SCHEMA.TABLE. Without this, the prefix is the name of the sink.")
+            .as(Role.PLACE);
     private static final Setting<String> SUBJECT = Setting.tagged(
-            10,
-            QueueOptions.LEVEL,
-            "subject",
-            Routing.EXPRESSION,
-            "The subject of all events, or an expression for that of each.");
+                    10,
+                    QueueOptions.LEVEL,
+                    "subject",
+                    Routing.EXPRESSION,
+                    "The subject of all events, or an expression for that of each.")
+            .as(Role.PLACE);
     private static final Setting<String> AUTH_TOKEN = Setting.tagged(
                     11, QueueOptions.LEVEL, "auth_token", ValueType.text("TOKEN"), "The token of the login.")
             .secret();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.Setting.Role;
 import dev.penstock.broker.engine.settings.ValueType;
 import dev.penstock.broker.expressions.ValueExpression;
 import dev.penstock.broker.expressions.transforms.Transform;
@@ -42,14 +43,16 @@ public final class PostgresSinkType implements SinkType {
                     "database",
                     ValueType.text("URL", PostgresUrl::check),
                     "The connection string, as the provider shows it. A password in it is moved to `password`.")
-            .required();
+            .required()
+            .as(Role.SERVER);
 
     private static final Setting<String> PASSWORD = Setting.tagged(
                     2, 5, "password", ValueType.text("PASSWORD"), "The password of the connection string's role.")
             .secret();
 
     private static final Setting<String> TLS_CA = Setting.tagged(
-            3, 5, "tls_ca", ValueType.pem(), "The authorities with which the server's certificate is verified.");
+                    3, 5, "tls_ca", ValueType.pem(), "The authorities with which the server's certificate is verified.")
+            .as(Role.HARMLESS);
 
     private static final Setting<String> WRITE_MODE = Setting.tagged(
                     4,
@@ -57,36 +60,44 @@ public final class PostgresSinkType implements SinkType {
                     "write_mode",
                     ValueType.words("copy", "audit"),
                     "Whether the sink keeps a copy of each table, or appends each event to an audit table.")
-            .byDefault("copy");
+            .byDefault("copy")
+            .as(Role.PLACE);
 
     private static final Setting<String> TARGET_SCHEMA = Setting.tagged(
-            5,
-            5,
-            "target_schema",
-            ValueType.text("SCHEMA", PostgresSinkType::checkSchema),
-            "The schema of all tables that the sink writes. Without it, a copy has the schema of its source, and all"
-                    + " other tables are in `public`.");
+                    5,
+                    5,
+                    "target_schema",
+                    ValueType.text("SCHEMA", PostgresSinkType::checkSchema),
+                    "The schema of all tables that the sink writes. Without it, a copy has the schema of its source, and all"
+                            + " other tables are in `public`.")
+            .as(Role.PLACE);
 
     private static final Setting<String> TARGET_TABLE = Setting.tagged(
-            6,
-            5,
-            "target_table",
-            ValueType.text("EXPRESSION", (text, name) -> ValueExpression.compileText(text)),
-            "An expression for the name of an event's table, such as `'shop_' + metadata.table`. Without it, a copy has"
-                    + " the name of its source, and the audit table is `penstock_audit`.");
+                    6,
+                    5,
+                    "target_table",
+                    ValueType.text("EXPRESSION", (text, name) -> ValueExpression.compileText(text)),
+                    "An expression for the name of an event's table, such as `'shop_' + metadata.table`. Without it, a copy has"
+                            + " the name of its source, and the audit table is `penstock_audit`.")
+            .as(Role.PLACE);
 
     private static final Setting<Boolean> CREATE_TABLES = flag(
-            7,
-            "create_tables",
-            "Whether the sink creates missing schemas, tables and columns, and makes the tables that it has created follow migrations. Otherwise it stops if one is missing.");
+                    7,
+                    "create_tables",
+                    "Whether the sink creates missing schemas, tables and columns, and makes the tables that it has created follow migrations. Otherwise it stops if one is missing.")
+            .as(Role.HARMLESS);
 
     private static final Setting<Boolean> TRUNCATE = flag(
-            8, "truncate", "Whether a truncate at the source empties the copy. Otherwise the copy keeps its rows.");
+                    8,
+                    "truncate",
+                    "Whether a truncate at the source empties the copy. Otherwise the copy keeps its rows.")
+            .as(Role.HARMLESS);
 
     private static final Setting<Boolean> SKIP_TRIGGERS = flag(
-            9,
-            "skip_triggers",
-            "Whether the sink writes without triggers and without checks of foreign keys, as a subscription does.");
+                    9,
+                    "skip_triggers",
+                    "Whether the sink writes without triggers and without checks of foreign keys, as a subscription does.")
+            .as(Role.HARMLESS);
 
     private static final Setting<Boolean> APPLY_DROPS = Setting.tagged(
                     10,
@@ -94,7 +105,8 @@ public final class PostgresSinkType implements SinkType {
                     "apply_drops",
                     ValueType.flag(),
                     "Whether a sink with `create_tables` drops the columns and tables that the source has dropped. Otherwise it keeps them.")
-            .byDefault(false);
+            .byDefault(false)
+            .as(Role.HARMLESS);
 
     private static Setting<Boolean> flag(int tag, String name, String description) {
         return Setting.tagged(tag, 5, name, ValueType.flag(), description).byDefault(false);
@@ -146,12 +158,6 @@ public final class PostgresSinkType implements SinkType {
     @Override
     public boolean readsLargeValues() {
         return true;
-    }
-
-    @Override
-    public List<?> placeOfRows(TaggedFields settings) {
-        Optional<String> withoutLogin = DATABASE.in(settings).map(url -> url.replaceAll("^[^@?]*@|\\?.*", ""));
-        return List.of(withoutLogin, WRITE_MODE.in(settings), TARGET_SCHEMA.in(settings), TARGET_TABLE.in(settings));
     }
 
     @Override

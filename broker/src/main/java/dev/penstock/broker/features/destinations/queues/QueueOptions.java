@@ -1,9 +1,9 @@
 package dev.penstock.broker.features.destinations.queues;
 
-import dev.penstock.broker.engine.settings.SinkLimits;
 import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.Setting.Role;
+import dev.penstock.broker.engine.settings.SinkLimits;
 import dev.penstock.broker.engine.settings.ValueType;
-import dev.penstock.broker.engine.sinks.SinkSpec;
 import dev.penstock.broker.features.destinations.types.SinkConfig;
 import dev.penstock.sinks.Outcome;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +24,8 @@ public record QueueOptions(boolean allowsLoss, int waitMillis) {
                     "allow_loss",
                     ValueType.flag(),
                     "Whether the sink accepts a destination that may drop what it has confirmed.")
-            .byDefault(false);
+            .byDefault(false)
+            .as(Role.HARMLESS);
 
     private static final long BATCH_BYTES = 4 << 20;
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.base.tls.ClientTls;
 import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.Setting.Role;
 import dev.penstock.broker.engine.settings.ValueType;
 import dev.penstock.broker.features.destinations.types.SinkConfig;
 import dev.penstock.broker.features.destinations.types.SinkPorts;
@@ -21,8 +22,9 @@ import java.util.stream.Stream;
 /** The settings that say where a type connects, and as whom. They have the tags 2 to 8. */
 public final class ServerSettings {
 
-    public static final Setting<String> USER =
-            Setting.tagged(3, QueueOptions.LEVEL, "user", ValueType.text("NAME"), "The user of the login.");
+    public static final Setting<String> USER = Setting.tagged(
+                    3, QueueOptions.LEVEL, "user", ValueType.text("NAME"), "The user of the login.")
+            .as(Role.HARMLESS);
     public static final Setting<String> PASSWORD = Setting.tagged(
                     4, QueueOptions.LEVEL, "password", ValueType.text("PASSWORD"), "The password of the login.")
             .secret();
@@ -44,7 +46,8 @@ public final class ServerSettings {
         this.secure = secure;
         this.endpoint = Setting.tagged(
                         2, QueueOptions.LEVEL, "endpoint", ValueType.url(plain.name, secure.name), description)
-                .required();
+                .required()
+                .as(Role.SERVER);
     }
 
     /** Returns all settings of a type that also has these. */

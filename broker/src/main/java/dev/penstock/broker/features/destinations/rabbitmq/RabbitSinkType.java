@@ -3,6 +3,7 @@ package dev.penstock.broker.features.destinations.rabbitmq;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.Setting.Role;
 import dev.penstock.broker.engine.settings.ValueType;
 import dev.penstock.broker.expressions.formats.Format;
 import dev.penstock.broker.features.destinations.queues.QueueMessages;
@@ -33,21 +34,29 @@ public final class RabbitSinkType implements SinkType {
                     !text.isEmpty() && RabbitSettings.isShort(text), "a name of 1 to 255 bytes", name));
 
     private static final Setting<String> EXCHANGE = Setting.tagged(
-            9, QueueOptions.LEVEL, "exchange", NAME, "The exchange that gets the messages. Give this or queue.");
+                    9, QueueOptions.LEVEL, "exchange", NAME, "The exchange that gets the messages. Give this or queue.")
+            .as(Role.PLACE);
     private static final Setting<String> QUEUE = Setting.tagged(
-            10, QueueOptions.LEVEL, "queue", NAME, "The queue that gets all messages, through the default exchange.");
+                    10,
+                    QueueOptions.LEVEL,
+                    "queue",
+                    NAME,
+                    "The queue that gets all messages, through the default exchange.")
+            .as(Role.PLACE);
     private static final Setting<String> PREFIX = Setting.tagged(
-            11,
-            QueueOptions.LEVEL,
-            "prefix",
-            Routing.PREFIX,
-            "Each table has the routing key PREFIX.SCHEMA.TABLE. Without this, the prefix is the name of the sink.");
+                    11,
+                    QueueOptions.LEVEL,
+                    "prefix",
+                    Routing.PREFIX,
+                    "Each table has the routing key PREFIX.SCHEMA.TABLE. Without this, the prefix is the name of the sink.")
+            .as(Role.PLACE);
     private static final Setting<String> ROUTING_KEY = Setting.tagged(
-            12,
-            QueueOptions.LEVEL,
-            "routing_key",
-            Routing.EXPRESSION,
-            "The routing key of all events, or an expression for that of each.");
+                    12,
+                    QueueOptions.LEVEL,
+                    "routing_key",
+                    Routing.EXPRESSION,
+                    "The routing key of all events, or an expression for that of each.")
+            .as(Role.PLACE);
 
     @Override
     public String name() {

@@ -12,8 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Gives each row its key in the cache. Pure. */
-record CacheKeys(String prefix, Optional<Function<SinkEvent, String>> expression) {
+/**
+ * Gives each row its key in the cache. Pure.
+ *
+ * @param ownsPrefix false if others may have keys that begin like those of a table
+ */
+record CacheKeys(String prefix, Optional<Function<SinkEvent, String>> expression, boolean ownsPrefix) {
 
     /** A number and its text give the same key, because a source can write a bigint in either form. */
     String of(SinkEvent event) {

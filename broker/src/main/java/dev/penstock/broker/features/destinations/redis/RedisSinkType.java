@@ -3,6 +3,7 @@ package dev.penstock.broker.features.destinations.redis;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.Setting.Role;
 import dev.penstock.broker.engine.settings.ValueType;
 import dev.penstock.broker.expressions.formats.Format;
 import dev.penstock.broker.expressions.transforms.Transform;
@@ -38,19 +39,22 @@ public final class RedisSinkType implements SinkType {
                     "structure",
                     ValueType.words("stream", CACHE),
                     "Whether each change is added to a stream, or each row is kept as JSON under a key of its own.")
-            .byDefault("stream");
+            .byDefault("stream")
+            .as(Role.PLACE);
     private static final Setting<String> PREFIX = Setting.tagged(
-            10,
-            QueueOptions.LEVEL,
-            "prefix",
-            Routing.PREFIX,
-            "A table has the stream PREFIX:SCHEMA.TABLE, and a row the key PREFIX:SCHEMA.TABLE:KEY. Without this, the prefix is the name of the sink.");
+                    10,
+                    QueueOptions.LEVEL,
+                    "prefix",
+                    Routing.PREFIX,
+                    "A table has the stream PREFIX:SCHEMA.TABLE, and a row the key PREFIX:SCHEMA.TABLE:KEY. Without this, the prefix is the name of the sink.")
+            .as(Role.PLACE);
     private static final Setting<String> KEY = Setting.tagged(
-            11,
-            QueueOptions.LEVEL,
-            "key",
-            Routing.EXPRESSION,
-            "The key of one stream for all events, or an expression for the key of each event's stream or of each row.");
+                    11,
+                    QueueOptions.LEVEL,
+                    "key",
+                    Routing.EXPRESSION,
+                    "The key of one stream for all events, or an expression for the key of each event's stream or of each row.")
+            .as(Role.PLACE);
     private static final Setting<Integer> MAX_LENGTH = Setting.tagged(
                     12,
                     QueueOptions.LEVEL,
@@ -78,14 +82,16 @@ public final class RedisSinkType implements SinkType {
                     "replicas",
                     ValueType.integer(0, 100),
                     "A change counts as written when this many replicas have it.")
-            .byDefault(0);
+            .byDefault(0)
+            .as(Role.HARMLESS);
     private static final Setting<Boolean> FSYNC = Setting.tagged(
                     16,
                     QueueOptions.LEVEL,
                     "fsync",
                     ValueType.flag(),
                     "Whether a change counts as written only when it is on the server's disk. It needs Redis 7.2 with appendonly.")
-            .byDefault(false);
+            .byDefault(false)
+            .as(Role.HARMLESS);
 
     @Override
     public String name() {
@@ -128,15 +134,16 @@ public final class RedisSinkType implements SinkType {
     @Override
     public Optional<CopyTraits> copyTraits(TaggedFields settings) {
         boolean isMirror = CopySettings.isMirror(settings);
+        boolean hasOwnPrefix = PREFIX.in(settings).isEmpty();
         return STRUCTURE
                 .in(settings)
                 .filter(CACHE::equals)
                 .map(cache -> new CopyTraits(
                         isMirror,
                         false,
-                        true,
+                        isMirror || hasOwnPrefix,
                         TTL.in(settings).orElseThrow() > 0,
-                        KEY.in(settings).isEmpty()));
+                        hasOwnPrefix && KEY.in(settings).isEmpty()));
     }
 
     @Override
@@ -193,7 +200,9 @@ public final class RedisSinkType implements SinkType {
                         "an expression that reads the row, such as 'user:' + record.id,",
                         KEY.name()));
         CacheKeys keys = new CacheKeys(
-                config.find(PREFIX).orElse(config.name()), config.find(KEY).map(given -> routing.route()));
+                config.find(PREFIX).orElse(config.name()),
+                config.find(KEY).map(given -> routing.route()),
+                config.get(CopySettings.MIRROR) || config.find(PREFIX).isEmpty());
         Transform transform = GroupSettings.transformOf(config.group());
         boolean storesBody = transform.isShaped() && transform.shape() != Format.ROW;
         Function<RedisConnection, RowCache> caches = redis -> new RowCache(redis, keys, storesBody, config.get(TTL));

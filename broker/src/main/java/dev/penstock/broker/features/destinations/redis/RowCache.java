@@ -75,6 +75,16 @@ final class RowCache implements Structure {
                     + " after a truncate, because the sink cannot find the keys of an expression; delete them");
             return new Writes(List.of(), 1);
         }
+        if (!keys.ownsPrefix()) {
+            String reason = TableName.text(event.schema(), event.table())
+                    + " was truncated, and its keys stay in the cache, because others may use the same prefix;"
+                    + " make the sink a mirror if nobody does";
+            event.version()
+                    .ifPresentOrElse(
+                            table -> tables.invalidate(table, reason, SourceTables.Surplus.KEPT),
+                            () -> tables.reportStale(reason));
+            return new Writes(List.of(), 1);
+        }
         List<RedisCommand> deletes = new ArrayList<>();
         cursor = redis.scan(
                 truncateOffset == event.offset() ? cursor : RedisConnection.START,

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.base.httpclient.EndpointAddress;
 import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.Setting.Role;
 import dev.penstock.broker.engine.settings.ValueType;
 import dev.penstock.broker.expressions.ValueExpression;
 import dev.penstock.broker.expressions.formats.Format;
@@ -54,28 +55,37 @@ public record SearchType(String name, String product, SearchEngine engine) imple
 
     private static final Setting<URI> ENDPOINT = Setting.tagged(
                     1, 5, "endpoint", ValueType.url("http", "https"), "The URL of the server.")
-            .required();
+            .required()
+            .as(Role.SERVER);
     private static final Setting<String> INDEX = Setting.tagged(
-            2,
-            5,
-            "index",
-            EXPRESSION,
-            "The name of the index, or an expression for it. Without it each table has its own index.");
+                    2,
+                    5,
+                    "index",
+                    EXPRESSION,
+                    "The name of the index, or an expression for it. Without it each table has its own index.")
+            .as(Role.PLACE);
     private static final Setting<String> ID = Setting.tagged(
-            3, 5, "id", EXPRESSION, "An expression for the id of the document. Without it the row's key is the id.");
+                    3,
+                    5,
+                    "id",
+                    EXPRESSION,
+                    "An expression for the id of the document. Without it the row's key is the id.")
+            .as(Role.PLACE);
     private static final Setting<Boolean> TRUNCATE = Setting.tagged(
                     4,
                     5,
                     "truncate",
                     ValueType.flag(),
                     "Whether a truncate deletes all documents of its table's index, also those of other tables.")
-            .byDefault(false);
+            .byDefault(false)
+            .as(Role.HARMLESS);
     private static final Setting<String> API_KEY = Setting.tagged(
                     5, 5, "api_key", ValueType.text("KEY", SearchType::checkKey), "The API key.")
             .secret();
     private static final Setting<String> REQUIRED_API_KEY = API_KEY.required();
-    private static final Setting<String> USER =
-            Setting.tagged(6, 5, "user", ValueType.text("NAME"), "The user for basic authentication.");
+    private static final Setting<String> USER = Setting.tagged(
+                    6, 5, "user", ValueType.text("NAME"), "The user for basic authentication.")
+            .as(Role.HARMLESS);
     private static final Setting<String> PASSWORD = Setting.tagged(
                     7, 5, "password", ValueType.text("PASSWORD"), "The password of the user.")
             .secret();
@@ -120,11 +130,6 @@ public record SearchType(String name, String product, SearchEngine engine) imple
     @Override
     public boolean usesOffsetsAsVersions() {
         return engine == SearchEngine.ELASTICSEARCH;
-    }
-
-    @Override
-    public List<?> placeOfRows(TaggedFields settings) {
-        return List.of(ENDPOINT.in(settings), INDEX.in(settings), ID.in(settings));
     }
 
     @Override

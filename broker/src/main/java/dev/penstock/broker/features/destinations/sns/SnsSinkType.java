@@ -2,6 +2,7 @@ package dev.penstock.broker.features.destinations.sns;
 
 import dev.penstock.broker.base.httpclient.EndpointAddress;
 import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.Setting.Role;
 import dev.penstock.broker.engine.settings.ValueType;
 import dev.penstock.broker.features.destinations.aws.AwsAccess;
 import dev.penstock.broker.features.destinations.queues.QueueOptions;
@@ -27,7 +28,8 @@ public final class SnsSinkType implements SinkType {
                     "topic_arn",
                     ValueType.text("ARN"),
                     "The ARN of the topic. That of a FIFO topic ends with .fifo.")
-            .required();
+            .required()
+            .as(Role.SERVER);
 
     @Override
     public String name() {

@@ -3,6 +3,7 @@ package dev.penstock.broker.features.destinations.sqs;
 import dev.penstock.broker.base.aws.AwsHosts;
 import dev.penstock.broker.base.httpclient.EndpointAddress;
 import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.Setting.Role;
 import dev.penstock.broker.engine.settings.ValueType;
 import dev.penstock.broker.features.destinations.aws.AwsAccess;
 import dev.penstock.broker.features.destinations.queues.QueueOptions;
@@ -23,7 +24,8 @@ public final class SqsSinkType implements SinkType {
                     "queue_url",
                     ValueType.url("https", "http"),
                     "The URL of the queue. That of a FIFO queue ends with .fifo.")
-            .required();
+            .required()
+            .as(Role.SERVER);
 
     @Override
     public String name() {

@@ -1,6 +1,7 @@
 package dev.penstock.broker.features.destinations.types;
 
 import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.Setting.Role;
 import dev.penstock.broker.engine.settings.ValueType;
 import dev.penstock.broker.engine.settings.VerificationField;
 import dev.penstock.storage.model.TaggedFields;
@@ -12,11 +13,12 @@ public final class CopySettings {
     public static final int MAX_RATE = 10_000_000;
 
     public static final Setting<Long> VERIFY_EVERY = Setting.tagged(
-            30,
-            VerificationField.FEATURE_LEVEL,
-            "verify_every",
-            ValueType.duration(1_000, TimeUnit.DAYS.toMillis(365)),
-            "The time from the end of one comparison with the source to the start of the next, from 1s to 365d.");
+                    30,
+                    VerificationField.FEATURE_LEVEL,
+                    "verify_every",
+                    ValueType.duration(1_000, TimeUnit.DAYS.toMillis(365)),
+                    "The time from the end of one comparison with the source to the start of the next, from 1s to 365d.")
+            .as(Role.HARMLESS);
 
     public static final Setting<Integer> VERIFY_RATE = Setting.tagged(
                     31,
@@ -24,7 +26,8 @@ public final class CopySettings {
                     "verify_rate",
                     ValueType.integer(0, MAX_RATE),
                     "The most rows that a comparison reads from the source in a second, or 0 for no limit.")
-            .byDefault(50_000);
+            .byDefault(50_000)
+            .as(Role.HARMLESS);
 
     public static final Setting<Boolean> MIRROR = Setting.tagged(
                     32,
@@ -40,7 +43,8 @@ public final class CopySettings {
                     "background_rate",
                     ValueType.integer(0, MAX_RATE),
                     "The most rows that a mirror compares in a second while nothing is known to differ, or 0 to turn that off.")
-            .byDefault(1_000);
+            .byDefault(1_000)
+            .as(Role.HARMLESS);
 
     public static final Setting<Long> BACKGROUND_PAUSE = Setting.tagged(
                     34,
@@ -48,7 +52,8 @@ public final class CopySettings {
                     "background_pause",
                     ValueType.duration(1_000, TimeUnit.DAYS.toMillis(365)),
                     "The shortest time between two such comparisons of one table, from 1s to 365d.")
-            .byDefault(TimeUnit.MINUTES.toMillis(5));
+            .byDefault(TimeUnit.MINUTES.toMillis(5))
+            .as(Role.HARMLESS);
 
     private CopySettings() {}
 

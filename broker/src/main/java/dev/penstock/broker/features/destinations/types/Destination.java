@@ -1,7 +1,6 @@
 package dev.penstock.broker.features.destinations.types;
 
 import dev.penstock.broker.engine.settings.SinkLimits;
-import dev.penstock.broker.engine.sinks.SinkSpec;
 import dev.penstock.sinks.Sink;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -10,31 +9,26 @@ import java.util.function.Supplier;
  * Where a sink writes, and how.
  *
  * @param address is shown to users, so it has no secrets
- * @param place is equal for two revisions that write to the same place
  * @param sinks makes a sink that is not open yet
  * @param copies makes a reader of what the sink has written, if that can be compared with the source
  */
 public record Destination(
         String address,
-        Object place,
+
         SinkLimits limits,
         Supplier<Sink> sinks,
         Optional<Supplier<Copy>> copies,
         Optional<Bookmarks> bookmarks) {
 
-    public Destination(String address, Object place, SinkLimits limits, Supplier<Sink> sinks) {
-        this(address, place, limits, sinks, Optional.empty(), Optional.empty());
-    }
-
     public Destination(String address, SinkLimits limits, Supplier<Sink> sinks) {
-        this(address, address, limits, sinks);
+        this(address, limits, sinks, Optional.empty(), Optional.empty());
     }
 
     public Destination withCopy(Supplier<Copy> copy) {
-        return new Destination(address, place, limits, sinks, Optional.of(copy), bookmarks);
+        return new Destination(address, limits, sinks, Optional.of(copy), bookmarks);
     }
 
     public Destination with(Bookmarks stored) {
-        return new Destination(address, place, limits, sinks, copies, Optional.of(stored));
+        return new Destination(address, limits, sinks, copies, Optional.of(stored));
     }
 }

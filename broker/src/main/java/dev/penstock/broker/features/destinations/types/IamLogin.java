@@ -6,6 +6,7 @@ import dev.penstock.broker.base.aws.AwsSigner;
 import dev.penstock.broker.base.aws.SinkCredentials;
 import dev.penstock.broker.base.httpclient.EndpointAddress;
 import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.Setting.Role;
 import dev.penstock.broker.engine.settings.ValueType;
 import java.time.Clock;
 import java.util.Optional;
@@ -19,17 +20,19 @@ public record IamLogin(SinkCredentials credentials, Optional<String> region, Clo
 
     public static final Setting<Boolean> IAM = Setting.tagged(
                     21, 6, "iam", ValueType.flag(), "Whether the sink logs in with the node's credentials for AWS.")
-            .byDefault(false);
+            .byDefault(false)
+            .as(Role.HARMLESS);
 
     public static final Setting<String> REGION = Setting.tagged(
-            22,
-            6,
-            "region",
-            ValueType.text(
-                    "REGION",
-                    (text, name) ->
-                            ValueType.require(text.matches("[a-z0-9-]{1,40}"), "a region such as eu-west-1", name)),
-            "The region for iam. Without this, it is the one in the name of the host, or else that of the node.");
+                    22,
+                    6,
+                    "region",
+                    ValueType.text(
+                            "REGION",
+                            (text, name) -> ValueType.require(
+                                    text.matches("[a-z0-9-]{1,40}"), "a region such as eu-west-1", name)),
+                    "The region for iam. Without this, it is the one in the name of the host, or else that of the node.")
+            .as(Role.HARMLESS);
 
     /** Returns nothing unless the settings ask for IAM. */
     public static Optional<IamLogin> of(SinkConfig config, SinkPorts ports) {

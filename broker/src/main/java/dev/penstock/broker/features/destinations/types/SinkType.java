@@ -87,11 +87,6 @@ public interface SinkType {
         return copyTraits(settings).isPresent();
     }
 
-    /** Returns what decides where a row is kept, so two sinks with equal results share their rows. The first is the server. It is empty if that is not known. */
-    default List<?> placeOfRows(TaggedFields settings) {
-        return List.of();
-    }
-
     /** Returns whether every update must have its unchanged large values, which are then read from the source. */
     default boolean needsWholeRows(TaggedFields settings) {
         return false;

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.penstock.broker.base.tls.ClientTls;
 import dev.penstock.broker.base.tls.PemFiles;
 import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.Setting.Role;
 import dev.penstock.broker.engine.settings.ValueType;
 import java.io.IOException;
 import java.security.PrivateKey;
@@ -27,17 +28,19 @@ public record TlsOptions(
                                 "Whether connections use TLS. They also do if tls_ca or tls_certificate is given.")
                         .byDefault(false),
                 Setting.tagged(
-                        firstTag + 1,
-                        level,
-                        "tls_ca",
-                        ValueType.pem(),
-                        "The authorities of the servers' certificates, in place of those that Java trusts."),
+                                firstTag + 1,
+                                level,
+                                "tls_ca",
+                                ValueType.pem(),
+                                "The authorities of the servers' certificates, in place of those that Java trusts.")
+                        .as(Role.HARMLESS),
                 Setting.tagged(
-                        firstTag + 2,
-                        level,
-                        "tls_certificate",
-                        ValueType.pem(),
-                        "The client's certificate, followed by its intermediates."),
+                                firstTag + 2,
+                                level,
+                                "tls_certificate",
+                                ValueType.pem(),
+                                "The client's certificate, followed by its intermediates.")
+                        .as(Role.HARMLESS),
                 Setting.tagged(
                                 firstTag + 3,
                                 level,

@@ -8,6 +8,7 @@ import dev.penstock.broker.base.httpclient.ClientCertificate;
 import dev.penstock.broker.base.httpclient.EndpointAddress;
 import dev.penstock.broker.base.httpclient.EndpointProxy;
 import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.Setting.Role;
 import dev.penstock.broker.engine.settings.ValueType;
 import dev.penstock.broker.expressions.ExpressionRefused;
 import dev.penstock.broker.expressions.ValueExpression;
@@ -39,7 +40,8 @@ public final class EndpointSettings {
                     "url",
                     ValueType.text("URL", EndpointSettings::checkUrl),
                     "URL of the endpoint, with http or https.")
-            .required();
+            .required()
+            .as(Role.SERVER);
 
     static final Setting<String> METHOD = inRow("method", ValueType.words("POST", "PUT"), "Method of the requests.")
             .byDefault(USUAL.method().name());

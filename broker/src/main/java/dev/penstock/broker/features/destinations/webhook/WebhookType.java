@@ -1,12 +1,11 @@
 package dev.penstock.broker.features.destinations.webhook;
 
-import dev.penstock.broker.engine.settings.SinkLimits;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.base.httpclient.ClientCertificate;
 import dev.penstock.broker.engine.settings.GroupSettings;
 import dev.penstock.broker.engine.settings.Setting;
+import dev.penstock.broker.engine.settings.SinkLimits;
 import dev.penstock.broker.engine.settings.ValueType;
-import dev.penstock.broker.engine.sinks.SinkSpec;
 import dev.penstock.broker.expressions.ValueExpression;
 import dev.penstock.broker.features.destinations.types.Destination;
 import dev.penstock.broker.features.destinations.types.SinkConfig;
@@ -65,7 +64,7 @@ public final class WebhookType implements SinkType {
                 /* copies= */ 1);
         // The path and query of an endpoint are often its credential, so the address has neither.
         String address = to.url().getScheme() + "://" + to.url().getRawAuthority();
-        return new Destination(address, to.url(), limits, () -> new WebhookSink(to, ports.http(), ports.wallClock()));
+        return new Destination(address, limits, () -> new WebhookSink(to, ports.http(), ports.wallClock()));
     }
 
     @Override

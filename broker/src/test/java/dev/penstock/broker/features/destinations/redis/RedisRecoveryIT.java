@@ -7,8 +7,10 @@ import dev.penstock.sinks.QueueProcess;
 import dev.penstock.testkit.FreePorts;
 import dev.penstock.testkit.InProcessCluster;
 import dev.penstock.testkit.OnSharedCluster;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -61,6 +63,73 @@ class RedisRecoveryIT {
                                     .body())
                             .contains("disabled", "has lost writes"));
         }
+    }
+
+    @Test
+    void shouldFillAnEmptiedCacheThatHasANewPassword(InProcessCluster cluster, @TempDir Path directory)
+            throws Exception {
+        try (QueueProcess server = QueueProcess.redis(directory, FreePorts.one(), "appendonly no");
+                Jedis redis = new Jedis("127.0.0.1", server.port(), 60_000)) {
+            redis.aclSetUser("app", "on", ">old", "~*", "+@all");
+            cache(cluster, "emptied", server, "'user':'app','password':'old'");
+
+            redis.aclSetUser("app", "resetpass", ">new");
+            call(cluster, "PATCH", "/v1/sinks/emptied", "{'password':'new'}");
+            redis.flushAll();
+            call(cluster, "POST", "/v1/groups/emptied/wait", "{'timeout':'2m'}");
+
+            assertThat(redis.get("emptied:public.emptied:1")).isEqualTo("{\"id\":1}");
+            call(cluster, "DELETE", "/v1/sinks/emptied", "");
+        }
+    }
+
+    @Test
+    void shouldDeleteForeignKeysUnderAGivenPrefixOnlyAsAMirror(InProcessCluster cluster, @TempDir Path directory)
+            throws Exception {
+        try (QueueProcess server = QueueProcess.redis(directory, FreePorts.one(), "appendonly no");
+                Jedis redis = new Jedis("127.0.0.1", server.port(), 60_000)) {
+            redis.set("app:public.shared:7", "foreign");
+            cache(cluster, "shared", server, "'prefix':'app'");
+
+            for (String change : List.of("alter table shared alter id type bigint", "truncate shared")) {
+                cluster.postgres().execute(change, "insert into shared values (2)");
+                call(cluster, "POST", "/v1/groups/shared/wait", "{'timeout':'2m'}");
+                assertThat(redis.get("app:public.shared:7")).as(change).isEqualTo("foreign");
+            }
+            assertThat(cluster.get(cluster.leader(), "/v1/sinks/shared")).contains("was truncated");
+
+            call(cluster, "PATCH", "/v1/sinks/shared", "{'mirror':true}");
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(cluster.get(cluster.leader(), "/v1/sinks/shared"))
+                            .contains("until you confirm"));
+            call(cluster, "POST", "/v1/sinks/shared/verify", "{'repair':true}");
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(redis.keys("app:*")).containsExactly("app:public.shared:2"));
+            call(cluster, "DELETE", "/v1/sinks/shared", "");
+        }
+    }
+
+    /** Makes a table and its cache, which gets one row by an event. */
+    private static void cache(InProcessCluster cluster, String name, QueueProcess server, String members)
+            throws Exception {
+        cluster.postgres()
+                .execute(
+                        "create table " + name + " (id int primary key)",
+                        "grant select on " + name + " to public",
+                        "alter publication penstock add table " + name);
+        call(
+                cluster,
+                "POST",
+                "/v1/sinks",
+                "{'name':'%s','type':'redis','structure':'cache','endpoint':'redis://127.0.0.1:%d','filter':{'tables':['public.%s']},%s}"
+                        .formatted(name, server.port(), name, members));
+        cluster.postgres().execute("insert into " + name + " values (1)");
+        call(cluster, "POST", "/v1/groups/" + name + "/wait", "{'timeout':'2m'}");
+    }
+
+    private static void call(InProcessCluster cluster, String method, String path, String body) throws Exception {
+        HttpResponse<String> response = cluster.send(cluster.leader(), method, path, body.replace('\'', '"'));
+        assertThat(response.statusCode()).as(response.body()).isBetween(200, 204);
     }
 
     private static void write(InProcessCluster cluster, int id) throws Exception {
