@@ -3,6 +3,7 @@ package dev.penstock.broker.features.destinations.postgres;
 import dev.penstock.broker.features.destinations.postgres.connection.NotWritten;
 import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings;
 import dev.penstock.broker.features.destinations.postgres.connection.Session;
+import dev.penstock.broker.features.destinations.postgres.migrations.Route;
 import dev.penstock.broker.features.destinations.postgres.migrations.Routes;
 import dev.penstock.broker.features.destinations.postgres.rows.AuditRows;
 import dev.penstock.broker.features.destinations.postgres.rows.Change;
@@ -37,6 +38,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -77,7 +79,7 @@ final class Transaction {
     private final Warnings warnings;
     private final Suspension suspension = new Suspension();
     /** The changes of the present batch, by the offsets of their events. */
-    private final Map<Long, Change> changes = new HashMap<>();
+    private final Map<Long, List<Change>> changes = new HashMap<>();
 
     private PendingRequests requests = new PendingRequests(SourceTables.NONE);
     private List<String> standingWarnings = List.of();
@@ -126,9 +128,9 @@ final class Transaction {
         changes.clear();
     }
 
-    /** Returns what an event of the present batch has tried to do. */
+    /** Returns what an event of the present batch has tried to do last. */
     Optional<Change> changeOf(SinkEvent event) {
-        return Optional.ofNullable(changes.get(event.offset()));
+        return Optional.ofNullable(changes.get(event.offset())).map(all -> all.get(all.size() - 1));
     }
 
     /**
@@ -198,34 +200,47 @@ final class Transaction {
         long excessBytes = 0;
         for (SinkEvent event : events) {
             deadline.check();
-            if (routes.mayAlter(event, () -> changesOf(pending).stream().map(Change::route))) {
+            Optional<SinkEvent> old = copies.inFormerTable(event);
+            Supplier<Stream<Route>> unwritten =
+                    () -> changesOf(pending).stream().map(Change::route);
+            if (routes.mayAlter(event, unwritten) || (old.isPresent() && routes.mayAlter(old.get(), unwritten))) {
                 flush(pending, batch, isReplay, deadline);
                 pending.clear();
             }
             if (event.action() == Action.SCHEMA) {
                 tryDeferredChecks();
             }
-            Optional<Change> change = settings.mode() == PostgresSettings.Mode.COPY
-                    ? copies.of(event, batch, isReplay)
-                    : Optional.of(AuditRows.of(event, settings.target(event), tables));
-            long bytes = change.map(Change::bytes).orElse(0L);
+            List<Change> made = old.isPresent()
+                    ? copies.ofMove(old.get(), event, batch, isReplay)
+                    : inOneTable(event, batch, isReplay);
+            long bytes = 0;
+            for (Change change : made) {
+                bytes += change.bytes();
+            }
             ValueText.checkSize(bytes);
             // The runner has reserved two copies of each event for the sink.
             excessBytes += bytes - 2L * event.json().length;
             if (excessBytes > 0 && !batch.memory().reserve(excessBytes)) {
                 throw new NotWritten(BatchMemory.WAITS);
             }
-            if (change.isPresent()) {
-                changes.put(event.offset(), change.get());
+            if (!made.isEmpty()) {
+                changes.put(event.offset(), made);
                 pending.add(event);
             }
         }
         flush(pending, batch, isReplay, deadline);
     }
 
+    private List<Change> inOneTable(SinkEvent event, SinkBatch batch, boolean isReplay)
+            throws SQLException, NotWritten {
+        return settings.mode() == PostgresSettings.Mode.COPY
+                ? copies.of(event, batch, isReplay).map(List::of).orElse(List.of())
+                : List.of(AuditRows.of(event, settings.target(event), tables));
+    }
+
     private List<Change> changesOf(List<SinkEvent> events) {
         List<Change> all = new ArrayList<>(events.size());
-        events.forEach(event -> changeOf(event).ifPresent(all::add));
+        events.forEach(event -> all.addAll(changes.getOrDefault(event.offset(), List.of())));
         return all;
     }
 

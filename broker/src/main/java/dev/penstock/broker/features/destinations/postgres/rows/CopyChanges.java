@@ -1,7 +1,6 @@
 package dev.penstock.broker.features.destinations.postgres.rows;
 
 import dev.penstock.broker.base.text.Ulid;
-import dev.penstock.broker.engine.events.EventId;
 import dev.penstock.broker.features.destinations.postgres.connection.NotWritten;
 import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings;
 import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings.Option;
@@ -99,11 +98,10 @@ public final class CopyChanges {
     public Optional<Change> of(SinkEvent event, SinkBatch batch, boolean isReplay) throws SQLException, NotWritten {
         TableName from = new TableName(event.schema(), event.table());
         return switch (event.action()) {
-            case INSERT, READ, UPDATE -> ofRow(event, from, batch, isReplay);
+            case INSERT, READ, UPDATE -> ofRow(event.action(), event, event.columns(), batch, isReplay);
             case DELETE ->
-                ofRow(event, from, batch, isReplay)
-                        .map(change ->
-                                Ulid.isRemoval(event.id(), event.commitMicros()) ? change.asRemoval() : change);
+                ofRow(event.action(), event, event.columns(), batch, isReplay)
+                        .map(change -> Ulid.isRemoval(event.id(), event.commitMicros()) ? change.asRemoval() : change);
             case TRUNCATE -> beginsBackfill(event) ? ofBackfill(event, batch) : ofTruncate(event, from, batch);
             case MESSAGE, GAP -> Optional.empty();
             case SCHEMA -> {
@@ -112,6 +110,45 @@ public final class CopyChanges {
                 yield Optional.empty();
             }
         };
+    }
+
+    /** Returns an update with its old row, if target_table has put that into another table. */
+    public Optional<SinkEvent> inFormerTable(SinkEvent event) throws SQLException, NotWritten {
+        if (event.action() != Action.UPDATE
+                || settings.mode() != PostgresSettings.Mode.COPY
+                || settings.table().isEmpty()) {
+            return Optional.empty();
+        }
+        EventParts parts = new EventParts(event);
+        if (!parts.hasOldValues()) {
+            return Optional.empty();
+        }
+        TableName target = settings.target(event);
+        SinkEvent old = parts.oldEvent();
+        try {
+            TableName former = settings.target(old);
+            return former.equals(target)
+                    ? Optional.empty()
+                    : tables.find(former).map(found -> old);
+        } catch (InvalidEventException oldRowHadNoTable) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the delete in the {@linkplain #inFormerTable former table}, and the insert in the new one. */
+    public List<Change> ofMove(SinkEvent old, SinkEvent event, SinkBatch batch, boolean isReplay)
+            throws SQLException, NotWritten {
+        List<Change> both = new ArrayList<>();
+        // Both refer to the values of the event, so that no copy of it stays in memory.
+        ofRow(Action.DELETE, old, event.columns(), batch, isReplay)
+                .map(Change::asRemoval)
+                .ifPresent(both::add);
+        List<SinkColumn> withoutOld = event.columns().stream()
+                .map(one -> new SinkColumn(
+                        one.name(), one.type(), one.value(), Optional.empty(), false, one.unparsed(), one.omitted()))
+                .toList();
+        ofRow(Action.INSERT, event, withoutOld, batch, isReplay).ifPresent(both::add);
+        return both;
     }
 
     /** The backfill of a table without a key begins with a truncate that belongs to no transaction. */
@@ -149,19 +186,20 @@ public final class CopyChanges {
         return route.map(found -> new Change(Kind.TRUNCATE, Action.TRUNCATE, found, Map.of(), Map.of(), List.of()));
     }
 
-    private Optional<Change> ofRow(SinkEvent event, TableName from, SinkBatch batch, boolean isReplay)
+    private Optional<Change> ofRow(
+            Action action, SinkEvent event, List<SinkColumn> columns, SinkBatch batch, boolean isReplay)
             throws SQLException, NotWritten {
         if (event.version().isEmpty() && routes.skipsUnversioned(event, batch)) {
             return Optional.empty();
         }
-        List<SinkColumn> columns = event.columns();
+        TableName from = new TableName(event.schema(), event.table());
         List<String> eventKey = event.keyColumns();
         Route route =
                 event.version().isPresent() ? routes.of(event, batch) : unversioned(event, from, columns, eventKey);
         Set<String> key = new LinkedHashSet<>();
         eventKey.forEach(column -> Optional.ofNullable(route.name(column)).ifPresent(key::add));
         // A reconciliation makes up for outdated events, but it may not be allowed to delete.
-        if (route.outdated() && (event.action() != Action.DELETE || key.isEmpty() || key.size() < eventKey.size())) {
+        if (route.outdated() && (action != Action.DELETE || key.isEmpty() || key.size() < eventKey.size())) {
             return Optional.empty();
         }
         Row row = Row.of(columns, route);
@@ -169,8 +207,8 @@ public final class CopyChanges {
                 key.isEmpty() || (!isReplay && route.table().constraints().defers(key) && hasWholeOldRow(event, row));
         return Optional.of(
                 byValues
-                        ? withoutKey(event.action(), row, route)
-                        : readingOmitted(withKey(event.action(), row, route, key), row, event));
+                        ? withoutKey(action, row, route)
+                        : readingOmitted(withKey(action, row, route, key), row, event));
     }
 
     private Change readingOmitted(Change change, Row row, SinkEvent event) throws NotWritten {
