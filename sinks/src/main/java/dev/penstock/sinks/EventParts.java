@@ -1,5 +1,6 @@
 package dev.penstock.sinks;
 
+import dev.penstock.storage.json.ArrayBounds;
 import dev.penstock.storage.json.JsonDocument;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.json.Omissions;
@@ -41,7 +42,8 @@ public final class EventParts {
     public byte[] oldKey() {
         return event.key().length == 0
                 ? event.key()
-                : withOldValues(JsonSlice.of(event.key())).bytes();
+                : ArrayBounds.withoutNotes(
+                        withOldValues(JsonSlice.of(event.key())).bytes());
     }
 
     /** Returns a copy of the event with the key and the row from before an update. */

@@ -59,7 +59,8 @@ record ReadRows(RowReader.Rows of, List<ChangeEvent> events, String cursor, bool
                             rows.types(),
                             forms,
                             new JsonBytes(limit.maxBytes()))
-                    .omittingIf(limit::omitsValues);
+                    .omittingIf(limit::omitsValues)
+                    .notingBoundsIf(limit::allowsArrayBounds);
             List<ChangeEvent> events = new ArrayList<>();
             long bytes = 0;
             for (var tuple :

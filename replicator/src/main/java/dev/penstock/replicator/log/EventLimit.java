@@ -1,6 +1,7 @@
 package dev.penstock.replicator.log;
 
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.storage.json.ArrayBounds;
 import dev.penstock.storage.json.Omissions;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventSubject;
@@ -28,6 +29,10 @@ public record EventLimit(int maxBytes, Optional<Boolean> setting, ReplicatedLog 
     public boolean omitsValues() {
         return log.featureLevel() >= LargeValues.FEATURE_LEVEL
                 && setting.orElseGet(() -> log.largeValues().omitsByDefault());
+    }
+
+    public boolean allowsArrayBounds() {
+        return log.featureLevel() >= ArrayBounds.FEATURE_LEVEL;
     }
 
     /** Has the log note the values that an event lacks, for the alert. It is called before the event is proposed. */

@@ -1,17 +1,20 @@
 package dev.penstock.replicator.render;
 
+import dev.penstock.storage.json.ArrayBounds;
 import dev.penstock.storage.json.EventTooLargeException;
 import dev.penstock.storage.json.JsonBytes;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
- * Renders Postgres' array text, of any dimension, as nested JSON arrays; drops lower bounds. Also renders the two
+ * Renders Postgres' array text, of any dimension, as nested JSON arrays, with {@link ArrayBounds}. Also renders the two
  * vector types, whose elements are separated by spaces and have no braces.
  */
-final class ArrayRenderer implements ValueRenderer {
+final class ArrayRenderer implements ValueRenderer.OfLists {
 
-    /** MAXDIM of Postgres: a deeper text is no array. */
-    private static final int MAX_DIMENSIONS = 6;
+    private static final Pattern LOWER_BOUND = Pattern.compile("\\[(-?[0-9]{1,10}):");
 
     private static final byte[] NULL = {'n', 'u', 'l', 'l'};
 
@@ -27,9 +30,33 @@ final class ArrayRenderer implements ValueRenderer {
     public void render(byte[] text, int from, int to, JsonBytes out) throws EventTooLargeException {
         int start = out.length();
         int at = afterBounds(text, from, to);
+        if (at >= 0 && out.notesBounds()) {
+            noteBounds(text, from, at, to, out);
+        }
         if (at < 0 || array(text, at, to, 1, out) != to) {
             out.truncate(start);
             ValueRenderer.asText(text, from, to, out);
+        }
+    }
+
+    /** Postgres writes the bounds, which end at {@code brace}, only if a dimension does not begin at 1. */
+    private void noteBounds(byte[] text, int from, int brace, int to, JsonBytes out) throws EventTooLargeException {
+        if (brace > from) {
+            String bounds = new String(text, from, brace - from, StandardCharsets.US_ASCII);
+            ArrayBounds.write(
+                    LOWER_BOUND
+                            .matcher(bounds)
+                            .results()
+                            .mapToInt(found -> (int) Long.parseLong(found.group(1)))
+                            .toArray(),
+                    out);
+        } else if (element instanceof OfLists && to - from > 1 && text[from + 1] == '{') {
+            ArrayBounds.write(
+                    IntStream.range(from, to)
+                            .takeWhile(i -> text[i] == '{')
+                            .map(i -> 1)
+                            .toArray(),
+                    out);
         }
     }
 
@@ -66,7 +93,7 @@ final class ArrayRenderer implements ValueRenderer {
 
     /** Renders the array that begins at {@code at} and returns its end, or -1 if it is not well-formed. */
     private int array(byte[] text, int at, int to, int dimension, JsonBytes out) throws EventTooLargeException {
-        if (at >= to || text[at] != '{' || dimension > MAX_DIMENSIONS) {
+        if (at >= to || text[at] != '{' || dimension > ArrayBounds.MAX_DIMENSIONS) {
             return -1;
         }
         out.write('[');

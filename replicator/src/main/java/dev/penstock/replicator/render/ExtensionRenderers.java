@@ -12,8 +12,8 @@ final class ExtensionRenderers {
     /** The last two belong to pgvector. */
     static final Map<String, ValueRenderer> BY_NAME = Map.of(
             "hstore", ExtensionRenderers::hstore,
-            "vector", ScalarRenderers::json,
-            "halfvec", ScalarRenderers::json);
+            "vector", (ValueRenderer.OfLists) ScalarRenderers::json,
+            "halfvec", (ValueRenderer.OfLists) ScalarRenderers::json);
 
     private ExtensionRenderers() {}
 

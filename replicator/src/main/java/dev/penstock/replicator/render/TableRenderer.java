@@ -49,6 +49,8 @@ public final class TableRenderer {
 
     private final OmittedColumns omitted;
     private BooleanSupplier mayOmit = () -> false;
+    private BooleanSupplier mayNoteBounds = () -> true;
+    private boolean notesBounds;
 
     /** Transaction of the current event; 0 for an existing row, which is as the catalog shows it. */
     private int xid;
@@ -81,6 +83,12 @@ public final class TableRenderer {
     /** @param allowed tells whether a row that is too large loses its largest values; otherwise its rendering fails */
     public TableRenderer omittingIf(BooleanSupplier allowed) {
         mayOmit = allowed;
+        return this;
+    }
+
+    /** @param allowed tells whether rows get the bounds of their arrays, which keys and their hashes never have */
+    public TableRenderer notingBoundsIf(BooleanSupplier allowed) {
+        mayNoteBounds = allowed;
         return this;
     }
 
@@ -194,7 +202,7 @@ public final class TableRenderer {
         Tuple old = fitting(change.old());
         begin();
         int[] sent = sent(old, change.oldIsKey());
-        object(old, null, omitted.without(sent));
+        object(old, null, omitted.without(sent), notesBounds);
         int recordEnd = out.length();
         // With an identity index the primary key may be missing: then only the index identifies the row.
         boolean shownKnown = isSent(old, keys.shown());
@@ -268,6 +276,7 @@ public final class TableRenderer {
     }
 
     private void begin() {
+        notesBounds = notesBounds || mayNoteBounds.getAsBoolean();
         out.clear();
         unparsed.clear();
         omittedOld.clear();
@@ -355,7 +364,7 @@ public final class TableRenderer {
             if (holder == null) {
                 unchanged++;
             } else if (!omitted.has(i)) {
-                column(i, holder, first);
+                column(i, holder, first, notesBounds);
                 first = false;
             }
         }
@@ -384,7 +393,7 @@ public final class TableRenderer {
             if (known && !row.isUnchanged(i) && !old.isUnchanged(i) && !row.sameValue(i, old)) {
                 int before = out.length();
                 try {
-                    column(i, old, false);
+                    column(i, old, false, notesBounds);
                 } catch (EventTooLargeException tooLittleRoom) {
                     out.truncate(before);
                     omittedOld.put(relation.columns().get(i).name(), (long) old.textBytes(i));
@@ -401,9 +410,14 @@ public final class TableRenderer {
         return object;
     }
 
-    private void column(int i, Tuple tuple, boolean first) throws EventTooLargeException {
+    private void column(int i, Tuple tuple, boolean first, boolean withBounds) throws EventTooLargeException {
         long before = out.valuesAsText();
-        write(names[i], values[i], i, tuple, first, out);
+        out.noteBounds(withBounds);
+        try {
+            write(names[i], values[i], i, tuple, first, out);
+        } finally {
+            out.noteBounds(false);
+        }
         if (out.valuesAsText() > before) {
             unparsed.set(i);
         }
@@ -428,15 +442,16 @@ public final class TableRenderer {
             return ChangeEvent.ABSENT;
         }
         int start = out.length();
-        object(row, old, columns);
+        object(row, old, columns, false);
         return out.copy(start, out.length());
     }
 
-    private void object(Tuple row, @Nullable Tuple old, int[] columns) throws EventTooLargeException {
+    private void object(Tuple row, @Nullable Tuple old, int[] columns, boolean withBounds)
+            throws EventTooLargeException {
         out.write('{');
         for (int k = 0; k < columns.length; k++) {
             int i = columns[k];
-            column(i, row.isUnchanged(i) && old != null ? old : row, k == 0);
+            column(i, row.isUnchanged(i) && old != null ? old : row, k == 0, withBounds);
         }
         out.write('}');
     }

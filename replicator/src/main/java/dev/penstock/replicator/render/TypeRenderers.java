@@ -170,12 +170,12 @@ public final class TypeRenderers {
         scalar(renderers, ScalarRenderers::integer, 28, 1011); // xid
         scalar(renderers, ScalarRenderers::floating, 700, 1021);
         scalar(renderers, ScalarRenderers::floating, 701, 1022);
-        scalar(renderers, ScalarRenderers::json, 114, 199);
-        scalar(renderers, ScalarRenderers::json, 3802, 3807); // jsonb
+        scalar(renderers, (ValueRenderer.OfLists) ScalarRenderers::json, 114, 199);
+        scalar(renderers, (ValueRenderer.OfLists) ScalarRenderers::json, 3802, 3807); // jsonb
         scalar(renderers, ScalarRenderers::timestamp, 1114, 1115);
         scalar(renderers, ScalarRenderers::timestamptz, 1184, 1185);
-        scalar(renderers, ArrayRenderer::vector, 22, 1006); // int2vector
-        scalar(renderers, ArrayRenderer::vector, 30, 1013); // oidvector
+        scalar(renderers, (ValueRenderer.OfLists) ArrayRenderer::vector, 22, 1006); // int2vector
+        scalar(renderers, (ValueRenderer.OfLists) ArrayRenderer::vector, 30, 1013); // oidvector
         for (int array : TEXT_ARRAYS) {
             renderers.put(array, new ArrayRenderer(TEXT, ','));
         }

@@ -10,6 +10,7 @@ import dev.penstock.replicator.pgoutput.PgOutputDecoder;
 import dev.penstock.replicator.pgoutput.PgOutputMessage;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.pgoutput.TypeDefinition;
+import dev.penstock.storage.json.ArrayBounds;
 import dev.penstock.storage.json.EventTooLargeException;
 import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.json.Omissions;
@@ -55,6 +56,21 @@ class TableRendererTest {
 
     private static String json(byte[] fragment) {
         return new String(fragment, StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void shouldNoteTheBoundsOfAnArrayOnlyInTheRowAndIfAllowed() throws Exception {
+        Relation lists =
+                new Relation(7, "s", "t", Relation.Identity.DEFAULT, List.of(new Relation.Column("id", true, 1007)));
+        byte[] insert = PgOutputBytes.insert(7, "[2:3]={9,17}");
+
+        ChangeEvent released = render(table(lists, false, "id").notingBoundsIf(() -> false), insert);
+        ChangeEvent noted = render(table(lists, false, "id"), insert);
+
+        assertThat(json(released.record())).isEqualTo("{\"id\":[9,17]}");
+        assertThat(json(noted.record())).isEqualTo("{\"id\":\t" + " ".repeat(30) + "\t [9,17]}");
+        assertThat(noted.key()).isEqualTo(released.key()).isEqualTo(ArrayBounds.withoutNotes(noted.record()));
+        assertThat(noted.keyHash()).isEqualTo(released.keyHash());
     }
 
     @Test

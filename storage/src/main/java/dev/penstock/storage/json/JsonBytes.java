@@ -31,6 +31,7 @@ public final class JsonBytes {
     private int length;
     private int largest;
     private long asText;
+    private boolean notesBounds;
 
     public JsonBytes(int limitBytes) {
         this.limitBytes = limitBytes;
@@ -80,6 +81,15 @@ public final class JsonBytes {
      */
     public long valuesAsText() {
         return asText;
+    }
+
+    /** Returns whether the arrays of the present value get their {@link ArrayBounds}. */
+    public boolean notesBounds() {
+        return notesBounds;
+    }
+
+    public void noteBounds(boolean notes) {
+        notesBounds = notes;
     }
 
     public void countAsText() {

@@ -197,8 +197,12 @@ public record JsonSlice(byte[] bytes, int from, int length) {
         return character;
     }
 
-    /** Passes on the content of a string in UTF-8, and of any other value what {@link #writeJson} does. */
+    /** Passes on the content of a string in UTF-8, and of any other value what {@link #writeJson} does, but no {@link ArrayBounds} before it. */
     public void writeText(Ranges out) {
+        if (ArrayBounds.of(this).length > 0) {
+            out.accept(bytes, from, from + length);
+            return;
+        }
         if (!isString()) {
             writeJson(out);
             return;

@@ -1,6 +1,7 @@
 package dev.penstock.broker.engine.planning;
 
 import dev.penstock.broker.expressions.RowCondition;
+import dev.penstock.storage.json.ArrayBounds;
 import dev.penstock.storage.json.JsonOutput;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.json.Omissions;
@@ -96,7 +97,7 @@ final class ChangedRow {
                 .keyHash(oldKeyHash)
                 .oldKeyHash(0)
                 .record(object(old, wanted).bytes())
-                .key(oldKey().bytes())
+                .key(ArrayBounds.withoutNotes(oldKey().bytes()))
                 .unparsed(hasKey() ? ChangeEvent.ABSENT : event.unparsed())
                 .build();
     }

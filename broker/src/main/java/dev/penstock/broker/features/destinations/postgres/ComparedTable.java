@@ -127,28 +127,26 @@ record ComparedTable(
                 + joined(
                         columns,
                         " || ",
-                        column -> "pg_catalog.int8send(coalesce(pg_catalog.hashtextextended(("
-                                + comparable(column, text) + ") collate \"C\", 0), 0))")
+                        column -> "pg_catalog.int8send(coalesce(pg_catalog.hashtextextended((" + text.apply(column)
+                                + ") collate \"C\", 0), 0))")
                 + ", 'hex')";
     }
 
     /** The id of a row without a key begins with some of its values, so that a user can find it. */
     private String id(Function<Column, String> value, Function<Column, String> text) {
         if (key.isEmpty()) {
-            String row = cast("row(" + joined(columns, ", ", column -> comparable(column, text)) + ")", "text");
+            String row = cast("row(" + joined(columns, ", ", text) + ")", "text");
             return "(pg_catalog.left(" + row + ", 100) || ' ' || pg_catalog.hashtextextended(" + row + ", 0))";
         }
         return cast(
                 "pg_catalog.jsonb_build_object("
-                        + joined(key, ", ", column -> literal(column.name()) + ", " + value.apply(column)) + ")",
+                        + joined(key, ", ", column -> literal(column.name()) + ", " + inId(column, value)) + ")",
                 "text");
     }
 
-    /** An event has spaces for the line breaks of a json value, which a copy that was loaded from a dump still has. */
-    private static String comparable(Column column, Function<Column, String> text) {
-        return column.storedType().name().equals("json")
-                ? "pg_catalog.translate(" + text.apply(column) + ", E'\\n\\r', '  ')"
-                : text.apply(column);
+    /** JSON lacks the bounds of arrays, so two keys would have one id. */
+    private static String inId(Column column, Function<Column, String> value) {
+        return column.form() instanceof ValueForm.Scalar ? value.apply(column) : cast(value.apply(column), "text");
     }
 
     private static String stored(Column column) {

@@ -74,6 +74,11 @@ class PostgresSinkIT {
             bytea[] | {"\\\\xdead"}
             jsonb[] | {"null",NULL,"[1, 2]","{\\"a\\": 1}"}
             box[] | {(1,1),(0,0);(3,3),(2,2)}
+            int[] | [0:1]={9,17} | [-2147483648:-2147483647][1:1]={{1},{NULL}} | [2147483646:2147483646]={1}
+            jsonb[] | {{1,2},{3,4}} | {"[1, 2]","[3, 4]"} | [0:0][1:2]={{"[1]","null"}}
+            json[] | {{" [1] "},{" null "}}
+            int2vector[] | {{"1 2"},{""}}
+            pair[] | [5:5]={"(1,x,,[0:0]={1.0})"}
             int2vector | 1 2 3
             mood | very "happy"
             mood[] | {sad,NULL}
@@ -180,6 +185,71 @@ class PostgresSinkIT {
         List<String> types = new ArrayList<>(query("postgres", typesOf("typed")));
         types.replaceAll(type -> type.replace("only_at_source", "text").replace("short_code", "character varying(3)"));
         assertThat(query("reports", typesOf("typed"))).isEqualTo(types);
+    }
+
+    @Test
+    void shouldWriteCompareAndRepairWhatJsonDoesNotShow() throws Exception {
+        cluster.postgres().execute("""
+                create table exact (id int primary key, list int[], j json); create table exact_bag (list int[]);
+                create table exact_keys (list int[] primary key); alter table exact_bag replica identity full;
+                insert into exact values (1, '[0:1]={9,17}', E'[1,\\n2]'); insert into exact_bag values ('[0:0]={1}'), ('{1}')""");
+        publish("exact, exact_bag, exact_keys");
+        post(
+                "/v1/sinks",
+                sink(
+                        "exact",
+                        url("reports"),
+                        "'mirror':true,'filter':{'tables':['public.exact','public.exact_bag','public.exact_keys']}"),
+                201);
+        awaitSameRows("exact", "exact", "exact_bag");
+
+        cluster.postgres().execute("""
+                insert into exact select 2, list, j from exact; update exact_bag set list = '[2:2]={1}' where list[0] = 1;
+                insert into exact_keys values ('{1}'), ('[0:0]={1}'); update exact_keys set list = '[2:2]={1}' where list[0] = 1""");
+        post("/v1/groups/exact/wait", "{\"timeout\":\"2m\"}", 200);
+        awaitSameRows("exact", "exact", "exact_bag", "exact_keys");
+
+        query("reports", """
+                update exact set list = '{9,17}' where id = 1; update exact set j = '[1, 2]' where id = 2;
+                update exact_bag set list = '{1}'; update exact_keys set list = '[3:3]={1}' where list[2] = 1; select 1""");
+        post("/v1/sinks/exact/verify", "{\"repair\":true}", 200);
+        awaitSameRows("exact", "exact", "exact_bag", "exact_keys");
+    }
+
+    @Test
+    void shouldDeleteARowFromTheTableThatItLeaves() throws Exception {
+        cluster.postgres().execute("""
+                create table by_key (n int primary key, large text); alter table by_key alter large set storage external;
+                create table by_value (n int, id serial primary key); alter table by_value replica identity full;
+                create table by_all (n int); alter table by_all replica identity full""");
+        publish("by_key, by_value, by_all");
+        post(
+                "/v1/sinks",
+                sink(
+                                "routed",
+                                url("reports"),
+                                "'create_tables':true,'filter':{'tables':['public.by_key','public.by_value','public.by_all']}")
+                        .put("target_table", "metadata.table + (record.n < 10 ? '_low' : '_high')"),
+                201);
+
+        cluster.postgres().execute("insert into by_key values (4, repeat('x', 9000))");
+        for (String table : List.of("by_key", "by_value", "by_all")) {
+            cluster.postgres().execute("""
+                    insert into # values (1), (2), (3); update # set n = n + 10 where n > 1;
+                    update # set n = 2 where n = 12; update # set n = 5 where n = 1""".replace("#", table));
+            post("/v1/groups/routed/wait", "{\"timeout\":\"2m\"}", 200);
+
+            assertThat(rows("reports", table + "_low"))
+                    .isEqualTo(rows("postgres", "(select * from " + table + " where n < 10)"));
+            assertThat(rows("reports", table + "_high"))
+                    .isEqualTo(rows("postgres", "(select * from " + table + " where n >= 10)"));
+        }
+    }
+
+    private static void awaitSameRows(String sink, String... tables) throws SQLException {
+        for (String table : tables) {
+            awaitRows(sink, table, rows("postgres", table));
+        }
     }
 
     private static String typesOf(String table) {

@@ -1,6 +1,7 @@
 package dev.penstock.broker.features.destinations.postgres.values;
 
 import dev.penstock.sinks.InvalidEventException;
+import dev.penstock.storage.json.ArrayBounds;
 import dev.penstock.storage.json.JsonSlice;
 import java.util.HashMap;
 import java.util.Locale;
@@ -87,33 +88,42 @@ public sealed interface ValueForm {
     }
 
     /**
-     * @param elementsAreLists whether the JSON of an element can be an array, which then is no further dimension
+     * @param elementsAreLists whether the JSON of an element can be an array, which then is no further dimension unless its bounds are noted
      */
     record Array(ValueForm element, String delimiter, boolean elementsAreLists) implements ValueForm {
-
-        /** This is MAXDIM of Postgres. */
-        private static final int MAX_DIMENSIONS = 6;
 
         @Override
         public void write(JsonSlice value, ValueText out) {
             if (value.isArray()) {
-                write(value, out, 1);
+                int[] bounds = ArrayBounds.of(value);
+                writeBounds(bounds, value, out);
+                write(value, out, 1, bounds.length);
             } else {
                 value.writeText(out);
             }
         }
 
-        private void write(JsonSlice array, ValueText out, int dimension) {
-            if (dimension > MAX_DIMENSIONS) {
-                throw new InvalidEventException(
-                        "an array has more than the " + MAX_DIMENSIONS + " dimensions that Postgres allows");
+        private static void writeBounds(int[] lowerBounds, JsonSlice array, ValueText out) {
+            JsonSlice dimension = array;
+            for (int lower : lowerBounds) {
+                long length = dimension.elements().mapToLong(one -> 1).sum();
+                out.write("[" + lower + ":" + (lower + length - 1) + "]");
+                dimension = dimension.elements().findFirst().orElse(JsonSlice.ABSENT);
+            }
+            out.write(lowerBounds.length == 0 ? "" : "=");
+        }
+
+        private void write(JsonSlice array, ValueText out, int dimension, int noted) {
+            if (dimension > ArrayBounds.MAX_DIMENSIONS) {
+                throw new InvalidEventException("an array has more than the " + ArrayBounds.MAX_DIMENSIONS
+                        + " dimensions that Postgres allows");
             }
             out.write("{");
             Runnable separator = out.separator(delimiter);
             array.forEachElement(one -> {
                 separator.run();
-                if (one.isArray() && !elementsAreLists) {
-                    write(one, out, dimension + 1);
+                if (one.isArray() && (dimension < noted || !elementsAreLists)) {
+                    write(one, out, dimension + 1, noted);
                 } else {
                     out.element(element, one, "NULL");
                 }
