@@ -370,8 +370,8 @@ abstract class SearchSinkContract extends SinkContract {
             Predicate<Copy.Row> isStored =
                     row -> row.digests().equals(copy.stored(expected).get(row.place()));
             List<String> ids = new ArrayList<>();
-            copy.list("docs", ids::add);
-            copy.list("absent", ids::add);
+            copy.list("docs", Optional.empty(), ids::add);
+            copy.list("absent", Optional.empty(), ids::add);
             assertThat(ids).containsExactlyInAnyOrder("a", "b", "surplus");
             assertThat(expected).filteredOn(isStored).containsExactly(expected.get(0));
 
