@@ -269,13 +269,21 @@ final class NextVersion {
 
     private TableOrigin origin(List<Identity> identities, long idBase, Optional<TableShape> settled) {
         List<List<Integer>> numbers = identities.stream().map(Identity::numbers).toList();
+        // A generated column that loses its expression must not look like a new one.
+        int lastGenerated = settled.stream()
+                .flatMap(shape -> shape.attributes().stream())
+                .filter(attribute ->
+                        attribute.presence() == TableShape.Presence.GENERATED && !seen.mayBeAlteredLater(attribute))
+                .mapToInt(Attribute::number)
+                .reduce(lastOrigin.lastAttribute(), Math::max);
         int lastAttribute = numbers.stream()
                 .filter(some -> !some.isEmpty())
                 .mapToInt(some -> some.get(0))
-                .reduce(lastOrigin.lastAttribute(), Math::max);
+                .reduce(lastGenerated, Math::max);
         boolean mayLackColumns = seen.shape()
                 .map(shape -> shape.hasColumnList()
                         || shape.attributes().stream()
+                                .skip(lastAttribute)
                                 .anyMatch(attribute -> attribute.presence() == TableShape.Presence.GENERATED))
                 .orElse(true);
         return new TableOrigin(

@@ -137,6 +137,20 @@ class MigrationCasesIT extends PostgresTestBase {
     }
 
     @Test
+    void shouldTellANewColumnFromOneThatWasGenerated() throws SQLException {
+        begin("create table t (id int primary key, twice int generated always as (2 * id) stored)");
+
+        whileAway(
+                "alter table t alter twice drop expression, add five int default 5, add nothing text",
+                "insert into t values (1)");
+
+        expect("t: column_added twice, column_added five, column_added nothing", "insert");
+        assertThat(column("t", "twice").oldRows()).isEqualTo(OldRows.UNKNOWN);
+        assertThat(column("t", "five").oldRows()).isEqualTo(new OldRows(OldRows.Kind.VALUE, "5"));
+        assertThat(column("t", "nothing").oldRows()).isEqualTo(OldRows.NULL);
+    }
+
+    @Test
     void shouldSayThatATableHasTakenTheNameOfAnother() throws SQLException {
         begin("create table t_new (id int primary key)", "create table t (id int primary key)");
         int old = latest("t").tableId();

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * @param catalog identifies the catalog in which the oid and the attribute numbers hold
  * @param attributes for each column the values of {@code attnum} that it may have, rising; none if they are unknown
  * @param lastAttribute all attributes up to this number existed already
- * @param mayLackColumns whether the publication has a list of columns, or leaves out generated ones
+ * @param mayLackColumns whether the publication has a list of columns, or leaves out generated ones after {@code lastAttribute}
  * @param idBase a new column's id is this plus its attribute number
  * @param files digest of the table's files; 0 if unknown
  * @param alterations digest of the transactions that last altered the attributes up to {@code lastAttribute}
