@@ -1,6 +1,7 @@
 package dev.penstock.broker.features.destinations.postgres;
 
 import dev.penstock.sinks.Migration;
+import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.SourceTables;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableName;
@@ -27,6 +28,13 @@ final class PendingRequests implements SourceTables {
 
     boolean isEmpty() {
         return stale.isEmpty() && reports.isEmpty();
+    }
+
+    /** Leaves out the tables that are about to be compared. */
+    void sendExcept(List<SinkEvent> compared) {
+        stale.removeIf(table ->
+                compared.stream().anyMatch(one -> one.version().orElseThrow().tableId() == table.tableId()));
+        send();
     }
 
     void send() {
@@ -62,7 +70,10 @@ final class PendingRequests implements SourceTables {
     @Override
     public Set<TableName> backfilling(long offset) {
         Set<TableName> all = new HashSet<>(cluster.backfilling(offset));
-        stale.forEach(table -> versions().history(table.tableId()).forEach(version -> all.add(version.name())));
+        stale.forEach(table -> versions().history(table.tableId()).forEach(version -> {
+            all.add(version.name());
+            all.addAll(version.wholes());
+        }));
         return all;
     }
 

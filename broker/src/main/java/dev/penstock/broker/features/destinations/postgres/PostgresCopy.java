@@ -166,9 +166,10 @@ final class PostgresCopy implements Copy {
                 new CopyRepair(session, settings, feedback).excludeSink();
                 Routes routes = new Routes(session, settings, source, new Tables(session, settings, feedback));
                 routes.prepare();
-                // The comparison that follows makes up for all that the migration asks for, so the requests are not
-                // sent.
-                return routes.of(sample, of.with(new PendingRequests(of.tables())));
+                PendingRequests requests = new PendingRequests(of.tables());
+                Route route = routes.of(sample, of.with(requests));
+                requests.sendExcept(samples);
+                return route;
             });
         }
     }

@@ -184,18 +184,33 @@ class CopyMigrationIT {
     }
 
     @Test
-    void shouldWaitWhileAViewKeepsAColumnFromBeingWidened() throws SQLException {
-        PostgresSink sink = open(1);
-        script.write(sink, script.insert(script.version(1, "t", column(2, "n", "integer")), 1, "'n':1"));
-        db.execute("create view seen as table t");
-        SinkEvent row = script.insert(script.version(1, "t", column(2, "n", "bigint")), 2, "'n':5000000000");
+    void shouldGoOnWithTheCopiesOfAMirrorThatHadAnotherName() throws SQLException {
+        TableVersion first = script.version(1, "t", column(2, "a", "text"), column(3, "b", "text"));
+        script.write(db.mirror("former", "postgres"), script.insert(first, 1, "'a':'x','b':'y'"));
+        TableVersion missed = script.version(1, "t", column(2, "c", "text"), column(3, "b", "text"));
 
-        Outcome held = script.send(sink, row).get(0);
-        db.execute("drop view seen");
-        script.write(sink, row);
+        script.write(
+                db.mirror("later", "postgres"),
+                script.insert(missed, 2, "'c':'v','b':'w'"),
+                script.schema(script.version(1, "u", column(2, "b", "text"), column(3, "c", "text"))));
 
-        assertThat(held.fault()).isEqualTo(Outcome.Fault.DESTINATION);
-        assertThat(held.reason()).contains("ALTER COLUMN \"n\" TYPE bigint", "a view");
+        assertThat(rows("u")).containsExactly("{id:1,b:x,c:y}", "{id:2,b:v,c:w}");
+        assertThat(script.backfills).isEmpty();
+    }
+
+    @Test
+    void shouldMigrateButNotReplaceATableThatTheUserHasMadeForAMirror() throws SQLException {
+        db.execute("create table t (id int primary key, a text, own int default 7)");
+        PostgresSink sink = db.mirror("test", "postgres");
+        TableVersion first = script.version(1, "t", column(2, "a", "text"));
+        TableVersion second = script.version(1, "t", column(2, "b", "text"));
+        script.write(sink, script.insert(first, 1, "'a':'x'"), script.schema(second));
+        assertThat(script.backfills).isEmpty();
+
+        script.write(
+                sink, script.insert(script.version(2, "t", column(2, "b", "text")), 2, "'b':'y'"), script.drop(second));
+
+        assertThat(rows("t")).containsExactly("{id:1,b:x,own:7}", "{id:2,b:y,own:7}");
     }
 
     @Test

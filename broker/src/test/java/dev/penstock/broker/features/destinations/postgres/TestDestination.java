@@ -158,6 +158,12 @@ final class TestDestination implements BeforeEachCallback, AfterEachCallback {
         return sink;
     }
 
+    PostgresSink mirror(String name, String user) {
+        Set<Option> options = Set.of(Option.MIRROR, Option.CREATE_TABLES, Option.APPLY_DROPS, Option.APPLY_TRUNCATES);
+        return sink(new PostgresSettings(
+                name, server(user), Mode.COPY, Optional.empty(), Optional.empty(), options, 120_000));
+    }
+
     void execute(String sql) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute(sql);

@@ -11,14 +11,17 @@ import dev.penstock.sinks.SourceTables;
 import dev.penstock.sinks.TestEvents;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ColumnType;
+import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableOrigin;
 import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -49,8 +52,63 @@ final class VersionedScript implements SourceTables {
     TableVersion version(int tableId, String table, TableColumn... others) {
         List<TableColumn> columns = Stream.concat(Stream.of(column(1, "id", "integer")), Stream.of(others))
                 .toList();
-        TableVersion version =
-                new TableVersion(versions.size() + 1, tableId, new TableName("public", table), columns, List.of("id"));
+        return add(
+                new TableVersion(versions.size() + 1, tableId, new TableName("public", table), columns, List.of("id")));
+    }
+
+    /** Adds a version of a partition, and returns it under the name of its table. */
+    TableVersion part(int tableId, String whole, List<String> key, TableColumn... others) {
+        TableName name = new TableName("public", whole);
+        TableOrigin.Terms terms = new TableOrigin.Terms(1, Map.of(), 1, 0);
+        return add(new TableVersion(
+                        versions.size() + 1,
+                        tableId,
+                        TableVersion.State.LIVE,
+                        new TableName("public", "part_" + tableId),
+                        List.of(new TableVersion.Ancestor(1000, name)),
+                        Stream.concat(Stream.of(column(1, "id", "integer")), Stream.of(others))
+                                .toList(),
+                        key,
+                        TableVersion.ReplicaIdentity.DEFAULT,
+                        key,
+                        0,
+                        List.of(),
+                        new TableOrigin(
+                                Lsn.ZERO,
+                                0,
+                                0,
+                                0,
+                                tableId,
+                                List.of(),
+                                0,
+                                false,
+                                0,
+                                0,
+                                0,
+                                TableOrigin.Partitions.NONE,
+                                terms)))
+                .named(name);
+    }
+
+    SinkEvent drop(TableVersion shown) {
+        TableVersion last = versions().version(shown.number()).orElseThrow();
+        return schema(add(new TableVersion(
+                        versions.size() + 1,
+                        last.tableId(),
+                        TableVersion.State.DROPPED,
+                        last.name(),
+                        last.ancestors(),
+                        last.columns(),
+                        last.key(),
+                        last.replicaIdentity(),
+                        last.identityColumns(),
+                        0,
+                        List.of(),
+                        last.origin()))
+                .named(shown.name()));
+    }
+
+    private TableVersion add(TableVersion version) {
         versions.add(new StreamTables.Stored(version, 0, 0, 0));
         return version;
     }

@@ -9,6 +9,7 @@ import dev.penstock.broker.features.destinations.postgres.tables.Ddl;
 import dev.penstock.broker.features.destinations.postgres.tables.TableDefinitions;
 import dev.penstock.broker.features.destinations.postgres.tables.Tables;
 import dev.penstock.broker.features.destinations.postgres.tables.TargetTable;
+import dev.penstock.broker.features.destinations.postgres.tables.Views;
 import dev.penstock.broker.features.destinations.postgres.values.SqlType;
 import dev.penstock.sinks.Migration;
 import dev.penstock.sinks.SourceTables;
@@ -16,6 +17,7 @@ import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,11 +26,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Brings a copy that the sink has created to the version of an event. It finds the copy, gives it its name, and runs the statements of the
+ * Brings a copy to the version of an event. It finds the copy, gives it its name, and runs the statements of the
  * {@link MigrationPlanner}. It is used once, within one transaction.
  */
 final class CopyMigration {
 
+    private final Session session;
     private final PostgresSettings settings;
     private final Tables tables;
     private final TableDefinitions definitions;
@@ -37,9 +40,14 @@ final class CopyMigration {
     private final VersionedEvent event;
     private final TableVersion version;
     private final SourceTables cluster;
+    private final Partitions partitions;
+    /** The id under which the state is stored. */
+    private int id;
+    /** Whether any row of the copy may be wrong, and not only those of the event's partition. */
     private boolean isStale;
 
     CopyMigration(Session session, PostgresSettings settings, Source source, Tables tables, VersionedEvent event) {
+        this.session = session;
         this.settings = settings;
         this.tables = tables;
         this.definitions = new TableDefinitions(session);
@@ -48,6 +56,8 @@ final class CopyMigration {
         this.event = event;
         this.version = event.version();
         this.cluster = event.batch().tables();
+        this.partitions = new Partitions(event);
+        this.id = CopyState.of(version, version.name()).tableId();
     }
 
     /**
@@ -75,18 +85,59 @@ final class CopyMigration {
         }
         CopyState state = migrate(placed.get());
         if (!stored.equals(Optional.of(state))) {
-            states.save(state);
+            save(state);
             tables.forget(state.target());
         }
         if (isStale) {
-            cluster.invalidate(version, "its copy was altered or created again", SourceTables.Surplus.NONE);
+            (event.isPart() ? partitions.present() : List.of(version)).forEach(this::invalidate);
         }
         return Optional.of(state);
     }
 
+    private void invalidate(TableVersion table) {
+        cluster.invalidate(table, "its copy was altered or created again", SourceTables.Surplus.NONE);
+    }
+
+    private void save(CopyState state) throws SQLException {
+        states.delete(id);
+        states.save(state);
+    }
+
+    /** Gives a target without a state what harms none of its writers: missing columns, and wider types if a sink has made it. */
+    TargetTable extend(TableName name, Set<String> columns) throws SQLException, NotWritten {
+        TargetTable table = tables.with(name, columns, () -> Source.Table.of(version));
+        if (wider(table).isEmpty() || !states.looksMadeBySink(name)) {
+            return table;
+        }
+        tables.refusePublished(name);
+        // Another sink may have widened a column further since the table was read.
+        session.execute("lock table " + name.sql());
+        for (TableColumn column : wider(tables.read(name))) {
+            definitions.changeType(name, column.name(), tables.typeFor(column.type()));
+        }
+        tables.forget(name);
+        return tables.find(name).orElseThrow();
+    }
+
+    private List<TableColumn> wider(TargetTable table) {
+        return version.columns().stream()
+                .filter(column -> table.columns().containsKey(column.name())
+                        && SqlType.of(column.type().sql())
+                                .widens(table.column(column.name()).storedType()))
+                .toList();
+    }
+
     /** Forgets a state whose copy is gone, or that was stored with other settings. */
     private Optional<CopyState> stored() throws SQLException {
-        Optional<CopyState> stored = states.find(version.tableId());
+        List<TableName> names = event.names();
+        for (TableName name : settings.has(Option.MIRROR) ? names : List.<TableName>of()) {
+            states.takeOver(name, homeOf(name).orElse(name));
+        }
+        List<CopyState> candidates = states.find(id, names);
+        Optional<CopyState> common = partitions.choose(candidates);
+        Optional<CopyState> stored = common.or(() -> candidates.stream()
+                .filter(one -> one.tableId() == id && !event.isPart())
+                .findFirst());
         if (stored.isEmpty()) {
             return stored;
         }
@@ -96,16 +147,32 @@ final class CopyMigration {
             states.delete(state.tableId());
             return Optional.empty();
         }
-        return stored;
+        id = state.tableId();
+        return common.map(partitions::translate).or(() -> stored);
     }
 
-    private Optional<CopyState> adopted() throws SQLException {
+    private Optional<CopyState> adopted() throws SQLException, NotWritten {
         TableVersion before = event.before();
         Optional<TableName> target = homeOf(before.name());
         boolean isOfReplaced = event.replacesTable() && target.equals(homeOf(version.name()));
-        return target.isPresent() && !isOfReplaced && states.looksMadeBySink(target.get())
+        return target.isPresent() && !isOfReplaced && mayAdopt(target.get(), before)
                 ? Optional.of(CopyState.of(before, target.get()))
                 : Optional.empty();
+    }
+
+    /** A mirror also migrates a table that the user has made with the source's name and key. */
+    private boolean mayAdopt(TableName target, TableVersion like) throws SQLException, NotWritten {
+        return states.looksMadeBySink(target)
+                || (settings.has(Option.MIRROR)
+                        && settings.table().isEmpty()
+                        && states.mayAlter(target)
+                        && (like.key().isEmpty()
+                                || tables.read(target).uniqueKeys().contains(Set.copyOf(like.key()))));
+    }
+
+    /** A mirror could not make such a table again, so it neither drops nor replaces it. */
+    private boolean hasDefinitionsOfUser(TableName target) throws SQLException {
+        return settings.has(Option.MIRROR) && !states.looksMadeBySink(target);
     }
 
     private Optional<TableName> homeOf(TableName source) {
@@ -114,15 +181,21 @@ final class CopyMigration {
 
     private boolean isShared(CopyState copy) throws SQLException {
         return states.hasOtherSinks(copy.target())
-                || states.at(copy.target()).stream().anyMatch(other -> other.tableId() != copy.tableId());
+                || states.at(copy.target()).stream().anyMatch(other -> other.tableId() != id);
     }
 
     private Optional<CopyState> dropIfAllowed(Optional<CopyState> copy) throws SQLException, NotWritten {
-        if (copy.isEmpty() || !settings.has(Option.APPLY_DROPS)) {
+        if (copy.isEmpty()
+                || !settings.has(Option.APPLY_DROPS)
+                || hasDefinitionsOfUser(copy.get().target())) {
+            return copy;
+        }
+        if (!new Views(session, copy.get().target(), "").isEmpty()) {
+            definitions.run(Ddl.of("TRUNCATE " + copy.get().target().sql()));
             return copy;
         }
         definitions.run(Ddl.of("DROP TABLE " + copy.get().target().sql()));
-        states.delete(version.tableId());
+        states.delete(id);
         tables.forget(copy.get().target());
         return Optional.empty();
     }
@@ -138,15 +211,14 @@ final class CopyMigration {
         }
         List<CopyState> owners = states.at(home);
         Optional<CopyState> rival = owners.stream()
-                .filter(other ->
-                        other.tableId() != version.tableId() && other.source().equals(version.name()))
+                .filter(other -> other.tableId() != id && other.source().equals(version.name()))
                 .findFirst();
         if (states.hasOtherSinks(home) || owners.size() > (rival.isPresent() ? 1 : 0)) {
-            states.save(CopyState.of(version, home));
+            save(CopyState.of(version, home));
             return Optional.empty();
         }
         if (rival.isEmpty() && !states.looksMadeBySink(home)) {
-            states.delete(version.tableId());
+            states.delete(id);
             return Optional.empty();
         }
         TableName aside = definitions.asideName(home);
@@ -161,13 +233,31 @@ final class CopyMigration {
                     ? copy
                     : Optional.of(moveOrCreate(copy, aside).at(aside, true));
         }
+        // The table may have got its rows before the sink got its events.
+        isStale |= copy.isEmpty() || rival.isEmpty() || !version.key().isEmpty();
+        if (copy.isEmpty() && hasDefinitionsOfUser(home)) {
+            states.deleteAt(home);
+            return Optional.of(CopyState.of(version, home));
+        }
+        Views views = new Views(session, home, "");
         move(home, aside);
         if (rival.isPresent()) {
             states.save(rival.get().at(aside, true));
         }
-        // The table may have got its rows before the sink got its events.
-        isStale |= copy.isEmpty() || rival.isEmpty() || !version.key().isEmpty();
-        return Optional.of(moveOrCreate(copy, home));
+        CopyState placed = moveOrCreate(copy, home);
+        if (settings.has(Option.APPLY_DROPS)) {
+            redirect(views, home.text());
+        }
+        return Optional.of(placed);
+    }
+
+    /** Makes views read the table or the column that has taken the name which they use. */
+    private void redirect(Views views, String name) throws SQLException, NotWritten {
+        if (!views.carryOver()) {
+            cluster.reportStale("a migration has replaced " + name
+                    + ", and the sink cannot move these views to the new one: " + views.names()
+                    + "; drop them and create them again, and then run penstock sinks accept-gap");
+        }
     }
 
     private CopyState moveOrCreate(Optional<CopyState> copy, TableName name) throws SQLException, NotWritten {
@@ -193,25 +283,52 @@ final class CopyMigration {
         Optional<Migration> migration = event.migration().filter(one -> state.version() < version.number());
         // The sink's filter has left out the table while it had another name.
         isStale |= migration
-                .filter(one -> !one.before().name().equals(state.source()))
+                .filter(one -> !event.isPart() && !one.before().name().equals(state.source()))
                 .isPresent();
         MigrationPlanner.Planned plan = MigrationPlanner.plan(facts(state, migration));
-        for (Ddl statement : plan.statements()) {
-            definitions.run(statement);
-        }
+        CopyState altered = alterColumns(name, plan);
         if (hasWrongKeys(state, plan, migration) || !definitions.addIfRowsFit(plan.newKey())) {
             empty(name);
             for (Ddl statement : plan.newKey()) {
                 definitions.run(statement);
             }
-        } else if (event.isRewriteOfKey()) {
+        } else if (event.isRewriteOfKey() && !event.isPart()) {
             cluster.invalidate(version, "its keys were rewritten", SourceTables.Surplus.OBSOLETE);
         }
-        if (!plan.statements().isEmpty() || !plan.newKey().isEmpty()) {
+        if (plan.alters()) {
             tables.forget(name);
         }
-        isStale |= plan.isStale();
-        return plan.state();
+        isStale |= (plan.isStale() && plan.alters()) || (event.isPart() && Partitions.disagree(state, version));
+        if (plan.isStale()) {
+            invalidate(version);
+        }
+        return altered;
+    }
+
+    private CopyState alterColumns(TableName name, MigrationPlanner.Planned plan) throws SQLException, NotWritten {
+        Map<String, Views> readers = new HashMap<>();
+        for (String column : plan.replaced()) {
+            readers.put(column, new Views(session, name, column));
+        }
+        for (Ddl statement : plan.statements()) {
+            definitions.run(statement);
+        }
+        for (var type : plan.types().entrySet()) {
+            if (!definitions.changeType(name, type.getKey(), type.getValue())) {
+                // The sink waits, with the statement and the reason for which it fails.
+                definitions.run(Ddl.changeType(name, type.getKey(), type.getValue()));
+            }
+        }
+        for (var views : readers.entrySet()) {
+            redirect(views.getValue(), "the column " + views.getKey() + " of " + name.text());
+        }
+        List<String> retired = new ArrayList<>(plan.state().retired());
+        for (String column : plan.drops()) {
+            if (definitions.drop(name, tables.read(name).column(column))) {
+                retired.remove(column);
+            }
+        }
+        return plan.state().with(plan.state().validSince(), retired);
     }
 
     /** Returns whether rows of the copy may have other keys than at the source. */
@@ -237,12 +354,21 @@ final class CopyMigration {
             TableDefinitions.checkName(column.name());
             String type = tables.typeFor(column.type());
             types.put(column.id(), type);
-            Optional<TargetTable.Column> retyped = state.column(column.id())
-                    .filter(was -> !was.type().equals(column.type().sql()))
-                    .map(was -> table.columns().get(was.name()));
-            if (retyped.isPresent()
-                    && !SqlType.of(type).holds(retyped.get().storedType())
-                    && !definitions.canCast(table, retyped.get().name(), type)) {
+            CopyState.Column was = state.column(column.id()).orElse(null);
+            TargetTable.Column has = was == null ? null : table.columns().get(was.name());
+            if (was == null || has == null) {
+                continue;
+            }
+            if (SqlType.of(type).widens(has.storedType())) {
+                // A view that cannot be carried along keeps the column narrow. That holds the sink only when a value
+                // does not fit.
+                if (!new Views(session, table.name(), has.name()).isEmpty()
+                        && !definitions.canChangeType(table.name(), has.name(), type)) {
+                    types.put(column.id(), has.storedType().sql());
+                }
+            } else if (!was.type().equals(column.type().sql())
+                    && !SqlType.of(type).holds(has.storedType())
+                    && !definitions.canChangeType(table.name(), has.name(), type)) {
                 unconvertible.add(column.id());
             }
         }

@@ -10,6 +10,7 @@ import java.util.Optional;
 /**
  * Says which version of its source a copy has. The destination stores it in the transaction that alters the copy.
  *
+ * @param tableId for the copy of a partitioned table, which has no id, the negated number of the version
  * @param source the table's name at the source
  * @param setAside true if the copy does not have the name that the settings give, because another table has taken it
  * @param validSince the events of earlier versions have values or keys that a migration has changed
@@ -36,7 +37,7 @@ record CopyState(
     static CopyState of(TableVersion version, TableName target) {
         Source.Table model = Source.Table.of(version);
         return new CopyState(
-                version.tableId(),
+                version.wholes().contains(version.name()) ? -version.number() : version.tableId(),
                 version.name(),
                 target,
                 false,
@@ -57,6 +58,10 @@ record CopyState(
                 .flatMap(name -> version.column(name).stream())
                 .map(TableColumn::id)
                 .toList();
+    }
+
+    boolean isOfPartitions() {
+        return tableId < 0;
     }
 
     Optional<Column> column(long id) {

@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The table {@code penstock_sink_tables}, which has a {@link CopyState} for each sink, stream and table of the source. A restored
@@ -41,6 +42,15 @@ final class CopyStates {
           and not exists (select from pg_catalog.pg_attribute where attrelid = c.oid and not attisdropped and (atthasdef or attidentity <> ''))
           and not exists (select from pg_catalog.pg_constraint where conrelid = c.oid and contype not in ('p', 'n'))
         """;
+
+    private static final String TAKE_OVER = """
+        with me(sink, stream, origin) as (values (?, ?, ?)), gone as (
+            delete from @ t using me
+            where (t.sink, t.stream) <> (me.sink, me.stream) and (t.sink = me.sink) <> pg_catalog.starts_with(t.stream, origin)
+              and (source_schema, source_table, target_schema, target_table) = (?, ?, ?, ?) returning t.*)
+        insert into @ select mine.* from gone join me using (stream), pg_catalog.jsonb_populate_record(cast(null as @), pg_catalog.to_jsonb(gone) || pg_catalog.to_jsonb(me)) mine
+        where not exists (select from @ t where (t.sink, t.stream, t.target_schema, t.target_table) = (me.sink, me.stream, gone.target_schema, gone.target_table))
+        order by gone.version desc limit 1 on conflict do nothing""";
 
     private static final String OWN = " where sink = ? and stream = ?";
     private static final String AT_TARGET = " and target_schema = ? and target_table = ?";
@@ -83,27 +93,47 @@ final class CopyStates {
         return session.hasRows(MADE_BY_SINK, target.sql(), new TableName(table.schema(), Position.SINKS_TABLE).sql());
     }
 
+    boolean mayAlter(TableName target) throws SQLException {
+        return session.hasRows(
+                "select from pg_catalog.pg_class where oid = pg_catalog.to_regclass(?) and pg_catalog.pg_has_role(relowner, 'USAGE')",
+                target.sql());
+    }
+
     Optional<CopyState> find(int tableId) throws SQLException {
-        return session
-                .query(
-                        "select * from " + table.sql() + OWN + " and table_id = ?",
-                        CopyStates::read,
-                        sink,
-                        stream,
-                        tableId)
-                .stream()
-                .findFirst();
+        return where(" and table_id = ?", tableId).stream().findFirst();
+    }
+
+    /** Returns the state of a table, and those of the tables that have one of these names in any schema. */
+    List<CopyState> find(int tableId, List<TableName> sources) throws SQLException {
+        return where(
+                " and (table_id = ? or source_table = any (?))",
+                tableId,
+                sources.stream().map(TableName::table).toArray(String[]::new));
+    }
+
+    private List<CopyState> where(String condition, Object... values) throws SQLException {
+        return session.query(
+                "select * from " + table.sql() + OWN + condition,
+                CopyStates::read,
+                Stream.concat(Stream.of(sink, stream), Stream.of(values)).toArray());
+    }
+
+    /** Continues the state that another sink of this stream has for the same copy, and forgets those of this sink's earlier streams. */
+    void takeOver(TableName source, TableName target) throws SQLException {
+        session.later(
+                TAKE_OVER.replace("@", table.sql()),
+                sink,
+                stream,
+                origin.stream(),
+                source.schema(),
+                source.table(),
+                target.schema(),
+                target.table());
     }
 
     /** Returns the states of this sink's tables that are copied to the target. */
     List<CopyState> at(TableName target) throws SQLException {
-        return session.query(
-                "select * from " + table.sql() + OWN + AT_TARGET,
-                CopyStates::read,
-                sink,
-                stream,
-                target.schema(),
-                target.table());
+        return where(AT_TARGET, target.schema(), target.table());
     }
 
     /** Returns whether another sink writes to the target. The same sink in a cluster from before a restore does not count. */

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -52,12 +53,28 @@ final class MigrationPlanner {
     }
 
     /**
-     * @param statements do all but add a new key
-     * @param newKey the statements that do that; they fail if the copy's rows do not fit it
+     * @param statements drop the old key, and rename and add columns
+     * @param types the new type of each column that needs one, by its name after the statements
+     * @param drops the retired columns that are to be dropped, by these names
+     * @param replaced the names that have passed from a retired column to another one
+     * @param newKey the statements that add a new key; they fail if the copy's rows do not fit it
      * @param isStale whether the rows must be reconciled afterwards
      * @param keyUnknown whether the rows lack the values of the new key, so that no repair can find them
      */
-    record Planned(List<Ddl> statements, List<Ddl> newKey, boolean isStale, boolean keyUnknown, CopyState state) {}
+    record Planned(
+            List<Ddl> statements,
+            Map<String, String> types,
+            Set<String> drops,
+            Set<String> replaced,
+            List<Ddl> newKey,
+            boolean isStale,
+            boolean keyUnknown,
+            CopyState state) {
+
+        boolean alters() {
+            return !(statements.isEmpty() && types.isEmpty() && drops.isEmpty() && newKey.isEmpty());
+        }
+    }
 
     private final Facts facts;
     private final TableName table;
@@ -69,6 +86,8 @@ final class MigrationPlanner {
     private final Map<Long, String> kept = new HashMap<>();
 
     private final Set<String> retired = new LinkedHashSet<>();
+    private final Set<String> drops = new LinkedHashSet<>();
+    private final Map<String, String> types = new LinkedHashMap<>();
     private final Set<Long> unfilled = new HashSet<>();
     private boolean isStale;
     private boolean outdatesEvents;
@@ -95,6 +114,9 @@ final class MigrationPlanner {
         state.columns().stream()
                 .filter(column -> present.containsKey(column.name()))
                 .forEach(this::keepOrRetire);
+        Set<String> replaced = retired.stream()
+                .filter(name -> facts.version.column(name).isPresent())
+                .collect(Collectors.toSet());
         facts.version.columns().forEach(this::follow);
         // Rows without a key may have missed an earlier migration, because no repair could reach them.
         boolean keyUnknown = !next.key().isEmpty()
@@ -105,6 +127,9 @@ final class MigrationPlanner {
         int validSince = isStale || outdatesEvents || changesKey ? next.version() : state.validSince();
         return new Planned(
                 statements,
+                types,
+                drops,
+                replaced,
                 changesKey ? newKey() : List.of(),
                 isStale,
                 keyUnknown,
@@ -164,12 +189,12 @@ final class MigrationPlanner {
     private void keepOrRetire(CopyState.Column column) {
         if (facts.version.column(column.id()).isPresent() && !facts.unconvertible.contains(column.id())) {
             kept.put(column.id(), column.name());
-        } else if (facts.drops
+            return;
+        }
+        retired.add(column.name());
+        if (facts.drops
                 && (facts.dropsHidden || isDroppedAtSource(column.id()) || facts.unconvertible.contains(column.id()))) {
-            statements.add(Ddl.alter(table, "DROP COLUMN " + TableName.quoted(column.name())));
-            present.remove(column.name());
-        } else {
-            retired.add(column.name());
+            drops.add(column.name());
         }
     }
 
@@ -218,6 +243,9 @@ final class MigrationPlanner {
         statements.add(Ddl.renameColumn(table, from, to));
         present.put(to, Objects.requireNonNull(present.remove(from)));
         kept.replaceAll((id, name) -> name.equals(from) ? to : name);
+        if (drops.remove(from)) {
+            drops.add(to);
+        }
         if (retired.remove(from)) {
             retired.add(to);
         }
@@ -264,7 +292,7 @@ final class MigrationPlanner {
                 .map(was -> SqlType.of(was.type()))
                 .orElse(now);
         if (wanted.widens(has) || (!now.equals(before) && !wanted.equals(has))) {
-            statements.add(Ddl.changeType(table, column.name(), wanted.sql()));
+            types.put(column.name(), wanted.sql());
             // The copy may have rounded values.
             isStale |= !has.holds(before);
         }

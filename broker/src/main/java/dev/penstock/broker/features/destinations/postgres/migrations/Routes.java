@@ -8,6 +8,7 @@ import dev.penstock.broker.features.destinations.postgres.source.Source;
 import dev.penstock.broker.features.destinations.postgres.tables.Tables;
 import dev.penstock.broker.features.destinations.postgres.tables.TargetTable;
 import dev.penstock.broker.features.destinations.postgres.values.SqlType;
+import dev.penstock.sinks.Migration;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.SourceTables;
@@ -18,6 +19,7 @@ import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +29,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds the {@link Route} of each event, and makes the destination follow the event's version first. A copy that the sink has created for one
- * table follows by the identities of its columns, in a {@link CopyMigration}. Any other table is left to {@link NamedTargets}. All calls
+ * table follows by the identities of its columns, in a {@link CopyMigration}. Any other table gets a {@link NameMatch}. All calls
  * are within the transaction that writes the rows, so readers see a migration together with the rows of its transaction.
  */
 public final class Routes {
@@ -38,7 +40,6 @@ public final class Routes {
     private final PostgresSettings settings;
     private final Source source;
     private final Tables tables;
-    private final NamedTargets named;
     private final Map<Key, Route> known = new HashMap<>();
 
     /** For the names in events without a version, the table whose copy has been migrated since. */
@@ -51,7 +52,6 @@ public final class Routes {
         this.settings = settings;
         this.source = source;
         this.tables = tables;
-        this.named = new NamedTargets(session, settings, tables);
     }
 
     /** Is called within the transaction that prepares the position. */
@@ -94,7 +94,11 @@ public final class Routes {
                 && unwritten
                         .get()
                         .anyMatch(route -> route.table().name().equals(key.target)
-                                || route.version().map(TableVersion::tableId).equals(tableId));
+                                || route.version().map(TableVersion::tableId).equals(tableId)
+                                || (!event.version().orElseThrow().ancestors().isEmpty()
+                                        && route.version()
+                                                .map(Partitions::oidOf)
+                                                .equals(event.version().map(Partitions::oidOf))));
     }
 
     /** Follows an event with the action schema. */
@@ -108,11 +112,45 @@ public final class Routes {
 
             return;
         }
-        Optional<TableName> home = settings.home(event.version().name(), schema);
-        if ((home.isEmpty() || follow(event, home.get()).isEmpty())
-                && !event.version().isDropped()) {
-            named.migrate(event, home);
+        TableVersion version = event.version();
+        if (version.isDropped() ? event.isPart() : !version.isPublished()) {
+            return;
         }
+        Optional<TableName> home = settings.home(version.name(), schema);
+        if ((home.isPresent() && follow(event, home.get()).isPresent()) || version.isDropped()) {
+            return;
+        }
+        if (home.isPresent()
+                && settings.has(Option.CREATE_TABLES)
+                && tables.find(home.get()).isPresent()) {
+            Route unused = byName(event, home.get());
+        }
+        boolean moves = event.renamesTable()
+                && (home.isEmpty() || !home.equals(settings.home(event.before().name(), schema)));
+        if (moves
+                || event.replacesTable()
+                || event.migration().filter(Migration::outdatesRows).isPresent()) {
+            batch.tables()
+                    .invalidate(
+                            version,
+                            "its copy knows tables and columns only by their names",
+                            SourceTables.Surplus.NONE);
+        }
+    }
+
+    private Route byName(VersionedEvent event, TableName target) throws SQLException, NotWritten {
+        NameMatch match = new NameMatch(settings, tables, event);
+        Optional<TargetTable> found = match.find(target);
+        Map<String, String> names = match.names(found);
+        boolean isFixed = found.isPresent() && !settings.has(Option.CREATE_TABLES);
+        if (isFixed) {
+            match.requireColumns(found.get(), names);
+        }
+        TargetTable table = isFixed
+                ? found.get()
+                : new CopyMigration(session, settings, source, tables, event)
+                        .extend(target, new LinkedHashSet<>(names.values()));
+        return new Route(event.version().name(), Optional.of(event.version()), table, names, false, match.retyped());
     }
 
     /** Returns the route of a row or a truncate that has a version. */
@@ -196,10 +234,17 @@ public final class Routes {
         boolean isHome = settings.home(version.name(), event.event()).equals(Optional.of(target));
         CopyState state = isHome ? follow(event, target).orElse(null) : null;
         if (state == null) {
-            return named.route(event, target);
+            return byName(event, target);
+        }
+        // The publication or the transform can show more columns of one partition than of the others.
+        if (event.isPart()
+                && event.isLatest()
+                && version.columns().stream()
+                        .anyMatch(column -> state.column(column.id()).isEmpty())) {
+            return byName(event, state.target());
         }
         TargetTable table = tables.find(state.target()).orElseThrow();
-        boolean outdated = version.number() < state.validSince();
+        boolean outdated = event.isOutdatedIn(state);
         Map<String, String> names = new HashMap<>();
         for (TableColumn column : version.columns()) {
             state.column(column.id())
@@ -214,7 +259,7 @@ public final class Routes {
     }
 
     private Optional<CopyState> follow(VersionedEvent event, TableName home) throws SQLException, NotWritten {
-        if (!hasStates || event.isPart()) {
+        if (!hasStates) {
             return Optional.empty();
         }
 

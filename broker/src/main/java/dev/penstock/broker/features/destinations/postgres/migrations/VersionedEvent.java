@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * An event with a version, and what the cluster knows about its table.
@@ -24,7 +26,19 @@ import java.util.function.UnaryOperator;
 record VersionedEvent(SinkEvent event, TableVersion version, Optional<Migration> migration, SinkBatch batch) {
 
     VersionedEvent(SinkEvent event, SinkBatch batch) {
-        this(event, event.version().orElseThrow(), batch.tables().migration(event), batch);
+        this(event, event.version().orElseThrow(), migrationOf(event, batch), batch);
+    }
+
+    /** The migration of a partition has the names of its table. A table that has just been attached has none. */
+    private static Optional<Migration> migrationOf(SinkEvent event, SinkBatch batch) {
+        TableVersion shown = event.version().orElseThrow();
+        return batch.tables()
+                .migration(event)
+                .flatMap(one -> one.after().name().equals(shown.name())
+                        ? Optional.of(one)
+                        : Partitions.wholeOf(one.before(), Partitions.oidOf(shown))
+                                .map(former -> new Migration(
+                                        one.before().named(former), one.after().named(shown.name()))));
     }
 
     boolean isSchema() {
@@ -36,13 +50,33 @@ record VersionedEvent(SinkEvent event, TableVersion version, Optional<Migration>
         return !stored().name().equals(version.name());
     }
 
-    /** Returns the name that the same partitioned table had before this event. */
-    Optional<TableName> formerWhole() {
-        return stored().ancestors().stream()
-                .filter(now -> now.name().equals(version.name()))
-                .flatMap(now -> before().ancestors().stream().filter(was -> was.oid() == now.oid()))
-                .map(TableVersion.Ancestor::name)
-                .findFirst();
+    /** Returns all names that the table, or the table of this partition, has had or will have. */
+    List<TableName> names() {
+        int oid = Partitions.oidOf(version);
+        Stream<TableName> others = isPart()
+                ? batch.tables().versions().all().stream()
+                        .flatMap(one -> Partitions.wholeOf(one.version(), oid).stream())
+                : history().stream().map(TableVersion::name);
+        return Stream.concat(Stream.of(version.name()), others).distinct().toList();
+    }
+
+    boolean isLatest() {
+        return history().stream().allMatch(other -> other.number() <= version.number());
+    }
+
+    /** Returns whether a copy has passed a migration that has changed the values or the key of this version's rows. */
+    boolean isOutdatedIn(CopyState copy) {
+        // The copy may have a higher number only because another partition has announced the same migration later.
+        boolean fits = Set.copyOf(copy.columns())
+                        .equals(Set.copyOf(CopyState.of(version, copy.target()).columns()))
+                && copy.key().equals(CopyState.ids(version, version.key()));
+        return version.number() < copy.validSince()
+                && (!isPart()
+                        || history().stream()
+                                .anyMatch(later -> later.number() > version.number()
+                                        && (!fits
+                                                || (later.number() <= copy.version()
+                                                        && later.rewrites() != version.rewrites()))));
     }
 
     boolean renamesTable() {
@@ -50,9 +84,10 @@ record VersionedEvent(SinkEvent event, TableVersion version, Optional<Migration>
     }
 
     boolean replacesTable() {
-        return migration
-                .map(Migration::replacesTable)
-                .orElse(isSchema() && !version.replaces().isEmpty());
+        return !isPart()
+                && migration
+                        .map(Migration::replacesTable)
+                        .orElse(isSchema() && !version.replaces().isEmpty());
     }
 
     /** Returns whether the key is the likely subject of a rewrite, because its type has changed or no other column explains the rewrite. */

@@ -138,17 +138,37 @@ public final class TableDefinitions {
         return key.isEmpty() || attempt(key, Set.of("23"));
     }
 
-    /** Returns whether all values of a column can be cast to a type, and stay distinct if they are a part of a key. */
-    public boolean canCast(TargetTable table, String column, String type) throws SQLException, NotWritten {
-        Ddl change = Ddl.changeType(table.name(), column, type);
+    /** Changes the type of a column beneath its views. Returns false, and has changed nothing, if a value or a view does not allow that. */
+    public boolean changeType(TableName table, String column, String type) throws SQLException, NotWritten {
+        Ddl change = Ddl.changeType(table, column, type);
+        Views views = new Views(session, table, column);
+        return views.isEmpty() ? attempt(List.of(change), Set.of("22", "23", CANNOT_CAST)) : views.carryOver(change);
+    }
+
+    /** Drops a column. If views read it, it only loses its values, and the result is false. */
+    public boolean drop(TableName table, TargetTable.Column column) throws SQLException, NotWritten {
+        String name = TableName.quoted(column.name());
+        Ddl drop = Ddl.alter(table, "DROP COLUMN " + name);
+        Views views = new Views(session, table, column.name());
+        if (views.isEmpty()) {
+            run(drop);
+        } else if (!views.carryOver(drop, Ddl.addColumn(table, column.name(), column.type()))) {
+            run(Ddl.alterColumn(table, column.name(), "DROP NOT NULL"));
+            run(Ddl.of("UPDATE " + table.sql() + " SET " + name + " = NULL WHERE num_nonnulls(" + name + ") > 0"));
+        }
+        return views.isEmpty();
+    }
+
+    /** Returns whether {@link #changeType} would succeed. */
+    public boolean canChangeType(TableName table, String column, String type) throws SQLException, NotWritten {
         session.execute("savepoint trial");
-        boolean can = attempt(List.of(change), Set.of("22", "23", CANNOT_CAST));
+        boolean can = changeType(table, column, type);
         session.execute("rollback to trial; release trial");
         return can;
     }
 
     /** @param expected the SQLSTATEs, or their classes, after which the statements are undone */
-    private boolean attempt(List<Ddl> statements, Set<String> expected) throws SQLException, NotWritten {
+    boolean attempt(List<Ddl> statements, Set<String> expected) throws SQLException, NotWritten {
         session.execute("savepoint attempt");
         for (Ddl statement : statements) {
             try {
