@@ -9750,6 +9750,14 @@ components:
           minimum: 0
           maximum: 10000000
           description: "The most rows that a comparison reads from the source in a second, or 0 for no limit. Default: 50000."
+        background_rate:
+          type: integer
+          minimum: 0
+          maximum: 10000000
+          description: "The most rows that a mirror compares in a second while nothing is known to differ, or 0 to turn that off. Default: 1000."
+        background_pause:
+          $ref: "#/components/schemas/DurationInput"
+          description: "The shortest time between two such comparisons of one table, from 1s to 365d. Default: 300s."
         timeout:
           $ref: "#/components/schemas/DurationInput"
           description: "Time that the destination may take for a batch, from 1s to 1h. Default: 30s."
@@ -10138,6 +10146,14 @@ components:
           minimum: 0
           maximum: 10000000
           description: "The most rows that a comparison reads from the source in a second, or 0 for no limit. Default: 50000."
+        background_rate:
+          type: integer
+          minimum: 0
+          maximum: 10000000
+          description: "The most rows that a mirror compares in a second while nothing is known to differ, or 0 to turn that off. Default: 1000."
+        background_pause:
+          $ref: "#/components/schemas/DurationInput"
+          description: "The shortest time between two such comparisons of one table, from 1s to 365d. Default: 300s."
         numeric:
           type: string
           enum:
@@ -10393,6 +10409,14 @@ components:
           minimum: 0
           maximum: 10000000
           description: "The most rows that a comparison reads from the source in a second, or 0 for no limit. Default: 50000."
+        background_rate:
+          type: integer
+          minimum: 0
+          maximum: 10000000
+          description: "The most rows that a mirror compares in a second while nothing is known to differ, or 0 to turn that off. Default: 1000."
+        background_pause:
+          $ref: "#/components/schemas/DurationInput"
+          description: "The shortest time between two such comparisons of one table, from 1s to 365d. Default: 300s."
         iam:
           type: boolean
           description: "Whether the sink logs in with the node's credentials for AWS. Default: false."
@@ -10532,6 +10556,14 @@ components:
           minimum: 0
           maximum: 10000000
           description: "The most rows that a comparison reads from the source in a second, or 0 for no limit. Default: 50000."
+        background_rate:
+          type: integer
+          minimum: 0
+          maximum: 10000000
+          description: "The most rows that a mirror compares in a second while nothing is known to differ, or 0 to turn that off. Default: 1000."
+        background_pause:
+          $ref: "#/components/schemas/DurationInput"
+          description: "The shortest time between two such comparisons of one table, from 1s to 365d. Default: 300s."
         timeout:
           $ref: "#/components/schemas/DurationInput"
           description: "Time that the destination may take for a batch, from 1s to 1h. Default: 30s."
@@ -10797,6 +10829,14 @@ components:
           minimum: 0
           maximum: 10000000
           description: "The most rows that a comparison reads from the source in a second, or 0 for no limit. Default: 50000."
+        background_rate:
+          type: integer
+          minimum: 0
+          maximum: 10000000
+          description: "The most rows that a mirror compares in a second while nothing is known to differ, or 0 to turn that off. Default: 1000."
+        background_pause:
+          $ref: "#/components/schemas/DurationInput"
+          description: "The shortest time between two such comparisons of one table, from 1s to 365d. Default: 300s."
         allow_loss:
           type: boolean
           description: "Whether the sink accepts a destination that may drop what it has confirmed. Default: false."
@@ -11155,6 +11195,14 @@ components:
           minimum: 0
           maximum: 10000000
           description: "The most rows that a comparison reads from the source in a second, or 0 for no limit. Default: 50000."
+        background_rate:
+          type: integer
+          minimum: 0
+          maximum: 10000000
+          description: "The most rows that a mirror compares in a second while nothing is known to differ, or 0 to turn that off. Default: 1000."
+        background_pause:
+          $ref: "#/components/schemas/DurationInput"
+          description: "The shortest time between two such comparisons of one table, from 1s to 365d. Default: 300s."
         timeout:
           $ref: "#/components/schemas/DurationInput"
           description: "Time that the destination may take for a batch, from 1s to 1h. Default: 30s."
@@ -14439,7 +14487,7 @@ components:
         rows:
           type: integer
           format: int64
-          description: The rows that it has read from the source in this pass.
+          description: The rows that it has read from the source.
         estimated_rows:
           type: integer
           format: int64

@@ -6,6 +6,7 @@ import dev.penstock.broker.features.destinations.copies.CopyPlan;
 import dev.penstock.broker.features.destinations.copies.CopyStatus;
 import dev.penstock.broker.features.destinations.copies.TableState;
 import dev.penstock.broker.features.destinations.types.Copy;
+import dev.penstock.broker.features.destinations.types.StoredSink;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkBatch;
@@ -61,7 +62,10 @@ final class CopyingSink implements Sink {
     @Override
     public CompletableFuture<List<Outcome>> send(SinkBatch batch) throws Exception {
         Known now = known(batch.generation());
-        if (now.withheld.recordTargets(batch.events())) {
+        GroupState stored = now.status.plan().sink();
+        // A batch of former settings says nothing about the targets of the present ones.
+        if (StoredSink.definition(group, batch.generation()).equals(StoredSink.definition(stored, stored.generation()))
+                && now.withheld.recordTargets(batch.events())) {
             now = known(batch.generation());
         }
         Set<Map.Entry<Integer, Cause>> stale = new LinkedHashSet<>();

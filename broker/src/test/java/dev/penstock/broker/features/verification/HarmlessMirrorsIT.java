@@ -167,6 +167,23 @@ class HarmlessMirrorsIT {
         awaitSameRows("(select * from p, t)");
     }
 
+    @Test
+    void shouldFindWhatItHasFilledEqual() throws Exception {
+        schema(
+                "exact",
+                "create table t (id int primary key, j json, a int[]); insert into t values (1, E'{\\n}', '[0:1]={9,17}')");
+        call("POST", "/v1/sinks", mirror(""));
+        cluster.client().waitFor(name, TIMEOUT);
+        sql(SOURCE, "insert into t select 2, j, a from t");
+
+        call("POST", "/v1/sinks/exact/verify", "{}");
+
+        JsonNode last = await().atMost(TIMEOUT)
+                .until(() -> call("GET", "/v1/sinks/exact/verification", "").path("last"), JsonNode::isObject);
+        assertThat(last.path("state").asText()).as("%s", last).isEqualTo("equal");
+        awaitSameRows("t");
+    }
+
     /** Returns when the log has the tables and their rows, so that a new sink begins after them. */
     private void schema(String schema, String tables) throws Exception {
         name = schema;

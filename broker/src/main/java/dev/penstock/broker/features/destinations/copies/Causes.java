@@ -15,8 +15,10 @@ import dev.penstock.storage.model.TableVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Finds what has happened since a {@link CopyRecord} was stored, and brings it up to the present. Pure, and a second call changes nothing.
@@ -75,10 +77,15 @@ record Causes(
                 || record.tables().values().stream()
                         .anyMatch(state -> state.phase() != Phase.PARTIAL && state.phase() != Phase.LEFT);
         SortedMap<Integer, TableState> tables = new TreeMap<>();
+        Set<Integer> wholes = record.tables().values().stream()
+                .filter(state -> state.phase() != Phase.LEFT)
+                .flatMap(
+                        state -> plan.versions().version(state.fingerprint().version()).flatMap(plan::wholeOf).stream())
+                .collect(Collectors.toSet());
         for (TableVersion table : plan.versions().latest()) {
             TableState was = record.tables().get(table.tableId());
             if (table.isPublished() && plan.selects(table)) {
-                tables.put(table.tableId(), present(was == null ? entered(table, wantsRows) : was, table));
+                tables.put(table.tableId(), present(was == null ? entered(table, wantsRows, wholes) : was, table));
             } else if (was != null) {
                 TableState state = after(
                         absent(was, table),
@@ -124,19 +131,33 @@ record Causes(
         return record;
     }
 
-    /** Postgres does not tell whether a table had rows when it entered the publication. */
-    private TableState entered(TableVersion table, boolean wantsRows) {
+    /**
+     * Postgres does not tell whether a table had rows when it entered the publication.
+     *
+     * @param wholes the oids of the partitioned tables that the copy has already
+     */
+    private TableState entered(TableVersion table, boolean wantsRows, Set<Integer> wholes) {
+        boolean joinsItsTable = plan.wholeOf(table).filter(wholes::contains).isPresent();
         TableState state = unknown(plan.versions().history(table.tableId()).get(0), false);
         String reason = "it has entered the publication or the filter";
         if (plan.traits().isMirror()) {
-            return after(state, new Cause.Wanted(reason, plan.isPart(table) ? Surplus.NONE : Surplus.POSSIBLE));
+            return after(state, new Cause.Wanted(reason, joinsItsTable ? Surplus.NONE : Surplus.POSSIBLE));
         }
-        if (!table.replaces().isEmpty()) {
+        if (!table.replaces().isEmpty() || (plan.isPart(table) && !joinsItsTable && hasNameOfAnother(table))) {
             return after(state, new Cause.Doubted("it has taken the name of another table", Surplus.POSSIBLE));
         }
         return (wantsRows || plan.isPart(table)) && plan.isReconcilable()
                 ? after(state, new Cause.Doubted(reason, Surplus.NONE))
                 : state;
+    }
+
+    private boolean hasNameOfAnother(TableVersion partition) {
+        return plan.versions().all().stream()
+                .map(StreamTables.Stored::version)
+                .anyMatch(other -> plan.nameOf(other).equals(plan.nameOf(partition))
+                        && !plan.wholeOf(partition)
+                                .equals(plan.wholeOf(other)
+                                        .or(() -> Optional.of(other.origin().oid()))));
     }
 
     private TableState present(TableState was, TableVersion table) {
@@ -174,7 +195,10 @@ record Causes(
     }
 
     private TableState afterMigration(TableState state, TableVersion before, TableVersion after) {
-        boolean isRenamedInPlace = plan.traits().hasColumns() && !plan.isPart(before) && !plan.isPart(after);
+        boolean isRenamedInPlace = plan.traits().hasColumns()
+                && plan.wholeOf(before).equals(plan.wholeOf(after))
+                && (!plan.isPart(after)
+                        || plan.selectsAlike(before.named(plan.nameOf(before)), after.named(plan.nameOf(after))));
         if (!plan.nameOf(before).equals(plan.nameOf(after)) && !isRenamedInPlace) {
             return after(
                     state,

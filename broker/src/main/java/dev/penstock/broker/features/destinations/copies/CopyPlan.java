@@ -112,6 +112,14 @@ public final class CopyPlan {
                 .orElseGet(() -> filter.tables().wants(table.name()) ? table.name() : wholes.get(wholes.size() - 1));
     }
 
+    /** Returns the oid of the partitioned table under whose name a partition is written. */
+    public Optional<Integer> wholeOf(TableVersion table) {
+        return table.ancestors().stream()
+                .filter(above -> above.name().equals(nameOf(table)))
+                .map(TableVersion.Ancestor::oid)
+                .findFirst();
+    }
+
     public boolean isPart(TableVersion table) {
         return !nameOf(table).equals(table.name());
     }

@@ -1,7 +1,6 @@
 package dev.penstock.broker.features.destinations.postgres;
 
 import dev.penstock.sinks.Migration;
-import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.SourceTables;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableName;
@@ -28,13 +27,6 @@ final class PendingRequests implements SourceTables {
 
     boolean isEmpty() {
         return stale.isEmpty() && reports.isEmpty();
-    }
-
-    /** Leaves out the tables that are about to be compared. */
-    void sendExcept(List<SinkEvent> compared) {
-        stale.removeIf(table ->
-                compared.stream().anyMatch(one -> one.version().orElseThrow().tableId() == table.tableId()));
-        send();
     }
 
     void send() {

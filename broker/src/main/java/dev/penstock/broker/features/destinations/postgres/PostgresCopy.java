@@ -157,21 +157,23 @@ final class PostgresCopy implements Copy {
     }
 
     @Override
-    public void prepare(SinkBatch of, List<SinkEvent> samples) {
+    public boolean prepare(SinkBatch of, List<SinkEvent> samples) {
         creates = settings.has(PostgresSettings.Option.CREATE_TABLES);
+        boolean isIntact = true;
         for (SinkEvent sample : creates ? samples : List.<SinkEvent>of()) {
-            Route unused = writing.transaction(session -> {
+            isIntact &= writing.transaction(session -> {
                 Feedback feedback = new Feedback(session, source);
                 feedback.refuseCopyOntoItself(settings);
                 new CopyRepair(session, settings, feedback).excludeSink();
                 Routes routes = new Routes(session, settings, source, new Tables(session, settings, feedback));
                 routes.prepare();
                 PendingRequests requests = new PendingRequests(of.tables());
-                Route route = routes.of(sample, of.with(requests));
-                requests.sendExcept(samples);
-                return route;
+                Route unused = routes.of(sample, of.with(requests));
+                requests.send();
+                return requests.isEmpty();
             });
         }
+        return isIntact;
     }
 
     @Override

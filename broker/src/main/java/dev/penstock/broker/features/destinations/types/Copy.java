@@ -101,8 +101,13 @@ public interface Copy extends AutoCloseable {
         return true;
     }
 
-    /** Gives the targets of these samples their present columns, and from now on creates missing targets, if the sink would. */
-    default void prepare(SinkBatch of, List<SinkEvent> samples) {}
+    /**
+     * Gives the targets of these samples their present columns, and from now on creates missing targets, if the sink would. Returns false if
+     * that has put a table in doubt.
+     */
+    default boolean prepare(SinkBatch of, List<SinkEvent> samples) {
+        return true;
+    }
 
     /** Returns false if a reader of this target would get an error. */
     default boolean exists(String target) {

@@ -8,6 +8,7 @@ import dev.penstock.storage.model.Losses;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.WebhookState;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -82,6 +83,22 @@ public record StoredSink(GroupState group, String stream, Optional<WebhookState>
     /** Returns the index of the last change in the Raft log, which also tells this sink from an earlier one with its name. */
     public long revision() {
         return Math.max(group.planVersion(), row.map(WebhookState::revision).orElse(0L));
+    }
+
+    /** Returns a value that stays equal for as long as the sink gets the same events, and writes them in the same way. */
+    public List<Object> definition() {
+        return definition(group, group.generation());
+    }
+
+    public static List<Object> definition(GroupState sink, long generation) {
+        GroupConfig config = sink.config();
+        return List.of(
+                sink.id(),
+                generation,
+                config.filter(),
+                config.mode(),
+                ByteBuffer.wrap(config.settings().get(GroupConfig.TRANSFORM_TAG)),
+                SinkFields.of(config).settings());
     }
 
     public SinkFields fields() {

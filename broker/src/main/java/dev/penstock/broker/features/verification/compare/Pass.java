@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.verification.compare;
 
+import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.SourceTables;
 import dev.penstock.storage.model.TableVersion;
 import java.io.IOException;
@@ -102,13 +103,12 @@ final class Pass implements AutoCloseable {
                 throw NotCompared.hindered("the table " + table.name().text() + " is not compared: " + reason);
             });
         }
-        if (work.repairs().isPresent()) {
-            sides.copy.prepare(
-                    sides.emptyBatch(),
-                    tables.stream()
-                            .filter(table -> sides.expected.home(table).isPresent())
-                            .map(sides.expected::sample)
-                            .toList());
+        List<SinkEvent> samples = tables.stream()
+                .filter(table -> sides.expected.home(table).isPresent())
+                .map(sides.expected::sample)
+                .toList();
+        if (work.repairs().isPresent() && !sides.copy.prepare(sides.emptyBatch(), samples)) {
+            throw NotCompared.forNow("its copy had to be altered or created again");
         }
         if (work.scope().request().isWhole()) {
             tables.stream()

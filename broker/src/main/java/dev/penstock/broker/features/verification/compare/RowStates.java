@@ -38,7 +38,7 @@ final class RowStates {
         List<Object> identity = new ArrayList<>(List.of(table.tableId()));
         for (String column :
                 table.replicaIdentity() == TableVersion.ReplicaIdentity.INDEX ? table.identityColumns() : table.key()) {
-            identity.add(values.getOrDefault(column, JsonSlice.NULL).written());
+            identity.add(values.getOrDefault(column, JsonSlice.NULL).padded().written());
         }
         return identity;
     }

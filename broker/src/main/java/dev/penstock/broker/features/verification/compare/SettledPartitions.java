@@ -24,10 +24,10 @@ record SettledPartitions(Sides sides, Scope scope) {
         if (unit.members().size() == 1) {
             return without(unit, first.origin().oid(), ofRoot(first));
         }
-        Optional<Integer> whole = wholeOf(first);
+        Optional<Integer> whole = sides.plan.wholeOf(first);
         return whole.isPresent()
                         && unit.members().stream()
-                                .allMatch(member -> wholeOf(member).equals(whole))
+                                .allMatch(member -> sides.plan.wholeOf(member).equals(whole))
                 ? without(
                         unit,
                         whole.get(),
@@ -36,13 +36,6 @@ record SettledPartitions(Sides sides, Scope scope) {
                                 .map(table -> table.origin().oid())
                                 .collect(Collectors.toSet()))
                 : unit;
-    }
-
-    private Optional<Integer> wholeOf(TableVersion partition) {
-        return partition.ancestors().stream()
-                .filter(above -> above.name().equals(sides.plan.nameOf(partition)))
-                .map(TableVersion.Ancestor::oid)
-                .findFirst();
     }
 
     /** Returns the settled partitions of a table that is published under the name of its root. */

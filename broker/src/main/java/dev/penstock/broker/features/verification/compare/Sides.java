@@ -8,11 +8,8 @@ import dev.penstock.broker.features.destinations.types.Copy;
 import dev.penstock.broker.features.destinations.types.StoredSink;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.GroupConfig;
-import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
-import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -70,7 +67,7 @@ final class Sides implements AutoCloseable {
                 .filter(other -> !other.name().equals(sink.name()))
                 .flatMap(other -> others
                         .computeIfAbsent(
-                                definition(other),
+                                other.definition(),
                                 first -> ports.sinks()
                                         .copies()
                                         .status(other.group())
@@ -89,20 +86,9 @@ final class Sides implements AutoCloseable {
     }
 
     void requireSameSink() {
-        if (!ports.sinks().find(sink.name()).map(Sides::definition).equals(Optional.of(definition(sink)))) {
+        if (!ports.sinks().find(sink.name()).map(StoredSink::definition).equals(Optional.of(sink.definition()))) {
             throw NotCompared.forNow("the sink " + sink.name() + " was changed or moved meanwhile");
         }
-    }
-
-    private static List<Object> definition(StoredSink sink) {
-        GroupState group = sink.group();
-        return List.of(
-                group.id(),
-                group.generation(),
-                group.config().filter(),
-                group.config().mode(),
-                ByteBuffer.wrap(group.config().settings().get(GroupConfig.TRANSFORM_TAG)),
-                sink.fields().settings());
     }
 
     @Override

@@ -37,6 +37,7 @@ record Step(String what, String table, int number) {
             alter type stage rename value 'live' to 'published'
             create table logs_3 partition of logs for values from (200) to (300); alter table logs_3 replica identity full; insert into logs (id, shown) values (200 + #, true)
             drop table logs_1
+            alter publication pub drop table extra; alter table extra rename to old#; create table extra (like old#, primary key (id, stage)) partition by hash (id); create table extra# partition of extra for values with (modulus 1, remainder 0); insert into extra table old#; alter publication pub add table extra; drop table old#
             truncate logs_2
             alter table extra rename to later
             alter table later rename to extra

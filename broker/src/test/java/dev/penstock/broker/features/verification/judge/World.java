@@ -212,7 +212,15 @@ final class World implements AutoCloseable {
         hasForeignRow = false;
     }
 
+    /** A second writer needs the key of the comments, and no filter can follow a rename in a table that is not published. */
     private void attempt(String sql) throws SQLException {
+        if (sql.contains("comments_pkey")
+                || (sql.startsWith("alter table extra rename shown")
+                        && cluster.postgres()
+                                .queryIn(name, "select 1 from pg_publication_tables where tablename = 'extra'")
+                                .isEmpty())) {
+            return;
+        }
         try {
             source(sql);
             hasExcuse |= sql.endsWith("drop table extra");
