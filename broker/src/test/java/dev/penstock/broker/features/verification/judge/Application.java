@@ -34,8 +34,11 @@ final class Application {
             try (Connection connection = server.connect(database)) {
                 Queries.script(connection, "set lock_timeout = '50ms'");
                 for (Random random = new Random(seed); runs.get(); ) {
+                    long begunNanos = System.nanoTime();
                     write(connection, Step.draw(WRITES, random));
-                    assertThat(Queries.script(connection, "select from pg_sleep(0.05); " + HELD_UP))
+                    // A fixed rate would leave a busy machine no time for the passes.
+                    double pauseSeconds = Math.min(0.5, 0.05 + 20 * (System.nanoTime() - begunNanos) / 1e9);
+                    assertThat(Queries.script(connection, "select from pg_sleep(" + pauseSeconds + "); " + HELD_UP))
                             .as("the longest lock")
                             .isEmpty();
                 }

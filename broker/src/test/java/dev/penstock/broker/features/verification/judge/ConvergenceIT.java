@@ -119,7 +119,7 @@ class ConvergenceIT {
     }
 
     private void judge(int seeds, int length, Function<String, Place> places) {
-        ExecutorService threads = Executors.newFixedThreadPool(Integer.getInteger("judge.threads", 4));
+        ExecutorService threads = Executors.newFixedThreadPool(4);
         List<CompletableFuture<Optional<String>>> runs = LongStream.range(Seed.VALUE, Seed.VALUE + seeds)
                 .mapToObj(seed -> CompletableFuture.supplyAsync(
                         () -> shortened(Step.draw(seed, length), steps -> failure(cluster, seed, steps, places)),

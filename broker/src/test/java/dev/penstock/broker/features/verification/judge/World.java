@@ -88,6 +88,7 @@ final class World implements AutoCloseable {
                 .execute(
                         "create database " + name,
                         "alter role postgres in database " + name + " set track_counts = off",
+                        "select set_config(name, '1', false) from pg_settings where name = 'scram_iterations'",
                         "create role " + name + "_copy login superuser password 'secret'",
                         "create role " + name + " login replication password 'secret' in role pg_read_all_data",
                         "create database %1$s_copy owner %1$s_copy".formatted(name));
