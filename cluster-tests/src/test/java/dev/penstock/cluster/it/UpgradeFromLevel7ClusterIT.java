@@ -40,7 +40,10 @@ class UpgradeFromLevel7ClusterIT {
             assertMirrored(cluster, List.of("10", "20"), "1");
 
             // when: after the upgrade, a migration changes the rows without events
+            cluster.postgres().executeIn("copy", "update books set price = 11 where id = 1");
             assertThat(cluster.upgradeUnderLoad(7)).isGreaterThan(7);
+            // The upgrade itself has compared nothing, or the planted price would be gone.
+            assertMirrored(cluster, List.of("11", "20"), "1");
             cluster.postgres()
                     .execute(
                             "alter table books alter price type bigint using price * 100",

@@ -42,6 +42,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -319,9 +320,7 @@ public final class SinkService {
                         destinations.of(sink.type, config(sink, sink.values)),
                         SampleEvents.of(sink.stream, sink.group, published),
                         SinkTester.MAX_MILLIS)
-                .thenCompose(tested -> sink.values.get(CopySettings.MIRROR).orElse(false)
-                        ? withPreview(tested, unsaved(sink))
-                        : CompletableFuture.completedFuture(tested));
+                .thenCompose(tested -> withPreview(tested, sink.values, () -> unsaved(sink)));
     }
 
     /** The function returns warnings about the rows that a mirror would delete. The sink need not be stored. */
@@ -341,9 +340,23 @@ public final class SinkService {
         }
     }
 
-    private CompletableFuture<SinkTester.Tested> withPreview(SinkTester.Tested tested, StoredSink sink) {
-        return tested.outcome().isAccepted()
-                ? preview.apply(sink)
+    private StoredSink unsaved(StoredSink sink, GroupConfig group, SettingValues changed) {
+        if (changed.all().isEmpty()) {
+            return sink;
+        }
+        TaggedFields fields =
+                destinations.form(sink.type()).change(sink, changed).fields();
+        return StoredSink.unsaved(
+                sink.name(),
+                sink.stream(),
+                sink.group().streamId(),
+                group.withSettings(group.settings().changedBy(fields)));
+    }
+
+    private CompletableFuture<SinkTester.Tested> withPreview(
+            SinkTester.Tested tested, SettingValues values, Supplier<StoredSink> sink) {
+        return tested.outcome().isAccepted() && values.get(CopySettings.MIRROR).orElse(false)
+                ? preview.apply(sink.get())
                         .thenApply(more -> new SinkTester.Tested(
                                 tested.address(),
                                 tested.outcome(),
@@ -356,23 +369,12 @@ public final class SinkService {
     /** Tests the destination that a sink would have after the change, which is not saved. */
     public CompletableFuture<SinkTester.Tested> test(StoredSink sink, Change change, Published published) {
         GroupConfig group = change.group.applyTo(sink.group().config());
+        SinkDestinations.Opened opened = destinations.open(sink, change.values);
         return tester.test(
-                        destinations.of(sink, group, destinations.open(sink, change.values)),
+                        destinations.of(sink, group, opened),
                         SampleEvents.of(sink.stream(), group, published),
                         testMillis(sink.name()))
-                .thenCompose(tested -> withPreview(
-                        tested,
-                        change.values.all().isEmpty() || sink.isWebhook()
-                                ? sink
-                                : StoredSink.unsaved(
-                                        sink.name(),
-                                        sink.stream(),
-                                        sink.group().streamId(),
-                                        group.withSettings(group.settings()
-                                                .changedBy(destinations
-                                                        .form(sink.type())
-                                                        .change(sink, change.values)
-                                                        .fields())))));
+                .thenCompose(tested -> withPreview(tested, opened.values(), () -> unsaved(sink, group, change.values)));
     }
 
     /** Returns how long the test of a stored sink may take, as far as this node knows the sink. */

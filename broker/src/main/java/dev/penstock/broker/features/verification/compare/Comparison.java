@@ -41,7 +41,7 @@ public final class Comparison {
 
     private static final long FIRST_PAUSE_MILLIS = 1_000;
 
-    /** A pass is made again at once if it has prepared the ground for itself. */
+    /** A pass is made again at once if its repairs may have made room for rows that were refused. */
     private static final int MAX_PASSES = 10;
 
     /** @param scratch a directory for temporary files */
@@ -224,6 +224,11 @@ public final class Comparison {
                             .collect(Collectors.toSet()))) {
                 continue;
             }
+            // In the background even an empty table counts as a second of work.
+            pace.took(
+                    assignment.is(Assignment.Kind.BACKGROUND)
+                            ? assignment.request().rate()
+                            : 0);
             if (!siblings.take(targets)) {
                 postponed.addAll(targets);
                 continue;
@@ -244,10 +249,6 @@ public final class Comparison {
             } finally {
                 current = new Findings();
             }
-            pace.took(
-                    assignment.is(Assignment.Kind.BACKGROUND)
-                            ? assignment.request().rate()
-                            : 0);
         }
         return true;
     }
@@ -257,8 +258,8 @@ public final class Comparison {
         Sides sides = agenda.sides();
         int number = passes.merge(targets.get(0), 1, Integer::sum);
         try {
-            if (assignment.request().repair() && claims(sides, units)) {
-                return false;
+            if (assignment.request().repair()) {
+                claim(sides, units);
             }
             SettledPartitions settled = new SettledPartitions(sides, agenda.scope());
             try (Pass pass = new Pass(
@@ -279,8 +280,8 @@ public final class Comparison {
         return !current.hasRefusals() || current.counts().repaired() == 0 || number >= MAX_PASSES;
     }
 
-    /** Returns true if a target with rows has become the mirror's own. Its events were withheld until now, so the pass needs a new beginning. */
-    private boolean claims(Sides sides, List<Scope.Unit> units) throws IOException {
+    /** Makes the targets that had rows the mirror's own, or throws. The pass then makes up for the events that were withheld. */
+    private void claim(Sides sides, List<Scope.Unit> units) throws IOException {
         List<Ownership.Look> looks = new ArrayList<>();
         for (Scope.Unit unit : units) {
             Map<String, Integer> occupied = sides.targets(unit);
@@ -289,7 +290,9 @@ public final class Comparison {
             occupied.forEach((target, tableId) ->
                     looks.add(new Ownership.Look(target, tableId, List.of(), Ownership.Found.OWN)));
         }
-        return journal.record(looks);
+        if (journal.record(looks)) {
+            current = new Findings();
+        }
     }
 
     private void alertIfUnexplained(Agenda agenda, List<Scope.Unit> units) {

@@ -29,13 +29,16 @@ final class Pace {
 
     /** Waits until these rows have had their time. */
     void took(long rows) {
-        long now = System.nanoTime();
-        long nanos = rate == 0 ? 0 : TimeUnit.SECONDS.toNanos(rows) / rate;
-        pause(
-                nanos == 0
-                        ? 0
-                        : TimeUnit.NANOSECONDS.toMillis(
-                                dueNanos.updateAndGet(due -> now + Math.max(0, due - now + nanos)) - now));
+        owe(rows);
+        pause(rows == 0 || rate == 0 ? 0 : TimeUnit.NANOSECONDS.toMillis(dueNanos.get() - System.nanoTime()));
+    }
+
+    /** Makes the next rows wait for these. */
+    void owe(long rows) {
+        if (rows > 0 && rate > 0) {
+            long now = System.nanoTime();
+            dueNanos.updateAndGet(due -> now + Math.max(0, due - now + TimeUnit.SECONDS.toNanos(rows) / rate));
+        }
     }
 
     /** Throws {@link CancellationException} if the comparison is to end. */

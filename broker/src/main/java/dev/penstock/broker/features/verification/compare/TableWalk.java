@@ -103,7 +103,7 @@ final class TableWalk implements SourceRows.Reader {
         isWalking = false;
         settle();
         if (!work.isPaced(table)) {
-            work.sides().pace.took(rows);
+            work.sides().pace.owe(rows);
         }
         if (unit.searches() && !resumedAt.isEmpty()) {
             work.findings().doing("notes which rows of " + table.name().text() + " were compared earlier");
