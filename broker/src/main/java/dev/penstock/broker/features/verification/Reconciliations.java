@@ -88,7 +88,7 @@ record Reconciliations(CopyStatus copy, Set<Integer> held, Map<Integer, Long> tr
     /** Returns whether the comparison that has the held tables should go on. */
     boolean isStillNeeded(Assignment running) {
         boolean hasDoubt = held.stream()
-                .map(copy.record().tables()::get)
+                .map(id -> copy.record().tables().get(id))
                 .anyMatch(table -> table != null && table.doubt().isPresent());
         return running.request().rate() == rate(running.kind())
                 && hasDoubt == running.is(Assignment.Kind.RECONCILIATION);

@@ -142,7 +142,7 @@ final class Journal {
     /** Raises an alert, unless one of the tables has come into doubt, which would explain it. */
     void alert(Set<Integer> tables, String text) {
         change(present -> tables.stream()
-                        .map(present.record().tables()::get)
+                        .map(id -> present.record().tables().get(id))
                         .allMatch(state -> state != null && state.doubt().isEmpty())
                 ? present.record().noting(ErrorText.cut(text))
                 : present.record());

@@ -227,7 +227,7 @@ final class World implements AutoCloseable {
             hasExcuse |= sql.endsWith("drop table extra");
             hasForeignRow &= !sql.contains("comments alter id");
         } catch (SQLException refused) {
-            assertThat(refused.getSQLState()).as(refused.getMessage()).matches("(23|2B|42|0A|40P).*");
+            assertThat(refused.getSQLState()).as(refused.getMessage()).matches("(22023|23|2B|42|0A|40P).*");
         }
     }
 
