@@ -25,6 +25,7 @@ import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -170,7 +171,8 @@ final class CompletingSink implements Sink {
             if (stored == null || (!isUndecided && (!showsLack || onlyUndecided))) {
                 return event;
             }
-            Optional<Map<String, JsonSlice>> values = read(stored);
+            Optional<Map<String, JsonSlice>> values =
+                    hasLeftTheCopy(event.version().orElseThrow()) ? Optional.empty() : read(stored);
             if (values.isPresent()) {
                 return rendered(
                         event,
@@ -183,6 +185,16 @@ final class CompletingSink implements Sink {
             return isUndecided && !onlyUndecided
                     ? rendered(event, removals.orElseThrow().removal(stored))
                     : event;
+        }
+
+        /** A table that has left the publication cannot be read. Its rows count as gone, because the state of the copy answers for them. */
+        private boolean hasLeftTheCopy(TableVersion table) {
+            try (MachineView view = ports.state().openView()) {
+                List<TableVersion> history = view.tables(group.streamId()).history(table.tableId());
+                return sink instanceof CopyingSink
+                        && !history.isEmpty()
+                        && !history.get(history.size() - 1).isPublished();
+            }
         }
 
         /** Returns null for a redriven dead letter that the log does not have any more. */

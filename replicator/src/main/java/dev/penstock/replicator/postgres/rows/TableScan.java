@@ -234,7 +234,7 @@ public final class TableScan implements AutoCloseable {
         } catch (SQLException | IOException e) {
             if (locks.hasGivenWay()) {
                 throw new SourceFault.Retry(
-                        "gave_way", "a migration of " + table.name().text() + " was let through");
+                        "table_altered", "a migration of " + table.name().text() + " was let through");
             }
             throw reader.refusedOrFault(
                     e instanceof SQLException failure

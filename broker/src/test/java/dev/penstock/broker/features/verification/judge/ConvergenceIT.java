@@ -81,6 +81,18 @@ class ConvergenceIT {
                 .isEmpty();
     }
 
+    @Test
+    @Tag("sinks")
+    void shouldNotHoldACacheForTheLargeValuesOfADetachedPartition(@TempDir Path directory) throws IOException {
+        List<Step> steps = Stream.of("pause", "update @ set v = 'later'", "alter table parts detach partition parts_2")
+                .map(what -> new Step(what, "parts", 1))
+                .toList();
+        try (QueueProcess redis = QueueProcess.redis(directory, FreePorts.one(), "appendonly no")) {
+            assertThat(failure(cluster, 2, steps, name -> new Place.Cache(redis.port(), name, new HashMap<>())))
+                    .isEmpty();
+        }
+    }
+
     /** A restore would take other worlds back too, so these have their own cluster, one after another. */
     @Test
     void shouldKeepACopyEqualThroughARestoreOfTheCluster() throws Exception {
