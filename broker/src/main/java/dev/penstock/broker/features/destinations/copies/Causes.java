@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds what has happened since a {@link CopyRecord} was stored, and brings it up to the present. Pure, and a second call changes nothing.
@@ -252,7 +253,13 @@ record Causes(
         }
         Optional<TableVersion> before =
                 plan.versions().version(was.fingerprint().version()).filter(one -> one.number() < table.number());
-        if (!table.isDropped()
+        // The last changes of a detached partition can have a version without its ancestors.
+        boolean wasPart = Stream.concat(
+                        before.stream(),
+                        was.former().stream().flatMap(number -> plan.versions().version(number).stream()))
+                .anyMatch(plan::isPart);
+        if (!wasPart
+                && !table.isDropped()
                 && table.origin().terms().membership() == TableOrigin.Terms.UNPUBLISHED
                 && plan.selects(table)
                 && !plan.isPart(table)) {
@@ -264,7 +271,7 @@ record Causes(
                     : state.doubt().isEmpty() ? after(state, Cause.Plain.LEFT) : state;
         }
         if (before.isPresent()
-                && (plan.isPart(before.get())
+                && (wasPart
                         || (table.isDropped()
                                 && !table.isDerived()
                                 && plan.traits().isMirror()))) {

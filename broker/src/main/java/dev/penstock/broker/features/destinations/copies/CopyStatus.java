@@ -135,7 +135,18 @@ public record CopyStatus(
     private Stream<Table> parts() {
         return record.tables().values().stream()
                 .filter(state -> state.phase() != TableState.Phase.LEFT)
-                .map(state -> new Table(plan.nameOf(versionOf(state)), shown(state), state));
+                .flatMap(state -> namesOf(state).map(name -> new Table(name, shown(state), state)));
+    }
+
+    /** A partitioned table is not current while it may have the rows of a former partition. */
+    private Stream<TableName> namesOf(TableState state) {
+        return Stream.concat(
+                        Stream.of(versionOf(state)),
+                        state.former().stream()
+                                .flatMap(number -> plan.versions().version(number).stream())
+                                .filter(plan::isPart))
+                .map(plan::nameOf)
+                .distinct();
     }
 
     private Shown shown(TableState state) {

@@ -2,8 +2,19 @@ package dev.penstock.broker.features.destinations.copies;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.broker.engine.sinks.log.Written;
 import dev.penstock.broker.expressions.transforms.Migrations;
 import dev.penstock.broker.features.destinations.copies.TableState.Phase;
+import dev.penstock.broker.features.destinations.types.CopyTraits;
+import dev.penstock.broker.features.destinations.types.StoredSink;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.StreamTables;
+import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableOrigin;
+import dev.penstock.storage.model.TableVersion;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CausesTest {
 
@@ -90,6 +102,69 @@ class CausesTest {
 
         assertThat(upgraded.tables()).isEqualTo(current.tables());
         assertThat(upgraded.targets().orElseThrow().isInherited()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldDoubtTheTableOfAPartitionThatLosesItsAncestorsBeforeItLeaves(boolean seesEachVersion) {
+        List<TableVersion> versions =
+                List.of(partition(1, 1, 1), partition(2, 0, 1), partition(3, 0, TableOrigin.Terms.UNPUBLISHED));
+        CopyRecord record = causesOf(versions.subList(0, 1))
+                .first()
+                .after(new Cause.Compared(1, Cause.Outcome.EQUAL, "", true, 0), Copies.NOW);
+        Causes last = causesOf(versions);
+
+        record = last.advance(seesEachVersion ? causesOf(versions.subList(0, 2)).advance(record) : record);
+
+        assertThat(last.advance(record)).isEqualTo(record);
+        assertThat(new CopyStatus(last.plan(), record, true, Copies.NOW, Map.of()).due())
+                .extracting(table -> table.name().table())
+                .contains("whole");
+    }
+
+    private static TableVersion partition(int number, int wholes, long membership) {
+        TableOrigin origin = new TableOrigin(
+                Lsn.ZERO,
+                0,
+                0,
+                1,
+                2,
+                List.of(),
+                0,
+                false,
+                0,
+                0,
+                0,
+                TableOrigin.Partitions.NONE,
+                new TableOrigin.Terms(membership, Map.of(), wholes, 0));
+        return new TableVersion(
+                number,
+                1,
+                TableVersion.State.LIVE,
+                new TableName("s", "part"),
+                Collections.nCopies(wholes, new TableVersion.Ancestor(1, new TableName("s", "whole"))),
+                List.of(),
+                List.of(),
+                TableVersion.ReplicaIdentity.FULL,
+                List.of(),
+                0,
+                List.of(),
+                origin);
+    }
+
+    private static Causes causesOf(List<TableVersion> versions) {
+        GroupState sink = StoredSink.unsaved("copy", "main", 1, new GroupConfig.Builder().build())
+                .group();
+        CopyPlan plan = new CopyPlan(
+                sink,
+                new CopyTraits(true, true, true, false, false),
+                Map.of(),
+                new StreamTables(
+                        versions.size(),
+                        versions.stream()
+                                .map(one -> new StreamTables.Stored(one, 0, 0, 0))
+                                .toList()));
+        return new Causes(plan, Copies.MARKS, Optional.of(1L), new Written(0, 0, 0, Map.of()), Map.of(), Copies.NOW);
     }
 
     private List<Phase> phases(Causes causes) {
