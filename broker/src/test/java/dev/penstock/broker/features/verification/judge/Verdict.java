@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.client.PenstockException;
+import dev.penstock.sinks.Restore;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ record Verdict(World world) {
 
     private void awaitCopy(boolean mayBeStale) throws Exception {
         try {
-            world.cluster.client().waitFor(world.name, TIMEOUT);
+            waitAsOperator();
         } catch (PenstockException e) {
             // The wait for any copy fails if its backfill has failed, and the table needs an operator.
             assertThat(e.code().equals("WAIT_FAILED") && (world.hasExcuse || mayBeStale))
@@ -45,6 +46,28 @@ record Verdict(World world) {
                             verification())
                     .isTrue();
         }
+    }
+
+    /** After a restore, a sink may stop once to ask whether it may repeat changes of a table without a key. */
+    private void waitAsOperator() throws Exception {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        while (world.mayAskAboutRepeats && System.nanoTime() < deadline) {
+            try {
+                world.cluster.client().waitFor(world.name, Duration.ofSeconds(5));
+                return;
+            } catch (PenstockException e) {
+                if (world.call("GET", "/v1/sinks/" + world.name, "")
+                        .path("reason")
+                        .asText()
+                        .equals(Restore.UNCERTAIN.reason())) {
+                    world.mayAskAboutRepeats = false;
+                    world.sink("resume", "{}");
+                } else if (!e.code().equals("WAIT_TIMEOUT")) {
+                    throw e;
+                }
+            }
+        }
+        world.cluster.client().waitFor(world.name, TIMEOUT);
     }
 
     /** The tables have to become current while the application still writes. */

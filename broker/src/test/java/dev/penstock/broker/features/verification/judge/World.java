@@ -73,6 +73,8 @@ final class World implements AutoCloseable {
     /** Whether another sink has written the row -1 into the copy of the comments. */
     boolean hasForeignRow;
 
+    boolean mayAskAboutRepeats;
+
     private boolean hasSnapshot;
     private Optional<Application> application = Optional.empty();
 
@@ -300,6 +302,7 @@ final class World implements AutoCloseable {
         new Verdict(this).require();
         cluster.replaceNodes(config -> cli(home, "backup", "restore", backups, "--config", config.toString()));
         Directories.delete(home);
+        mayAskAboutRepeats = true;
         gap(step);
     }
 
