@@ -37,6 +37,8 @@ tags:
   description: Messages that have failed too often.
 - name: documents
   description: "Derived tables, whose rows are joined from several tables."
+- name: timers
+  description: Timers send a row when its time has come.
 - name: tables
   description: "The columns of tables, their history, and types for their rows."
 - name: node
@@ -2362,6 +2364,267 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/DocumentPreview"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.NOT_FOUND"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
+  /v1/timers:
+    get:
+      operationId: listTimers
+      tags:
+      - timers
+      summary: List the timers.
+      security:
+      - bearer:
+        - view
+      - bearer:
+        - admin
+      responses:
+        "200":
+          description: "All timers, by name."
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TimerList"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+    post:
+      operationId: createTimer
+      tags:
+      - timers
+      summary: "Add a timer, and wait up to 20 seconds until it has started."
+      security:
+      - bearer:
+        - admin
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewTimer"
+      responses:
+        "201":
+          description: The new timer.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DescribedTimer"
+        "200":
+          description: The same timer exists already.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DescribedTimer"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.UNKNOWN_STREAM"
+        "409":
+          $ref: "#/components/responses/Problem.SOURCE_CONFLICT.DOCUMENTS_CONFLICT.UPGRADE_UNFINISHED"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
+  /v1/timers/{timer}:
+    get:
+      operationId: describeTimer
+      tags:
+      - timers
+      summary: Describe a timer.
+      security:
+      - bearer:
+        - view
+      - bearer:
+        - admin
+      parameters:
+      - name: timer
+        in: path
+        schema:
+          type: string
+          pattern: "^[A-Za-z0-9_][A-Za-z0-9_-]{0,62}$"
+        required: true
+      responses:
+        "200":
+          description: The timer.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DescribedTimer"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.NOT_FOUND"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+    delete:
+      operationId: deleteTimer
+      tags:
+      - timers
+      summary: Delete a timer.
+      description: Its firings stay in the stream.
+      security:
+      - bearer:
+        - admin
+      parameters:
+      - name: timer
+        in: path
+        schema:
+          type: string
+          pattern: "^[A-Za-z0-9_][A-Za-z0-9_-]{0,62}$"
+        required: true
+      responses:
+        "204":
+          description: The timer is deleted.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.NOT_FOUND"
+        "409":
+          $ref: "#/components/responses/Problem.DOCUMENTS_CONFLICT"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+    patch:
+      operationId: updateTimer
+      tags:
+      - timers
+      summary: Change a timer.
+      description: It remembers which rows have fired.
+      security:
+      - bearer:
+        - admin
+      parameters:
+      - name: timer
+        in: path
+        schema:
+          type: string
+          pattern: "^[A-Za-z0-9_][A-Za-z0-9_-]{0,62}$"
+        required: true
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TimerChange"
+      responses:
+        "200":
+          description: The changed timer.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DescribedTimer"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.NOT_FOUND"
+        "409":
+          $ref: "#/components/responses/Problem.SOURCE_CONFLICT.DOCUMENTS_CONFLICT"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
+  /v1/timers/check:
+    post:
+      operationId: checkNewTimer
+      tags:
+      - timers
+      summary: "Check a timer and read its next rows, without storing anything."
+      security:
+      - bearer:
+        - admin
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TimerRule"
+      responses:
+        "200":
+          description: The findings and the rows.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TimerCheck"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.UNKNOWN_STREAM"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
+  /v1/timers/{timer}/check:
+    get:
+      operationId: checkTimer
+      tags:
+      - timers
+      summary: "Check a stored timer, and read its next rows from Postgres."
+      security:
+      - bearer:
+        - admin
+      parameters:
+      - name: timer
+        in: path
+        schema:
+          type: string
+          pattern: "^[A-Za-z0-9_][A-Za-z0-9_-]{0,62}$"
+        required: true
+      responses:
+        "200":
+          description: The findings and the rows.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TimerCheck"
         "400":
           $ref: "#/components/responses/Problem.INVALID_REQUEST"
         "401":
@@ -6602,13 +6865,13 @@ components:
           schema:
             $ref: "#/components/schemas/Problem"
     Problem.DOCUMENTS_CONFLICT:
-      description: Different documents have this name (`DOCUMENTS_CONFLICT`).
+      description: Different documents or another timer have this name (`DOCUMENTS_CONFLICT`).
       content:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
     Problem.SOURCE_CONFLICT.DOCUMENTS_CONFLICT.UPGRADE_UNFINISHED:
-      description: The state of the source does not allow this (`SOURCE_CONFLICT`). Different documents have this name (`DOCUMENTS_CONFLICT`). The cluster's upgrade is not finished (`UPGRADE_UNFINISHED`).
+      description: The state of the source does not allow this (`SOURCE_CONFLICT`). Different documents or another timer have this name (`DOCUMENTS_CONFLICT`). The cluster's upgrade is not finished (`UPGRADE_UNFINISHED`).
       content:
         application/problem+json:
           schema:
@@ -6625,7 +6888,7 @@ components:
           schema:
             $ref: "#/components/schemas/Problem"
     Problem.SOURCE_CONFLICT.DOCUMENTS_CONFLICT:
-      description: The state of the source does not allow this (`SOURCE_CONFLICT`). Different documents have this name (`DOCUMENTS_CONFLICT`).
+      description: The state of the source does not allow this (`SOURCE_CONFLICT`). Different documents or another timer have this name (`DOCUMENTS_CONFLICT`).
       content:
         application/problem+json:
           schema:
@@ -6998,6 +7261,7 @@ components:
           - webhook
           - sink
           - documents
+          - timer
         since:
           type: string
           format: date-time
@@ -8313,6 +8577,85 @@ components:
       - filter_failures
       - oldest_unsettled_age
       - activity
+    DescribedTimer:
+      type: object
+      properties:
+        name:
+          type: string
+        stream:
+          type: string
+        table:
+          type: string
+        firings:
+          type: string
+          description: "The derived table that has the firings, which a reader must name."
+        where:
+          type: string
+        due:
+          type: string
+        time_zone:
+          type: string
+        fire_overdue:
+          type: boolean
+        columns:
+          type: array
+          items:
+            type: string
+        with:
+          type: array
+          items:
+            type: string
+        state:
+          type: string
+          enum:
+          - starting
+          - live
+          - late
+          - broken
+          description: A timer is `starting` until it has recorded the overdue rows.
+        horizon:
+          type: string
+          format: date-time
+          description: The rows that were due by this time of Postgres have been read.
+        lag_seconds:
+          type: number
+          description: How late a firing can be at the moment.
+        problem:
+          type: string
+          description: Why it cannot fire.
+        oversized:
+          type: array
+          items:
+            type: string
+          description: "The keys of the first rows that are too large for an event, each as the text of a JSON object."
+        overdue:
+          type: integer
+          format: int64
+          description: "How many rows were overdue, in the response to a change that starts the timer."
+        warnings:
+          type: array
+          items:
+            type: string
+          description: "What the checks have found, in the response to a change."
+        withheld:
+          type: array
+          items:
+            type: string
+          description: The members that the key may not see. Missing if there are none.
+      required:
+      - name
+      - stream
+      - table
+      - firings
+      - where
+      - due
+      - time_zone
+      - fire_overdue
+      - columns
+      - with
+      - state
+      - horizon
+      - lag_seconds
     Difference:
       type: object
       properties:
@@ -11128,6 +11471,48 @@ components:
         type:
         - queue_url
       description: Sends each change to a queue of Amazon SQS.
+    NewTimer:
+      type: object
+      properties:
+        name:
+          type: string
+          pattern: "^[A-Za-z0-9_][A-Za-z0-9_-]{0,62}$"
+          description: The firings are inserts into the derived table `timers.NAME`.
+        stream:
+          type: string
+          pattern: "^[A-Za-z0-9_-]{1,75}$"
+        table:
+          type: string
+          description: "The table whose rows fire, as `schema.table`."
+        due:
+          type: string
+          description: "A column with a time, and perhaps an offset, such as `created_at + 30m` or `ends_at - 3d`."
+        where:
+          type: string
+          description: A condition that a row must fulfil when it is due.
+        time_zone:
+          type: string
+          description: The time zone of a column with the type `timestamp` or `date`. The default is `UTC`.
+        fire_overdue:
+          type: boolean
+          description: Whether the rows fire that are overdue when the timer is added. The default is `false`.
+        columns:
+          type: array
+          items:
+            type: string
+          maxItems: 1600
+          description: "The columns of a firing, beside the key. By default, all that are published."
+        with:
+          type: array
+          items:
+            type: string
+          maxItems: 32
+          description: "The joined tables, each as `TABLE[.TABLE...] [on COLUMN [= COLUMN], ...] [as NAME] [(COLUMN, ...)] [where CONDITION]`."
+      required:
+      - name
+      - table
+      - due
+      additionalProperties: false
     NewTypesenseSink:
       type: object
       properties:
@@ -11729,6 +12114,20 @@ components:
       required:
       - parked
       - next
+    PendingRow:
+      type: object
+      properties:
+        key:
+          type: object
+          additionalProperties:
+            type: string
+          description: The text of each column of the key.
+        due_at:
+          type: string
+          format: date-time
+      required:
+      - key
+      - due_at
     PlanResourcesRequest:
       type: object
       properties:
@@ -12126,6 +12525,7 @@ components:
           - source
           - stream
           - document
+          - timer
           - group
           - queue
           - webhook
@@ -13986,6 +14386,103 @@ components:
       - stream
       - scan
       - warnings
+    TimerChange:
+      type: object
+      description: "A member that is left out keeps its value, and a list replaces the present one."
+      properties:
+        table:
+          type: string
+          description: "The table whose rows fire, as `schema.table`."
+        due:
+          type: string
+          description: "A column with a time, and perhaps an offset, such as `created_at + 30m` or `ends_at - 3d`."
+        where:
+          type: string
+          description: A condition that a row must fulfil when it is due.
+        time_zone:
+          type: string
+          description: The time zone of a column with the type `timestamp` or `date`.
+        fire_overdue:
+          type: boolean
+          description: Whether the rows fire that are overdue when the timer is added.
+        columns:
+          type: array
+          items:
+            type: string
+          maxItems: 1600
+          description: "The columns of a firing, beside the key. By default, all that are published."
+        with:
+          type: array
+          items:
+            type: string
+          maxItems: 32
+          description: "The joined tables, each as `TABLE[.TABLE...] [on COLUMN [= COLUMN], ...] [as NAME] [(COLUMN, ...)] [where CONDITION]`."
+      additionalProperties: false
+    TimerCheck:
+      type: object
+      properties:
+        findings:
+          type: array
+          items:
+            $ref: "#/components/schemas/DocumentFinding"
+        overdue:
+          type: integer
+          format: int64
+          description: "How many rows are overdue, if the timer is not stored."
+        next:
+          type: array
+          items:
+            $ref: "#/components/schemas/PendingRow"
+          description: The next ten rows.
+      required:
+      - findings
+      - next
+    TimerList:
+      type: object
+      properties:
+        timers:
+          type: array
+          items:
+            $ref: "#/components/schemas/DescribedTimer"
+      required:
+      - timers
+    TimerRule:
+      type: object
+      properties:
+        stream:
+          type: string
+          pattern: "^[A-Za-z0-9_-]{1,75}$"
+        table:
+          type: string
+          description: "The table whose rows fire, as `schema.table`."
+        due:
+          type: string
+          description: "A column with a time, and perhaps an offset, such as `created_at + 30m` or `ends_at - 3d`."
+        where:
+          type: string
+          description: A condition that a row must fulfil when it is due.
+        time_zone:
+          type: string
+          description: The time zone of a column with the type `timestamp` or `date`. The default is `UTC`.
+        fire_overdue:
+          type: boolean
+          description: Whether the rows fire that are overdue when the timer is added. The default is `false`.
+        columns:
+          type: array
+          items:
+            type: string
+          maxItems: 1600
+          description: "The columns of a firing, beside the key. By default, all that are published."
+        with:
+          type: array
+          items:
+            type: string
+          maxItems: 32
+          description: "The joined tables, each as `TABLE[.TABLE...] [on COLUMN [= COLUMN], ...] [as NAME] [(COLUMN, ...)] [where CONDITION]`."
+      required:
+      - table
+      - due
+      additionalProperties: false
     Trace:
       type: object
       properties:

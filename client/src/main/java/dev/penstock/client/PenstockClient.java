@@ -443,6 +443,10 @@ public final class PenstockClient {
         return new Documents(requests);
     }
 
+    public Timers timers() {
+        return new Timers(requests);
+    }
+
     public TableVersions tables(String stream) {
         return new TableVersions(requests, stream);
     }
@@ -456,7 +460,6 @@ public final class PenstockClient {
         return new Members(requests);
     }
 
-    /** The backups of the cluster. */
     public Backups backups() {
         return new Backups(requests);
     }

@@ -20,6 +20,7 @@ import picocli.CommandLine.Spec;
             BenchStreamsCommand.class,
             BenchBackfillCommand.class,
             BenchDocumentsCommand.class,
+            BenchTimersCommand.class,
             BenchGroupsCommand.class,
             BenchSinksCommand.class,
             BenchEnduranceCommand.class

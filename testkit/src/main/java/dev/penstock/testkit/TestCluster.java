@@ -196,6 +196,9 @@ public abstract class TestCluster {
         client.documents().list().stream()
                 .filter(documents -> documents.stream().equals(name))
                 .forEach(documents -> client.documents().delete(documents.name()));
+        client.timers().list().stream()
+                .filter(timer -> timer.stream().equals(name))
+                .forEach(timer -> client.timers().delete(timer.name()));
         client.sources().remove(name, false);
         // The request is refused while the groups are still being deleted.
         await("the deletion of the stream " + name)

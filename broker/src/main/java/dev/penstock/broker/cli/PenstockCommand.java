@@ -13,6 +13,7 @@ import dev.penstock.broker.cli.deadletters.DeadLettersCommand;
 import dev.penstock.broker.cli.destinations.SinksCommand;
 import dev.penstock.broker.cli.destinations.WebhooksCommand;
 import dev.penstock.broker.cli.documents.DocumentsCommand;
+import dev.penstock.broker.cli.documents.TimersCommand;
 import dev.penstock.broker.cli.groups.GroupsCommand;
 import dev.penstock.broker.cli.groups.ReceiveCommand;
 import dev.penstock.broker.cli.groups.ReplayCommand;
@@ -125,6 +126,7 @@ public final class PenstockCommand extends ParentCommand implements CliEnvironme
         commands.put("types", TypesCommand::new);
         commands.put("tables", TablesCommand::new);
         commands.put("documents", DocumentsCommand::new);
+        commands.put("timers", TimersCommand::new);
         commands.put("status", StatusCommand::new);
         commands.put("stats", StatsCommand::new);
         commands.put("cluster", ClusterCommand::new);

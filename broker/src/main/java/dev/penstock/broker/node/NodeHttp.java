@@ -11,6 +11,7 @@ import dev.penstock.broker.features.destinations.api.SinkApi;
 import dev.penstock.broker.features.destinations.api.SinkRoutes;
 import dev.penstock.broker.features.destinations.api.WebhookRoutes;
 import dev.penstock.broker.features.documents.api.DocumentApi;
+import dev.penstock.broker.features.documents.api.TimerApi;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.api.FollowerReads;
 import dev.penstock.broker.features.groups.api.GroupCache;
@@ -203,6 +204,7 @@ final class NodeHttp implements AutoCloseable {
                 readers));
         routes.addAll(new TableApi(services.ports, services.sourceAdministration.doctor(), readers, current).routes());
         routes.addAll(new DocumentApi(services.documents, stream, readers).routes());
+        routes.addAll(new TimerApi(services.documents.timers(), stream, readers).routes());
         routes.addAll(ConsoleRoutes.of(readers));
         routes.add(AuditApi.route(services.audit, network.peers()::others, network.client(), network.handlers()));
         routes.addAll(MemberRoutes.of(services.members, services.upgrade));

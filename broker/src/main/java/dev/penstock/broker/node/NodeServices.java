@@ -211,7 +211,7 @@ final class NodeServices {
                         new CommandExecutor(submitter, ports),
                         sourceAdministration::configOf,
                         Clock.systemUTC()));
-        metrics.watchDocuments(() -> ports.leadership().leads() ? documents.list() : List.of());
+        metrics.watchDocuments(() -> ports.leadership().leads() ? documents.ofBothKinds() : List.of());
         samples.attach(groups, readers, backfills, upgrade);
         samples.attach(report.health());
         report.start();

@@ -25,6 +25,7 @@ import dev.penstock.broker.features.destinations.api.WebhookRoutes;
 import dev.penstock.broker.features.destinations.webhook.ServedWebhooks;
 import dev.penstock.broker.features.documents.DocumentService;
 import dev.penstock.broker.features.documents.api.DocumentApi;
+import dev.penstock.broker.features.documents.api.TimerApi;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.api.FollowerReads;
 import dev.penstock.broker.features.groups.api.GroupCache;
@@ -324,6 +325,7 @@ public final class TestNode implements AutoCloseable {
         DocumentService documents = new DocumentService(
                 stored, new CommandExecutor(stored, stored), name -> Optional.empty(), groups.clock);
         routes.addAll(new DocumentApi(documents, main, readers).routes());
+        routes.addAll(new TimerApi(documents.timers(), main, readers).routes());
         routes.addAll(new TableApi(stored, sources.doctor(), readers, current).routes());
         routes.addAll(
                 SourceRoutes.of(stored, new FixedCluster(), source -> gap, List::of, sources, backfills, readers));

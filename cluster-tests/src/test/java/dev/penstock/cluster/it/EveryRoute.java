@@ -34,7 +34,7 @@ final class EveryRoute {
     private static final Pattern READS_NO_EVENTS = Pattern.compile(String.join(
             "|",
             "(DELETE|PATCH) .*",
-            "(GET|POST) /v1/documents.*",
+            "(GET|POST) /v1/(documents|timers).*",
             "POST /v1/(keys|sources|databases|backfills|cluster|resources|backup)(/.*)?",
             "POST /v1/(groups|(sinks|webhooks)(/test|/\\{\\w+}/test)?)",
             "POST .*/(pause|resume|ack|nack|release|extend|discard|wait|retry-now|skip|accept-loss|accept-gap|rotate-secret|recover|tokens)",

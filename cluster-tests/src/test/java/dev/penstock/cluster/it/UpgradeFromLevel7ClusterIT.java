@@ -67,6 +67,14 @@ class UpgradeFromLevel7ClusterIT {
             cluster.upgrade(upgraded);
 
             handOverBeforeACommit(cluster, upgraded, 1);
+            assertThat(cluster.nodes()
+                            .send(
+                                    cluster.nodes().leader(),
+                                    "POST",
+                                    "/v1/timers",
+                                    "{\"name\":\"early\",\"table\":\"pairs\",\"due\":\"id\"}")
+                            .body())
+                    .contains("UPGRADE_UNFINISHED");
             handOverBeforeACommit(cluster, released, 4);
 
             assertThat(events(cluster))

@@ -17,7 +17,6 @@ import dev.penstock.replicator.versions.TableVersions;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BackfillState.Phase;
 import dev.penstock.storage.model.ChangeEvent;
-import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.ForeignText;
@@ -319,10 +318,10 @@ public final class Backfills implements AutoCloseable {
     }
 
     private boolean isOfDocuments(BackfillState one) {
-        return one.schema().equals(DocumentDefinition.SCHEMA)
-                && log.documents()
-                        .flatMap(documents -> documents.definition(one.table()))
-                        .isPresent();
+        return log.documents()
+                .flatMap(documents -> documents.definition(one.table()))
+                .filter(state -> state.definition().table().schema().equals(one.schema()))
+                .isPresent();
     }
 
     /** Returns where a further chunk of the backfill may begin now. */

@@ -46,7 +46,9 @@ final class Builder {
                 changes,
                 new OvertakingLane(ports, progress, visibility, writer, changes),
                 new ScanLane(ports.source(), progress, writer, ofBuilds, ofChanges),
-                new SweepLane(ports.source(), progress, writer, ofBuilds),
+                stored.definition().isTimer()
+                        ? new HorizonLane(ports.source(), progress, writer)
+                        : new SweepLane(ports.source(), progress, writer, ofBuilds),
                 new BackfillLane(stored.definition().table(), ports, writer)));
     }
 
@@ -59,7 +61,7 @@ final class Builder {
     long turn(DocumentState state, DocumentDefinition today, long nowNanos) throws SourceFault, BackfillRefused {
         int rate = state.definition().rate();
         ofBuilds.limitTo(rate);
-        ofChanges.limitTo(rate == 0 ? DocumentDefinition.DEFAULT_RATE : rate);
+        ofChanges.limitTo(rate == 0 && !today.isTimer() ? DocumentDefinition.DEFAULT_RATE : rate);
         if (ports.outbox().isConfirmed()) {
             progress.links().confirmed();
             progress.sent().confirmed();

@@ -21,6 +21,7 @@ final class BuilderThread {
     private static final long LOOK_MILLIS = 10_000;
 
     private final String name;
+    private final String title;
     private final long id;
     private final Ports ports;
     private final Thread thread;
@@ -33,6 +34,7 @@ final class BuilderThread {
 
     BuilderThread(DocumentState state, Ports ports) {
         this.name = state.name();
+        this.title = state.definition().isTimer() ? "firings of the timer " + name : "documents " + name;
         this.id = state.id();
         this.ports = ports;
         this.thread = new Thread(this::run, "penstock-documents-" + name);
@@ -134,8 +136,8 @@ final class BuilderThread {
                     .map(state -> new Progress(state, ports));
             if (progress.isPresent() && progress.get().report(isBroken, text)) {
                 LOG.warn(
-                        "The documents {} are not being built: {}",
-                        name,
+                        "The {} are not being built: {}",
+                        title,
                         ForeignText.beforeQuote(text),
                         isExpected ? null : ForeignText.forLog(failure));
                 progress.get().save();

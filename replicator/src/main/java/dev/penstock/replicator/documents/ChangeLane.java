@@ -84,9 +84,7 @@ final class ChangeLane implements Lane {
         Round begun = new Round(
                 touched, follower.read(look, progress.position(), logEnd, touched, nowNanos), progress.restarts());
         caughtUpNanos = begun.end == logEnd ? OptionalLong.of(nowNanos) : OptionalLong.empty();
-        if (touched.truncates()) {
-            progress.truncateNext();
-        }
+        progress.truncateIf(touched.truncates());
         switch (touched.reach()) {
             case NAMED_DOCUMENTS -> {}
             case ALL_DOCUMENTS -> progress.touchAll(look.plan(), false);

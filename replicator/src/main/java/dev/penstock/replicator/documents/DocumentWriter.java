@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 
@@ -24,10 +25,14 @@ final class DocumentWriter {
     /** @param keys how many of the first keys are done; at least one if there was any */
     record Chunk(int keys, List<ChangeEvent> events) {}
 
+    /** A timer asks for the times of this many rows at once, and reads only those that fire. */
+    private static final int TIMES_AT_ONCE = 5_000;
+
     private final Ports ports;
     private final Progress progress;
     private final ChunkSize size;
     private DocumentEvents forms = new DocumentEvents(List.of(), List.of());
+    private Optional<FiredRows> fired = Optional.empty();
 
     DocumentWriter(Ports ports, Progress progress, ChunkSize size) {
         this.ports = ports;
@@ -37,6 +42,7 @@ final class DocumentWriter {
 
     void use(DocumentPlan plan) {
         forms = new DocumentEvents(plan.columns(), plan.root().key());
+        fired = plan.timer().map(timer -> new FiredRows(timer, progress));
     }
 
     int mostAtOnce(Pace pace) {
@@ -46,15 +52,32 @@ final class DocumentWriter {
     /** Builds the first of these documents, and removes them from the map. */
     List<ChangeEvent> buildSome(Map<List<String>, Action> due, Pace pace, long nowNanos)
             throws SourceFault, BackfillRefused {
-        List<List<String>> keys = due.keySet().stream().limit(mostAtOnce(pace)).toList();
-        return build(keys, key -> Objects.requireNonNull(due.remove(key)), pace, nowNanos).events;
+        List<List<String>> keys = due.keySet().stream()
+                .limit(fired.isPresent() ? TIMES_AT_ONCE : mostAtOnce(pace))
+                .toList();
+        Chunk chunk = build(keys, key -> Objects.requireNonNull(due.get(key)), pace, nowNanos);
+        keys.subList(0, chunk.keys).forEach(due::remove);
+        return chunk.events;
     }
 
-    /** @param actions is asked once for each key that is done; its answer counts unless the document's former state tells better */
+    /** @param actions gives the action of each key, which counts unless the document's former state tells better */
     Chunk build(List<List<String>> keys, Function<List<String>, Action> actions, Pace pace, long nowNanos)
             throws SourceFault, BackfillRefused {
+        if (fired.isPresent()) {
+            return fire(fired.get(), keys.subList(0, Math.min(keys.size(), TIMES_AT_ONCE)), pace, nowNanos);
+        }
         List<DocumentSource.Document> documents = read(keys, pace, nowNanos);
         return new Chunk(documents.size(), events(documents, i -> actions.apply(keys.get(i)), progress.resends()));
+    }
+
+    private Chunk fire(FiredRows rows, List<List<String>> keys, Pace pace, long nowNanos)
+            throws SourceFault, BackfillRefused {
+        List<Integer> unfired = rows.unfired(keys, ports.source());
+        List<DocumentSource.Document> documents =
+                read(unfired.stream().map(keys::get).toList(), pace, nowNanos);
+        return new Chunk(
+                documents.size() == unfired.size() ? keys.size() : unfired.get(documents.size()),
+                events(documents, i -> Action.INSERT, false));
     }
 
     /** Sends full batches together with their states, and returns the last one. */
@@ -72,7 +95,14 @@ final class DocumentWriter {
             }
             Action action = actions.apply(i);
             int from = events.size();
-            add(document, action, resends && action == Action.READ, events);
+            progress.noteSize(document);
+            if (fired.isPresent()) {
+                document.found()
+                        .flatMap(found -> fired.orElseThrow().fire(forms.keyOf(found), found))
+                        .ifPresent(events::add);
+            } else {
+                add(document, action, resends && action == Action.READ, events);
+            }
             for (ChangeEvent added : events.subList(from, events.size())) {
                 bytes += added.renderedBytes();
             }
@@ -81,7 +111,6 @@ final class DocumentWriter {
     }
 
     private void add(DocumentSource.Document document, Action guess, boolean resends, List<ChangeEvent> events) {
-        progress.noteSize(document);
         ChangeEvent absence = document.absence();
         ChangeEvent found = document.found().orElse(null);
         // A key such as one of citext can change to an equal one, which most destinations take for another.
@@ -126,7 +155,7 @@ final class DocumentWriter {
         List<ChangeEvent> events = documents.stream()
                 .flatMap(document -> document.found().stream())
                 .toList();
-        if (progress.sent().set() != 0) {
+        if (progress.sent().set() != 0 && fired.isEmpty()) {
             // Otherwise a document that changes back would look unchanged, although some readers have got this state.
             progress.save(events(documents, i -> Action.READ, false), List.of());
         }

@@ -124,7 +124,7 @@ final class LogFollower {
             return List.of();
         }
         Optional<TableVersion> version = versions.version(subject.version());
-        return plan.tables().stream()
+        return plan.followed().stream()
                 .filter(table -> version.map(one -> isOf(one, table))
                         .orElseGet(() -> table.tree().table().equals(new TableName(subject.schema(), subject.name()))))
                 .toList();

@@ -14,7 +14,9 @@ import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.LinkPage;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TimerProgress;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +31,8 @@ final class Progress {
     private static final int MAX_PROBLEM_CHARACTERS = 2_000;
 
     private final TableName table;
+    private final boolean isTimer;
+    private final String rebuildCommand;
     private final long id;
     private final Ports ports;
     private final Scans scans;
@@ -43,11 +47,15 @@ final class Progress {
     private boolean mustTruncate;
     private boolean hasMoreOversized;
     private Optional<DocumentProgress.Problem> problem;
+    private Optional<TimerProgress> timer;
     private int uncheckedBuild;
     private int restarts;
 
     Progress(DocumentState stored, Ports ports) {
         this.table = stored.definition().table();
+        this.isTimer = stored.definition().isTimer();
+        this.rebuildCommand = stored.definition().rebuildCommand();
+        this.timer = stored.progress().timer();
         this.id = stored.id();
         this.ports = ports;
         this.saved = stored.progress();
@@ -107,6 +115,15 @@ final class Progress {
 
     void built() {
         know(known.set(), true, false);
+        timer = timer.map(TimerProgress::built);
+    }
+
+    TimerProgress timer() {
+        return timer.orElseThrow();
+    }
+
+    void reach(Instant horizon, long wallMillis) {
+        timer = Optional.of(timer().reaching(horizon, wallMillis));
     }
 
     private void know(long set, boolean isComplete, boolean resends) {
@@ -130,9 +147,13 @@ final class Progress {
         if (newRevision == revision) {
             requireNoneUncovered(plan);
         }
+        timer = plan.timer()
+                .map(rule -> Shapes.basis(plan, rule))
+                .map(basis -> timer.orElse(TimerProgress.first(basis)).on(basis));
+        timer.ifPresent(begun -> ports.source().startClockAt(begun.horizon()));
         boolean isNew = lacksStates();
         // No event can name a document whose key has other columns or types.
-        mustTruncate |= known.set() != 0 && known.key() != Shapes.key(plan);
+        truncateIf(known.set() != 0 && known.key() != Shapes.key(plan));
         know(
                 isNew ? newId() : known.set(),
                 isNew ? !mayHaveSent() : known.isComplete(),
@@ -162,8 +183,8 @@ final class Progress {
             for (TableColumn column : joined.shown()) {
                 if (known.leftOut().contains(DocumentPlan.idOf(joined, column.id()))) {
                     throw new BackfillRefused(joined.tree().table().text() + " has given the name " + column.name()
-                            + " to a column that the documents leave out: change the definition, or show that column with penstock documents rebuild "
-                            + table.table());
+                            + " to a column that the " + plan.root().tree().noun()
+                            + " leave out: change the definition, or show that column with " + rebuildCommand);
                 }
             }
         }
@@ -178,15 +199,18 @@ final class Progress {
 
     /** Builds all documents again, because some may be gone without events. Unless their keys are known, it removes all of them first. */
     void restart(DocumentPlan plan) throws SourceFault, BackfillRefused {
-        mustTruncate |= !known.isComplete() && mayHaveSent();
+        truncateIf(!known.isComplete() && mayHaveSent());
         position = ports.documents().endOffset();
         restarts++;
+        uncheckedBuild++;
         rebuild(plan);
     }
 
     void rebuild(DocumentPlan plan) throws SourceFault, BackfillRefused {
-        uncheckedBuild++;
-        scans.replaceByBuild(ports.source().estimate(DocumentSource.Roots.ALL), known.set() != 0 && revision > 0);
+        // A timer does not wait for open transactions as long as it gets their events.
+        uncheckedBuild += isTimer ? 0 : 1;
+        scans.replaceByBuild(
+                ports.source().estimate(DocumentSource.Roots.ALL), !isTimer && known.set() != 0 && revision > 0);
         relink(plan);
         forgetOversized();
     }
@@ -208,8 +232,9 @@ final class Progress {
         return mustTruncate;
     }
 
-    void truncateNext() {
-        mustTruncate = true;
+    /** A timer forgets a row only when an event deletes it, because rows that are loaded or attached again must not fire again. */
+    void truncateIf(boolean isNeeded) {
+        mustTruncate |= isNeeded && !isTimer;
     }
 
     void truncated() {
@@ -271,7 +296,7 @@ final class Progress {
     /** Stores a batch that is not the last one of its step. */
     void savePart(List<ChangeEvent> events) {
         List<LinkPage> pages = sent.take();
-        if (!events.isEmpty()) {
+        if (!events.isEmpty() || !pages.isEmpty()) {
             ports.outbox().add(write(events, saved, pages));
         }
     }
@@ -296,7 +321,8 @@ final class Progress {
                 scans.all(),
                 new DocumentProgress.Oversized(List.copyOf(oversized), hasMoreOversized),
                 problem,
-                known);
+                known,
+                timer);
     }
 
     private static long newId() {

@@ -71,6 +71,12 @@ final class SentDocuments {
         return set;
     }
 
+    @Nullable
+    SentDocument get(List<String> key) {
+        String text = String.join(SEPARATOR, key);
+        return open.computeIfAbsent(pageOf(text), this::read).get(text);
+    }
+
     /** Returns the state before, or null if none is known. A state of null removes the document. */
     @Nullable
     SentDocument replace(List<String> key, @Nullable SentDocument state) {
@@ -81,7 +87,9 @@ final class SentDocuments {
         long number = pageOf(text);
         Map<String, SentDocument> page = open.computeIfAbsent(number, this::read);
         SentDocument was = state == null ? page.remove(text) : page.put(text, state);
-        if (state == null ? was != null : was == null || was.digest() != state.digest()) {
+        if (state == null
+                ? was != null
+                : was == null || was.digest() != state.digest() || was.record().length != state.record().length) {
             changed.add(number);
         }
         return was;

@@ -4,6 +4,8 @@ import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.JoinedTable;
 import dev.penstock.storage.model.DocumentShape;
 import dev.penstock.storage.model.KeyHash;
+import dev.penstock.storage.model.Timer;
+import dev.penstock.storage.model.TimerProgress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +51,16 @@ final class Shapes {
 
     static long key(DocumentPlan plan) {
         return digest(List.of(plan.root().key(), keyTypes(plan.root())));
+    }
+
+    static TimerProgress.Basis basis(DocumentPlan plan, Timer timer) {
+        JoinedTable root = plan.root();
+        return new TimerProgress.Basis(
+                timer.since(),
+                key(plan),
+                digest(List.of(
+                        root.key().stream().map(name -> root.column(name).id()).toList(), keyTypes(root))),
+                digest(List.of(root.column(timer.column()).type().sql(), timer.timeZone())));
     }
 
     private static List<String> keyTypes(JoinedTable root) {

@@ -43,7 +43,7 @@ final class SweepLane implements Lane {
         Set<List<String>> keys = new LinkedHashSet<>();
         pages.forEach(page -> keys.addAll(progress.sent().keysOf(page)));
         if (keys.stream().anyMatch(key -> hasLostLabel(key, look.plan().root()))) {
-            progress.truncateNext();
+            progress.truncateIf(true);
             progress.restart(look.plan());
             return;
         }

@@ -22,6 +22,9 @@
  * <p>{@code SentDocuments} has the last state of each document. It decides the action and the old values of an event, lets a build leave out what
  * has not changed, and tells the {@code SweepLane} which documents are gone.
  *
+ * <p>A timer is a definition whose documents exist once they are due. All lanes give it keys as usual, and the {@code HorizonLane} adds those whose time
+ * has come. In place of a row's last document it stores the time for which the row has fired ({@code FiredRows}), so any key may be read any number of times.
+ *
  * <p>Before each query the builder locks the tables and checks the catalog. {@code Shapes} tells what a migration has made outdated.
  */
 @NullMarked

@@ -7,8 +7,10 @@ import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
+import dev.penstock.storage.model.Timer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,9 +46,18 @@ public record DocumentPlan(
         return tables.stream().filter(other -> other.parent() == table.index()).toList();
     }
 
+    public Optional<Timer> timer() {
+        return root().tree().timer();
+    }
+
+    /** Returns the tables whose changes call for a read. A timer reads its joined tables only when it fires. */
+    public List<JoinedTable> followed() {
+        return timer().isPresent() ? List.of(root()) : tables;
+    }
+
     /** Returns the tables whose links are stored. */
     public List<JoinedTable> linked() {
-        return tables.stream()
+        return followed().stream()
                 .filter(table -> table.oldRows() == JoinedTable.OldRows.LINKS)
                 .toList();
     }

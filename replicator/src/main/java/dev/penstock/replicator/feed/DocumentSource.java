@@ -3,6 +3,7 @@ package dev.penstock.replicator.feed;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentTree;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntConsumer;
@@ -16,13 +17,14 @@ public interface DocumentSource extends AutoCloseable {
     /**
      * @param plan the same object as long as the catalog is unchanged
      * @param snapshot every later read sees at least these transactions
+     * @param now the time of Postgres, which decides in this transaction what is due. It never falls.
      */
-    record Look(DocumentPlan plan, Snapshot snapshot) {}
+    record Look(DocumentPlan plan, Snapshot snapshot, Instant now) {}
 
     /**
      * Some rows of the root.
      *
-     * @param values only those that are joined to a row of the table with such values in its join columns; empty for all
+     * @param values only those that are joined to a row of the table with such values in its join columns; empty for all, or for all that are due
      * @param where only those for which this SQL is true; empty for all
      */
     record Roots(int table, List<List<String>> values, String where) {
@@ -40,6 +42,27 @@ public interface DocumentSource extends AutoCloseable {
      * @param found a read, whose key may be an equal one in another spelling; empty if there is none, or if it is too large
      */
     record Document(ChangeEvent absence, Optional<ChangeEvent> found, boolean oversized) {}
+
+    /** @param time the value of the timer's column, from which a page goes on */
+    record DueRow(List<String> key, String time, Instant due) {}
+
+    /** @param due empty unless the row fulfils the timer's condition and is due */
+    record RowTime(boolean exists, Optional<Instant> due) {}
+
+    /** Keeps {@link Look#now} at this time or above, also on a server whose clock is behind. */
+    void startClockAt(Instant time);
+
+    /** Returns the rows of a timer that are due after one time and up to another, the earliest first. */
+    List<DueRow> dueBetween(Instant after, Instant until, Optional<DueRow> cursor, int limit)
+            throws SourceFault, BackfillRefused;
+
+    /** Returns one result for each key. */
+    List<RowTime> timesOf(List<List<String>> keys) throws SourceFault, BackfillRefused;
+
+    long countDue() throws SourceFault, BackfillRefused;
+
+    /** Returns whether an index has the rows of a timer in the order of their times. It is the last read of its transaction. */
+    boolean hasDueIndex() throws SourceFault, BackfillRefused;
 
     /** Begins a read-only transaction, during which the tables cannot be altered. */
     Look begin(DocumentDefinition definition) throws SourceFault, BackfillRefused;

@@ -11,7 +11,7 @@ import java.util.List;
  * @param index its place in {@link DocumentPlan#tables()}
  * @param parent index of the table above it; -1 for the root
  * @param columns all that are read, in the table's order. Their ids are their attribute numbers.
- * @param shown those of them that documents have
+ * @param shown those of them that documents have, and then the due time of a timer
  * @param key empty if it has none that is published
  * @param rowFilter of the publication, as SQL; empty if there is none
  * @param membership changes when the table leaves the publication and returns, and with the publication's options

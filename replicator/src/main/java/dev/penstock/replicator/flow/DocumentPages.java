@@ -8,7 +8,9 @@ import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.postgres.PgServer;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.DocumentDefinition;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** Reads documents as the log would get them, for a preview or a comparison. It writes nothing. One thread; calls block. */
 public final class DocumentPages implements AutoCloseable {
@@ -25,6 +27,21 @@ public final class DocumentPages implements AutoCloseable {
             List<ChangeEvent> oversized,
             List<String> cursor,
             boolean complete) {}
+
+    /**
+     * What Postgres has for a timer.
+     *
+     * @param key the names of the key's columns
+     * @param overdue is counted only for a timer that has not begun
+     */
+    public record Pending(
+            Instant now,
+            List<String> key,
+            Optional<Long> overdue,
+            List<DocumentSource.DueRow> next,
+            boolean hasIndex) {}
+
+    private static final Instant END_OF_TIME = Instant.parse("9500-01-01T00:00:00Z");
 
     private final DocumentSource source;
     private final DocumentDefinition definition;
@@ -58,6 +75,19 @@ public final class DocumentPages implements AutoCloseable {
             throw new BackfillRefused("expected one value for each column of the key: " + String.join(", ", columns));
         }
         return read(look.snapshot(), List.of(key), key, true);
+    }
+
+    /** @param horizon empty for a timer that begins now */
+    public Pending pending(Optional<Instant> horizon, int maxRows) throws SourceFault, BackfillRefused {
+        DocumentSource.Look look = source.begin(definition);
+        Pending pending = new Pending(
+                look.now(),
+                look.plan().root().key(),
+                horizon.isEmpty() ? Optional.of(source.countDue()) : Optional.empty(),
+                source.dueBetween(horizon.orElse(look.now()), END_OF_TIME, Optional.empty(), maxRows),
+                source.hasDueIndex());
+        source.end();
+        return pending;
     }
 
     private Page read(Snapshot snapshot, List<List<String>> keys, List<String> cursor, boolean areLast)

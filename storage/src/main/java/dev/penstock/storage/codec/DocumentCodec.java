@@ -15,6 +15,9 @@ public final class DocumentCodec {
     /** In the byte of a flag, this bit says that a part of feature level 7 follows at the end. */
     private static final int EXTENDED = 2;
 
+    /** This bit says that the part of a timer follows, which has feature level 8. */
+    private static final int TIMER = 4;
+
     private DocumentCodec() {}
 
     public static ByteWriter write(ByteWriter out, DocumentDefinition definition) {
@@ -29,12 +32,15 @@ public final class DocumentCodec {
     private static void writeTree(ByteWriter out, DocumentTree tree) {
         out.text(tree.name()).text(tree.table().schema()).text(tree.table().table());
         ModelCodec.writeTexts(out, tree.columns())
-                .u8((tree.many() ? 1 : 0) | (tree.where().isPresent() ? EXTENDED : 0))
+                .u8((tree.many() ? 1 : 0)
+                        | (tree.where().isPresent() ? EXTENDED : 0)
+                        | (tree.timer().isPresent() ? TIMER : 0))
                 .varint(tree.on().size());
         tree.on().forEach(join -> out.text(join.column()).text(join.parentColumn()));
         out.varint(tree.with().size());
         tree.with().forEach(joined -> writeTree(out, joined));
         tree.where().ifPresent(where -> ModelCodec.writeTexts(out.text(where.sql()), where.columns()));
+        tree.timer().ifPresent(timer -> TimerCodec.write(out, timer));
     }
 
     private static DocumentTree readTree(ByteReader in, int depth) {
@@ -44,7 +50,7 @@ public final class DocumentCodec {
         String name = in.text();
         TableName table = new TableName(in.text(), in.text());
         List<String> columns = ModelCodec.readTexts(in);
-        int flags = in.bounded("the flags of a join", 1 | EXTENDED);
+        int flags = in.bounded("the flags of a join", 1 | EXTENDED | TIMER);
         return new DocumentTree(
                 name,
                 table,
@@ -52,9 +58,10 @@ public final class DocumentCodec {
                 (flags & 1) != 0,
                 in.list("join columns", 2, () -> new DocumentTree.Join(in.text(), in.text())),
                 in.list("joined tables", 7, () -> readTree(in, depth + 1)),
-                flags < EXTENDED
+                (flags & EXTENDED) == 0
                         ? Optional.empty()
-                        : Optional.of(new DocumentTree.Condition(in.text(), ModelCodec.readTexts(in))));
+                        : Optional.of(new DocumentTree.Condition(in.text(), ModelCodec.readTexts(in))),
+                (flags & TIMER) == 0 ? Optional.empty() : Optional.of(TimerCodec.readTimer(in)));
     }
 
     public static ByteWriter write(ByteWriter out, DocumentProgress progress) {
@@ -67,7 +74,9 @@ public final class DocumentCodec {
                 .varint(shape.links().size());
         shape.links().forEach(out::i64);
         DocumentProgress.Sent sent = progress.sent();
-        out.u8((progress.mustTruncate() ? 1 : 0) | (sent.set() == 0 ? 0 : EXTENDED))
+        out.u8((progress.mustTruncate() ? 1 : 0)
+                        | (sent.set() == 0 ? 0 : EXTENDED)
+                        | (progress.timer().isPresent() ? TIMER : 0))
                 .varint(progress.scans().size());
         progress.scans().forEach(scan -> writeScan(out, scan));
         ModelCodec.writeTexts(out, progress.oversized().keys())
@@ -84,6 +93,7 @@ public final class DocumentCodec {
                     .varint(sent.leftOut().size());
             sent.leftOut().forEach(out::i64);
         }
+        progress.timer().ifPresent(timer -> TimerCodec.write(out, timer));
         return out;
     }
 
@@ -94,7 +104,7 @@ public final class DocumentCodec {
         long linkSet = in.i64();
         DocumentShape shape =
                 new DocumentShape(in.i64(), in.i64(), in.varint(), in.list("digests of links", 8, in::i64));
-        int flags = in.bounded("the flags of a progress", 1 | EXTENDED);
+        int flags = in.bounded("the flags of a progress", 1 | EXTENDED | TIMER);
         return new DocumentProgress(
                 token,
                 revision,
@@ -107,14 +117,15 @@ public final class DocumentCodec {
                 in.flag("problem")
                         ? Optional.of(new DocumentProgress.Problem(in.flag("broken"), in.text(), in.i64()))
                         : Optional.empty(),
-                flags < EXTENDED
+                (flags & EXTENDED) == 0
                         ? DocumentProgress.Sent.NONE
                         : new DocumentProgress.Sent(
                                 in.i64(),
                                 in.i64(),
                                 in.flag("complete"),
                                 in.flag("resend"),
-                                in.list("left out", 8, in::i64)));
+                                in.list("left out", 8, in::i64)),
+                (flags & TIMER) == 0 ? Optional.empty() : Optional.of(TimerCodec.readProgress(in)));
     }
 
     private static void writeScan(ByteWriter out, DocumentScan scan) {

@@ -55,7 +55,7 @@ final class DocumentHandler {
                             DocumentProgress.first(entry.index, stream.end())));
         } else {
             return Refusal.malformed("expected at most " + DocumentDefinition.MAX_PER_SOURCE
-                    + " definitions of documents for one source");
+                    + " definitions of documents and timers for one source");
         }
         return new Reply.Done();
     }

@@ -23,6 +23,15 @@ public record DocumentDefinition(String name, DocumentTree root, int rate, Strin
 
     /** Returns the name of the derived table. */
     public TableName table() {
-        return new TableName(SCHEMA, name);
+        return new TableName(isTimer() ? Timer.SCHEMA : SCHEMA, name);
+    }
+
+    public boolean isTimer() {
+        return root.timer().isPresent();
+    }
+
+    /** Returns the command that reads the foreign keys and the columns again. */
+    public String rebuildCommand() {
+        return (isTimer() ? "penstock timers update " : "penstock documents rebuild ") + name;
     }
 }

@@ -22,7 +22,8 @@ public record DocumentProgress(
         List<DocumentScan> scans,
         Oversized oversized,
         Optional<Problem> problem,
-        Sent sent) {
+        Sent sent,
+        Optional<TimerProgress> timer) {
     /**
      * What is known about the documents that readers have.
      *
@@ -83,7 +84,8 @@ public record DocumentProgress(
                 List.of(),
                 Oversized.NONE,
                 Optional.empty(),
-                Sent.NONE);
+                Sent.NONE,
+                Optional.empty());
     }
 
     /** Returns the stored offset below which no event waits for its documents. */
@@ -106,11 +108,11 @@ public record DocumentProgress(
 
     public DocumentProgress withToken(long next) {
         return new DocumentProgress(
-                next, revision, position, linkSet, shape, mustTruncate, scans, oversized, problem, sent);
+                next, revision, position, linkSet, shape, mustTruncate, scans, oversized, problem, sent, timer);
     }
 
     public DocumentProgress withProblem(Optional<Problem> newProblem) {
         return new DocumentProgress(
-                token, revision, position, linkSet, shape, mustTruncate, scans, oversized, newProblem, sent);
+                token, revision, position, linkSet, shape, mustTruncate, scans, oversized, newProblem, sent, timer);
     }
 }

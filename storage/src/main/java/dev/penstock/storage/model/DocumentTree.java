@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param columns those to show, or empty for all that are published. The root always shows its key.
  * @param many true for an array in the order of the table's key, false for one object or null
  * @param on empty for the root
+ * @param timer only a root can have one
  */
 public record DocumentTree(
         String name,
@@ -25,8 +26,9 @@ public record DocumentTree(
         boolean many,
         List<Join> on,
         List<DocumentTree> with,
-        Optional<Condition> where) {
-    /** Selects the rows of a joined table. */
+        Optional<Condition> where,
+        Optional<Timer> timer) {
+    /** Selects the rows of a joined table, or those that a timer fires. */
     public record Condition(String sql, List<String> columns) {
         public static final int FEATURE_LEVEL = 7;
 
@@ -59,11 +61,20 @@ public record DocumentTree(
 
     public DocumentTree(
             String name, TableName table, List<String> columns, boolean many, List<Join> on, List<DocumentTree> with) {
-        this(name, table, columns, many, on, with, Optional.empty());
+        this(name, table, columns, many, on, with, Optional.empty(), Optional.empty());
     }
 
     public static DocumentTree root(TableName table, List<String> columns, List<DocumentTree> with) {
         return new DocumentTree("", table, columns, false, List.of(), with);
+    }
+
+    public DocumentTree timed(Optional<Condition> condition, Timer newTimer) {
+        return new DocumentTree(name, table, columns, many, on, with, condition, Optional.of(newTimer));
+    }
+
+    /** Returns what messages call the events of a definition with this root. */
+    public String noun() {
+        return timer.isPresent() ? "firings" : "documents";
     }
 
     /** Returns this table and all below it, each before those that are joined to it. */
@@ -71,10 +82,11 @@ public record DocumentTree(
         return Stream.concat(Stream.of(this), with.stream().flatMap(DocumentTree::all));
     }
 
-    /** Returns the columns of this table that its list, its condition and the joins name. */
+    /** Returns the columns of this table that its list, its condition, its timer and the joins name. */
     public List<String> namedColumns() {
         List<String> named = new ArrayList<>(columns);
         where.ifPresent(condition -> named.addAll(condition.columns));
+        timer.ifPresent(due -> named.add(due.column()));
         on.forEach(join -> named.add(join.column));
         with.forEach(joined -> joined.on.forEach(join -> named.add(join.parentColumn)));
         return named;

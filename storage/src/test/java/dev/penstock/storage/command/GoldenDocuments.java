@@ -42,7 +42,8 @@ public final class GoldenDocuments {
                         DocumentScan.Kind.CHANGE, 1, List.of(List.of("a", "b")), 0, 9, List.of("7"), 3)),
                 new DocumentProgress.Oversized(List.of("{\"id\":7}"), true),
                 Optional.of(new DocumentProgress.Problem(false, "locked", 1_000)),
-                DocumentProgress.Sent.NONE);
+                DocumentProgress.Sent.NONE,
+                Optional.empty());
     }
 
     /** They follow two entries that open a source. */

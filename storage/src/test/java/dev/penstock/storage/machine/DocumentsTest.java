@@ -31,6 +31,10 @@ import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
+import dev.penstock.storage.model.Timer;
+import dev.penstock.storage.model.TimerProgress;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -126,7 +130,8 @@ class DocumentsTest {
                 true,
                 List.of(new DocumentTree.Join("order_id", "id")),
                 List.of(),
-                Optional.of(new DocumentTree.Condition("(not gone)", List.of("gone"))));
+                Optional.of(new DocumentTree.Condition("(not gone)", List.of("gone"))),
+                Optional.empty());
         DocumentDefinition definition = new DocumentDefinition(
                 "docs", DocumentTree.root(new TableName("public", "orders"), List.of(), List.of(open)), 0, "");
         DocumentProgress progress = new DocumentProgress(
@@ -139,7 +144,8 @@ class DocumentsTest {
                 List.of(),
                 DocumentProgress.Oversized.NONE,
                 Optional.empty(),
-                new DocumentProgress.Sent(5, 6, true, false, List.of(7L)));
+                new DocumentProgress.Sent(5, 6, true, false, List.of(7L)),
+                Optional.empty());
         List<Command> commands = new ArrayList<>(OPENING);
         commands.add(new DocumentCommand.PutDocuments(1, definition, false));
         commands.add(new DocumentCommand.AppendDocuments(1, "docs", 3, 3, progress, List.of(), NO_BATCH));
@@ -153,6 +159,39 @@ class DocumentsTest {
                 .singleElement()
                 .asString()
                 .endsWith("0000000000000007");
+    }
+
+    @Test
+    void shouldWriteAndReadATimerByteForByte() {
+        Instant since = Timer.instant(1_795_255_200_123_456L);
+        DocumentTree root = GoldenDocuments.ORDERS
+                .root()
+                .timed(
+                        Optional.of(new DocumentTree.Condition("(not paid)", List.of("paid"))),
+                        new Timer("ends_at", Duration.ofDays(-3), "Asia/Tokyo", true, since));
+        TimerProgress timer = TimerProgress.first(new TimerProgress.Basis(since, 1, 2, 3))
+                .reaching(since.plusSeconds(1), 4)
+                .on(new TimerProgress.Basis(since, 5, 6, 3));
+        DocumentProgress progress = new DocumentProgress(
+                9,
+                1,
+                2,
+                0,
+                DocumentShape.NONE,
+                false,
+                List.of(),
+                DocumentProgress.Oversized.NONE,
+                Optional.empty(),
+                new DocumentProgress.Sent(5, 6, true, false, List.of()),
+                Optional.of(timer));
+        List<Command> commands = new ArrayList<>(OPENING);
+        commands.add(new DocumentCommand.PutDocuments(1, new DocumentDefinition("ends", root, 0, ""), false));
+        commands.add(new DocumentCommand.AppendDocuments(1, "ends", 3, 3, progress, List.of(), NO_BATCH));
+        GoldenRun run = new GoldenRun("timers-v1.txt", new KeyRange(new byte[] {0x2c}, new byte[] {0x2d}), commands);
+
+        run.checkWriting();
+
+        assertThat(run.checkReading()).anyMatch(line -> line.startsWith("ROW") && line.endsWith("8000000000000000"));
     }
 
     @Test

@@ -13,7 +13,8 @@ public record Subject(Kind kind, String name) {
         GROUP,
         WEBHOOK,
         SINK,
-        DOCUMENTS;
+        DOCUMENTS,
+        TIMER;
 
         public String word() {
             return name().toLowerCase(Locale.ROOT);

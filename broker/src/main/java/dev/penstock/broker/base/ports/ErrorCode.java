@@ -30,7 +30,7 @@ public enum ErrorCode {
     SOURCE_CONFLICT(409, "The state of the source does not allow this"),
     BACKFILL_EXISTS(409, "Another backfill prevents this"),
     BACKFILL_CHANGED(409, "The backfill has ended, or was changed meanwhile"),
-    DOCUMENTS_CONFLICT(409, "Different documents have this name"),
+    DOCUMENTS_CONFLICT(409, "Different documents or another timer have this name"),
     KEY_EXISTS(409, "A key has this id"),
     KEY_REVOKED(409, "The key is revoked"),
     /** Rotated or revoked meanwhile. Nothing was applied. */

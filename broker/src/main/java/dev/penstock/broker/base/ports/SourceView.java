@@ -5,6 +5,7 @@ import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.Timer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +84,11 @@ public interface SourceView {
             Stream<String> own = columns.getOrDefault(root.table().text(), List.of()).stream()
                     .filter(column ->
                             root.columns().isEmpty() || root.columns().contains(column) || key.contains(column));
-            return Stream.concat(own, root.with().stream().map(DocumentTree::name))
+            return Stream.of(
+                            own,
+                            root.timer().stream().map(timer -> Timer.DUE_AT),
+                            root.with().stream().map(DocumentTree::name))
+                    .flatMap(names -> names)
                     .toList();
         }
 

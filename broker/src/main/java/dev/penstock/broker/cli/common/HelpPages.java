@@ -36,6 +36,7 @@ public final class HelpPages {
                             "webhooks",
                             "sinks",
                             "documents",
+                            "timers",
                             "dead-letters",
                             "types")),
             new Section("Keep in a file", List.of("export", "plan", "apply", "import", "schema")),

@@ -37,8 +37,8 @@ import picocli.CommandLine.Parameters;
             DocumentsCommand.Rm.class
         })
 public final class DocumentsCommand extends ParentCommand {
-    private static final long POLL_NANOS = Duration.ofMillis(500).toNanos();
-    private static final String STREAM = "Stream whose source has the tables. Default: the only stream.";
+    static final long POLL_NANOS = Duration.ofMillis(500).toNanos();
+    static final String STREAM = "Stream whose source has the tables. Default: the only stream.";
     private static final String RATE =
             "Documents a second for builds and large changes. With 0, the default, a build has no limit and a change has "
                     + DocumentDefinition.DEFAULT_RATE + ".";
@@ -77,7 +77,7 @@ public final class DocumentsCommand extends ParentCommand {
             return tree();
         }
 
-        private static @Nullable List<String> withoutEmpty(@Nullable List<String> texts) {
+        static @Nullable List<String> withoutEmpty(@Nullable List<String> texts) {
             return texts == null
                     ? null
                     : texts.stream().filter(text -> !text.isEmpty()).toList();
@@ -193,7 +193,7 @@ public final class DocumentsCommand extends ParentCommand {
             Documents.Preview preview =
                     name == null ? documents.preview(stream, tree.withRoot(), key) : documents.preview(name, key);
             DocumentsOutput.preview(session, preview);
-            return DocumentsOutput.hasFailed(preview) ? ExitCode.FAILURE : ExitCode.OK;
+            return DocumentsOutput.hasFailed(preview.findings()) ? ExitCode.FAILURE : ExitCode.OK;
         }
     }
 

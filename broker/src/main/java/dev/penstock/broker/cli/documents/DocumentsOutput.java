@@ -87,29 +87,33 @@ final class DocumentsOutput {
         PrintWriter err = session.err();
         if (preview.document() != null) {
             session.out().println(preview.document().toPrettyString());
-        } else if (!hasFailed(preview)) {
+        } else if (!hasFailed(preview.findings())) {
             err.println("The checks have passed, but there is no document to show.");
         }
-        for (Documents.Finding finding : preview.findings()) {
-            Lines.wrapped(finding.status().toUpperCase(Locale.ROOT) + "  ", shown(finding.text()), 6)
-                    .forEach(err::println);
-            finding.sql().forEach(sql -> err.println("      " + shown(sql) + ";"));
-        }
+        print(err, preview.findings());
         preview.tables().stream()
                 .filter(table -> !table.joined())
                 .forEach(table -> line(err, "related", table.entry()));
     }
 
-    static boolean hasFailed(Documents.Preview preview) {
-        return preview.findings().stream().anyMatch(finding -> finding.status().equals("fail"));
+    static void print(PrintWriter err, List<Documents.Finding> findings) {
+        for (Documents.Finding finding : findings) {
+            Lines.wrapped(finding.status().toUpperCase(Locale.ROOT) + "  ", shown(finding.text()), 6)
+                    .forEach(err::println);
+            finding.sql().forEach(sql -> err.println("      " + shown(sql) + ";"));
+        }
     }
 
-    private static void line(PrintWriter out, String label, String value) {
+    static boolean hasFailed(List<Documents.Finding> findings) {
+        return findings.stream().anyMatch(finding -> finding.status().equals("fail"));
+    }
+
+    static void line(PrintWriter out, String label, String value) {
         out.println(label + ": " + shown(value));
     }
 
     /** Anybody may have created the names. */
-    private static String shown(String text) {
+    static String shown(String text) {
         return text.replaceAll("\\p{Cc}", "?");
     }
 }

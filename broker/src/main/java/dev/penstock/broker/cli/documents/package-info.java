@@ -1,4 +1,4 @@
-/** The commands for definitions of documents. */
+/** The commands for definitions of documents, and for timers. */
 @NullMarked
 package dev.penstock.broker.cli.documents;
 

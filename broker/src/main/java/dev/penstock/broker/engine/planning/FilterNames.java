@@ -4,6 +4,7 @@ import dev.penstock.broker.expressions.lineage.StreamNames;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.Timer;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -38,5 +39,14 @@ record FilterNames(TableFilter tables, boolean followsTables, boolean narrows, S
     FilterNames in(StreamNames names, Predicate<TableName> isPublished) {
         return new FilterNames(
                 followsTables ? names.present(tables, isPublished) : tables, followsTables, narrows, names);
+    }
+
+    boolean selectsOnlyTimers(StreamNames names) {
+        return !narrows
+                && !tables.isOpen()
+                && tables.named().stream()
+                        .allMatch(table -> table.schema().equals(Timer.SCHEMA)
+                                && names.lineage().named(table).stream()
+                                        .anyMatch(one -> one.last().version().isDerived()));
     }
 }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * A group's filter, compiled. Evaluated on the leader by the planner, never in apply. Immutable.
  *
  * <p>The contract: a {@code tables} filter matches row events and truncates of these tables; a logical message reaches a
- * group only if it has no tables filter or names the action; a gap passes every filter. Of what is left the expression
+ * group only if it has no tables filter or names the action; a gap passes every filter but one of timers alone, which miss nothing by it. Of what is left the expression
  * decides; an event on which it fails matches. In
  * mode rows no deletion and no truncate is wanted. Messages to queues are their queues' own: a group over changes gets them only
  * if it names the action. A queue that is sent to gets the messages of its own name, and gaps. The rows of
@@ -296,7 +296,7 @@ public final class GroupFilter {
         return switch (subject.kind()) {
             case TABLE -> queue == null && (names.wants(subject, stream, from, to) || wantsFormerName(subject));
             case MESSAGE -> queue == null ? wantsPrefix(subject.name()) : isOwn(queue, subject.name());
-            case SOURCE -> true;
+            case SOURCE -> !names.selectsOnlyTimers(stream);
         };
     }
 

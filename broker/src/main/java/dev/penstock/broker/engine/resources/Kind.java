@@ -7,6 +7,7 @@ public enum Kind {
     SOURCE,
     STREAM,
     DOCUMENT,
+    TIMER,
     GROUP,
     QUEUE,
     WEBHOOK,

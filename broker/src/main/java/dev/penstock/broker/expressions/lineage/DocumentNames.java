@@ -29,6 +29,7 @@ public final class DocumentNames {
                                 new DocumentTree.Join(own.column(join.column()), above.column(join.parentColumn())))
                         .toList(),
                 tree.with().stream().map(joined -> today(joined, own, names)).toList(),
-                tree.where().map(where -> where.renamed(own::column)));
+                tree.where().map(where -> where.renamed(own::column)),
+                tree.timer().map(timer -> timer.withColumn(own.column(timer.column()))));
     }
 }

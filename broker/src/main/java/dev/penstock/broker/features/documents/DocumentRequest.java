@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.documents;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.base.ports.ErrorCode;
@@ -15,13 +16,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The tables of a document as a user names them.
  *
  * @param columns those of the root, or empty for all
  */
-public record DocumentRequest(TableName root, List<String> columns, List<Branch> with) {
+public record DocumentRequest(TableName root, List<String> columns, List<Branch> with, Optional<TimerRequest> timer) {
     /** The most that a table of Postgres can have. */
     public static final int MAX_COLUMNS = 1_600;
 
@@ -37,16 +39,26 @@ public record DocumentRequest(TableName root, List<String> columns, List<Branch>
     /** Throws {@link Refused} if a text is not well-formed. */
     public static DocumentRequest parse(String root, List<String> columns, List<String> with) {
         return new DocumentRequest(
-                table(root), columns, with.stream().map(Branch::parse).toList());
+                table(root), columns, with.stream().map(Branch::parse).toList(), Optional.empty());
+    }
+
+    public DocumentRequest timed(TimerRequest wanted) {
+        return new DocumentRequest(root, columns, with, Optional.of(wanted));
     }
 
     public static DocumentRequest of(DocumentDefinition stored) {
-        List<Branch> with = Json.trustedObject(stored.request().getBytes(StandardCharsets.UTF_8))
-                .path("with")
+        JsonNode written = Json.trustedObject(stored.request().getBytes(StandardCharsets.UTF_8));
+        List<Branch> with = written.path("with")
                 .valueStream()
                 .map(text -> Branch.parse(text.asText()))
                 .toList();
-        return new DocumentRequest(stored.root().table(), stored.root().columns(), with);
+        return new DocumentRequest(
+                stored.root().table(),
+                stored.root().columns(),
+                with,
+                stored.root()
+                        .timer()
+                        .map(timer -> TimerRequest.of(written.path("where").asText(), timer)));
     }
 
     /** Returns the request with today's names. After a rename it spells out each join, so that the members keep their names. */
@@ -55,7 +67,10 @@ public record DocumentRequest(TableName root, List<String> columns, List<Branch>
         return today.equals(stored.root())
                 ? written
                 : new DocumentRequest(
-                        today.table(), today.columns(), written.branches(stored.root(), today, List.of()));
+                        today.table(),
+                        today.columns(),
+                        written.branches(stored.root(), today, List.of()),
+                        today.timer().map(timer -> TimerRequest.of(written.where(stored.root(), today), timer)));
     }
 
     private List<Branch> branches(DocumentTree stored, DocumentTree today, List<String> path) {
@@ -64,10 +79,7 @@ public record DocumentRequest(TableName root, List<String> columns, List<Branch>
             DocumentTree before = stored.with().get(i);
             DocumentTree joined = today.with().get(i);
             Link link = Link.of(joined);
-            String where = before.where()
-                    .map(condition ->
-                            renamed(condition, joined.where().orElseThrow().columns()))
-                    .orElse("");
+            String where = where(before, joined);
             all.add(new Branch(
                             List.of(joined.table().schema(), joined.table().table()),
                             link.outerColumns(),
@@ -82,13 +94,21 @@ public record DocumentRequest(TableName root, List<String> columns, List<Branch>
         return all;
     }
 
+    private String where(DocumentTree stored, DocumentTree today) {
+        return stored.where()
+                .map(condition -> renamed(condition, today.where().orElseThrow().columns()))
+                .orElse("");
+    }
+
     private String renamed(DocumentTree.Condition stored, List<String> columns) {
-        String text = with.stream()
-                .map(Branch::where)
+        String text = Stream.concat(with.stream().map(Branch::where), timer.map(TimerRequest::where).stream())
                 .filter(where -> !where.isEmpty() && SqlCondition.of(where).equals(stored))
                 .findFirst()
                 .orElseThrow();
-        return SqlCondition.renamed(text, name -> columns.get(stored.columns().indexOf(name)));
+        return columns.equals(stored.columns())
+                ? text
+                : SqlCondition.renamed(
+                        text, name -> columns.get(stored.columns().indexOf(name)));
     }
 
     /** Parses a name whose schema defaults to public. Throws {@link Refused}. */
@@ -112,6 +132,7 @@ public record DocumentRequest(TableName root, List<String> columns, List<Branch>
     String stored() {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         withAsTexts().forEach(json.putArray("with")::add);
+        timer.ifPresent(wanted -> json.put("where", wanted.where()));
         return json.toString();
     }
 }

@@ -24,7 +24,7 @@ public final class DocumentRules {
 
     public static List<Finding> evaluate(ClusterView view, StateSurvey state) {
         return state.documents().stream()
-                .filter(any -> !state.paused())
+                .filter(one -> !state.paused() && !one.isTimer())
                 .flatMap(documents -> Stream.concat(
                         broken(documents)
                                 .or(() -> waiting(documents, view.wallMillis()))

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.documents;
 
+import dev.penstock.broker.base.alerts.Words;
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.CommandExecutor;
 import dev.penstock.broker.base.ports.ErrorCode;
@@ -15,22 +16,27 @@ import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentTree;
+import dev.penstock.storage.model.Timer;
 import java.time.Clock;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Checks, stores and lists the definitions of documents, whose names are unique in the cluster. Thread-safe. The methods that return a
+ * Checks, stores and lists either the definitions of documents or the {@link #timers}, whose names are unique in the cluster. Thread-safe. The methods that return a
  * future wait for Postgres on threads of their own, and the others block on the store. Refusals are {@link Refused}.
  */
 public final class DocumentService implements AutoCloseable {
     private static final int THREADS = 3;
+    private static final long START_MILLIS = 20_000;
+    private static final long START_POLL_MILLIS = 20;
 
     /** @param rate as in {@link DocumentDefinition} */
     public record Wanted(String name, String stream, DocumentRequest request, int rate) {
@@ -40,26 +46,49 @@ public final class DocumentService implements AutoCloseable {
         }
     }
 
-    public record Stored(long logIndex, DocumentStatus status, boolean existed, List<String> warnings) {}
+    public record Stored(
+            long logIndex, DocumentStatus status, boolean existed, List<String> warnings, Optional<Long> overdue) {}
 
     private final AppliedState state;
     private final CommandExecutor commands;
     private final Function<String, Optional<SourceConfig>> sources;
     private final Clock clock;
-    private final DatabaseThreads threads = new DatabaseThreads("penstock-definitions", THREADS);
+    private final DatabaseThreads threads;
+    private final boolean ofTimers;
 
     public DocumentService(
             AppliedState state,
             CommandExecutor commands,
             Function<String, Optional<SourceConfig>> sources,
             Clock clock) {
+        this(state, commands, sources, clock, new DatabaseThreads("penstock-definitions", THREADS), false);
+    }
+
+    private DocumentService(
+            AppliedState state,
+            CommandExecutor commands,
+            Function<String, Optional<SourceConfig>> sources,
+            Clock clock,
+            DatabaseThreads threads,
+            boolean ofTimers) {
+        this.threads = threads;
+        this.ofTimers = ofTimers;
         this.state = state;
         this.commands = commands;
         this.sources = sources;
         this.clock = clock;
     }
 
+    /** Returns the service for timers, which is closed together with this one. */
+    public DocumentService timers() {
+        return new DocumentService(state, commands, sources, clock, threads, true);
+    }
+
     public List<DocumentStatus> list() {
+        return ofBothKinds().stream().filter(one -> one.isTimer() == ofTimers).toList();
+    }
+
+    public List<DocumentStatus> ofBothKinds() {
         try (MachineView view = state.openView()) {
             return DocumentStatus.all(view, clock.millis());
         }
@@ -69,7 +98,7 @@ public final class DocumentService implements AutoCloseable {
         return find(name)
                 .orElseThrow(() -> new Refused(
                         ErrorCode.NOT_FOUND,
-                        "there are no documents '" + name + "'"
+                        (ofTimers ? "there is no timer '" : "there are no documents '") + name + "'"
                                 + DidYouMean.nearest(name, list(), DocumentStatus::name)
                                         .map(nearest -> "; did you mean " + nearest.name() + "?")
                                         .orElse("")));
@@ -87,35 +116,67 @@ public final class DocumentService implements AutoCloseable {
     public CompletableFuture<Trial> preview(String name, List<String> key) {
         return threads.run(() -> {
             DocumentStatus status = named(name);
-            return Trial.of(source(status.stream()), today(status), key);
+            return Trial.of(source(status.stream()), today(status), key, status.horizon());
         });
     }
 
     /** Fails if the database does not allow the definition, and else completes with its warnings. */
     public CompletableFuture<List<String>> check(Wanted wanted) {
-        return threads.run(() -> passed(wanted).sentences());
+        return threads.run(() -> {
+            requireFreeName(wanted.name());
+            Trial trial = passed(wanted);
+            Optional<String> overdue = trial.overdueAfter(
+                            find(wanted.name()).map(one -> today(one).root()))
+                    .filter(rows -> rows > 0)
+                    .map(rows -> wanted.request().timer().orElseThrow().firesOverdue()
+                            ? "it fires " + Words.count(rows, "overdue row") + " at once"
+                            : "it leaves out " + Words.count(rows, "overdue row")
+                                    + ", because fire_overdue is not set");
+            return Stream.concat(trial.sentences().stream(), overdue.stream()).toList();
+        });
     }
 
     /** Repeating it with the same definition changes nothing. */
     public CompletableFuture<Stored> create(Wanted wanted) {
         return threads.run(() -> {
-            Optional<DocumentStatus> before = find(wanted.name());
-            if (before.filter(known -> !Wanted.of(known).equals(wanted)).isPresent()) {
-                throw new Refused(
-                        ErrorCode.DOCUMENTS_CONFLICT,
-                        "the documents '" + wanted.name()
-                                + "' have another definition; `penstock documents update` changes it");
-            }
-            return put(wanted, before, false);
-        });
+                    Optional<DocumentStatus> before = find(wanted.name());
+                    if (before.filter(known -> !Wanted.of(known).equals(wanted)).isPresent()) {
+                        throw new Refused(
+                                ErrorCode.DOCUMENTS_CONFLICT,
+                                ofTimers
+                                        ? "the timer '" + wanted.name()
+                                                + "' has another definition; `penstock timers update` changes it"
+                                        : "the documents '" + wanted.name()
+                                                + "' have another definition; `penstock documents update` changes it");
+                    }
+                    return put(wanted, before, false);
+                })
+                .thenCompose(stored -> started(stored, START_MILLIS));
     }
 
     /** @param rebuild true to resolve the joins and to build all documents again, even if the request stays the same */
     public CompletableFuture<Stored> update(String name, UnaryOperator<Wanted> change, boolean rebuild) {
         return threads.run(() -> {
-            DocumentStatus before = named(name);
-            return put(change.apply(Wanted.of(before)), Optional.of(before), rebuild);
-        });
+                    DocumentStatus before = named(name);
+                    return put(change.apply(Wanted.of(before)), Optional.of(before), rebuild);
+                })
+                .thenCompose(stored -> started(stored, START_MILLIS));
+    }
+
+    /** Waits until a timer has recorded its overdue rows, because a row that is written before then can be taken for one of them. */
+    private CompletableFuture<Stored> started(Stored stored, long leftMillis) {
+        if (!stored.status.isStarting() || stored.status.progress().isBroken() || leftMillis <= 0) {
+            return CompletableFuture.completedFuture(stored);
+        }
+        return CompletableFuture.supplyAsync(
+                        () -> new Stored(
+                                stored.logIndex,
+                                named(stored.status.name()),
+                                stored.existed,
+                                stored.warnings,
+                                stored.overdue),
+                        CompletableFuture.delayedExecutor(START_POLL_MILLIS, TimeUnit.MILLISECONDS))
+                .thenCompose(later -> started(later, leftMillis - START_POLL_MILLIS));
     }
 
     /** Completes with the index in the log. */
@@ -138,7 +199,8 @@ public final class DocumentService implements AutoCloseable {
         boolean keepsTree =
                 (!rebuild || hasFormerNames) && present.map(Wanted::request).equals(Optional.of(wanted.request()));
         Optional<Trial> trial = keepsTree ? Optional.empty() : Optional.of(passed(wanted));
-        DocumentTree tree = trial.map(Trial::tree)
+        Optional<DocumentTree> former = before.map(one -> today(one).root());
+        DocumentTree tree = trial.map(passed -> passed.treeAfter(former))
                 .orElseGet(() -> before.orElseThrow().stored().definition().root());
         DocumentDefinition definition = new DocumentDefinition(
                 wanted.name(), tree, wanted.rate(), wanted.request().stored());
@@ -150,23 +212,36 @@ public final class DocumentService implements AutoCloseable {
                 index,
                 named(wanted.name()),
                 before.isPresent(),
-                trial.map(Trial::sentences).orElse(List.of()));
+                trial.map(Trial::sentences).orElse(List.of()),
+                trial.flatMap(passed -> passed.overdueAfter(former)));
     }
 
     /** @param expected what may be stored under the name, which another request can have changed while Postgres was asked */
-    private synchronized long execute(DocumentCommand command, String name, Collection<Optional<Wanted>> expected) {
-        if (!expected.contains(find(name).map(Wanted::of))) {
-            throw new Refused(
-                    ErrorCode.DOCUMENTS_CONFLICT, "another request has changed the documents '" + name + "' meanwhile");
+    private long execute(DocumentCommand command, String name, Collection<Optional<Wanted>> expected) {
+        synchronized (threads) {
+            requireFreeName(name);
+            if (!expected.contains(find(name).map(Wanted::of))) {
+                throw new Refused(ErrorCode.DOCUMENTS_CONFLICT, "another request has changed '" + name + "' meanwhile");
+            }
+            return commands.execute(command, (index, reply) -> {
+                        CommandExecutor.expect(Reply.Done.class, reply);
+                        return index;
+                    })
+                    .join();
         }
-        return commands.execute(command, (index, reply) -> {
-                    CommandExecutor.expect(Reply.Done.class, reply);
-                    return index;
-                })
-                .join();
+    }
+
+    private void requireFreeName(String name) {
+        if (ofBothKinds().stream().anyMatch(one -> one.name().equals(name) && one.isTimer() != ofTimers)) {
+            throw new Refused(
+                    ErrorCode.DOCUMENTS_CONFLICT, "a timer and documents cannot both have the name '" + name + "'");
+        }
     }
 
     private Trial passed(Wanted wanted) {
+        if (ofTimers && !state.hasFeatureLevel(Timer.FEATURE_LEVEL)) {
+            throw new Refused(ErrorCode.UPGRADE_UNFINISHED, "the cluster can run timers when its upgrade is finished");
+        }
         if (!state.hasFeatureLevel(
                 wanted.request().with().stream()
                                 .allMatch(branch -> branch.where().isEmpty())

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 /** Says what a database lacks for one table of a tree, in all places where the tree has it. Pure. */
 final class TreeChecks {
     private final RelatedTable table;
+    private final DocumentTree root;
     private final String name;
     private final List<DocumentTree> places;
     private final PublicationFacts publication;
@@ -36,6 +37,7 @@ final class TreeChecks {
 
     private TreeChecks(RelatedTable table, DocumentTree root, PublicationFacts publication, String role) {
         this.table = table;
+        this.root = root;
         this.name = table.name().text();
         this.places =
                 root.all().filter(place -> place.table().equals(table.name())).toList();
@@ -53,8 +55,8 @@ final class TreeChecks {
         if (!publication.leftOut().isEmpty()) {
             findings.add(failure(
                     Check.PUBLICATION,
-                    "the publication leaves out " + String.join(" and ", publication.leftOut())
-                            + ", so the documents would miss changes",
+                    "the publication leaves out " + String.join(" and ", publication.leftOut()) + ", so the "
+                            + root.noun() + " would miss changes",
                     SqlText.publishAll(publication.name())));
         }
         for (TableName name : root.all().map(DocumentTree::table).distinct().toList()) {
@@ -75,7 +77,7 @@ final class TreeChecks {
                                 privileges().stream(),
                                 rowSecurity().stream(),
                                 joins().flatMap(columns -> missingIndex(columns).stream()),
-                                narrowIdentity().stream())
+                                narrowIdentity().filter(finding -> root.timer().isEmpty()).stream())
                         .flatMap(findings -> findings)
                         .toList());
     }
@@ -86,7 +88,8 @@ final class TreeChecks {
                     name + " is a view, a foreign table or an unlogged table, whose changes Postgres cannot publish");
         }
         if (table.key().isEmpty() && places.get(0).on().isEmpty()) {
-            return Optional.of("the root " + name + " has no primary key, which the documents need as their key");
+            return Optional.of(
+                    "the root " + name + " has no primary key, which the " + root.noun() + " need as their key");
         }
         List<String> known = table.columnNames();
         return namedColumns().stream()
@@ -95,20 +98,21 @@ final class TreeChecks {
                 .map(column -> name + " has no column " + column);
     }
 
-    /** Returns the lists of columns by which rows are looked up: downward to build a document, and upward to find it. */
+    /** Returns the lists of columns by which rows are looked up: downward to build a document, and upward to find it, which no timer does. */
     private Stream<List<String>> joins() {
         return places.stream()
                 .flatMap(place -> Stream.concat(
                         Stream.of(Link.of(place).columns()),
-                        place.with().stream().map(joined -> Link.of(joined).outerColumns())))
+                        place.with().stream()
+                                .filter(joined -> root.timer().isEmpty())
+                                .map(joined -> Link.of(joined).outerColumns())))
                 .filter(columns -> !columns.isEmpty())
                 .distinct();
     }
 
     private Set<String> namedColumns() {
         Set<String> columns = new LinkedHashSet<>(table.key());
-        joins().forEach(columns::addAll);
-        places.forEach(place -> columns.addAll(place.columns()));
+        places.forEach(place -> columns.addAll(place.namedColumns()));
         return columns;
     }
 
@@ -151,7 +155,7 @@ final class TreeChecks {
         return Optional.of(new DocumentFinding(
                 Check.PUBLICATION,
                 Status.FAIL,
-                subject + name + " is not published, so the documents would miss its changes",
+                subject + name + " is not published, so the " + root.noun() + " would miss its changes",
                 sql));
     }
 
@@ -168,8 +172,8 @@ final class TreeChecks {
         if (!generated.isEmpty()) {
             return Optional.of(failure(
                     Check.PUBLICATION,
-                    "the generated column " + generated.get(0) + " of " + published
-                            + " is not published, so the documents cannot use it"));
+                    "the generated column " + generated.get(0) + " of " + published + " is not published, so the "
+                            + root.noun() + " cannot use it"));
         }
         if (!unlisted.isEmpty()) {
             List<String> wider = table.columnNames().stream()
@@ -177,8 +181,8 @@ final class TreeChecks {
                     .toList();
             return Optional.of(failure(
                     Check.PUBLICATION,
-                    "the publication leaves out " + Words.names(unlisted) + " of " + published
-                            + ", which the documents need",
+                    "the publication leaves out " + Words.names(unlisted) + " of " + published + ", which the "
+                            + root.noun() + " need",
                     publication.setColumnList(published, wider)));
         }
         return Optional.empty();
@@ -226,14 +230,34 @@ final class TreeChecks {
                 .allMatch(leaf -> leaf.indexes().stream().anyMatch(index -> serves(index, columns)))) {
             return Optional.empty();
         }
-        String create =
-                table.kind() == CatalogTable.Kind.PARTITIONED ? "CREATE INDEX ON " : "CREATE INDEX CONCURRENTLY ON ";
+
         return Optional.of(new DocumentFinding(
                 Check.INDEX,
                 Status.WARN,
                 name + " has no index on " + String.join(", ", columns)
                         + ", so one change can make Postgres read the whole table",
-                List.of(create + table.name().sql() + inParentheses(columns))));
+                List.of(createIndex(table, columns))));
+    }
+
+    /** A condition with {@code like} casts its column, which the predicate of an index may not do for an enum. */
+    static DocumentFinding missingDueIndex(RelatedTable table, DocumentTree root) {
+        String column = root.timer().orElseThrow().column();
+        String predicate = root.where()
+                .filter(where -> !where.sql().contains(" like "))
+                .map(where -> " WHERE " + where.sql())
+                .orElse("");
+        return new DocumentFinding(
+                Check.INDEX,
+                Status.WARN,
+                table.name().text() + " has no index on " + column
+                        + ", so the timer makes Postgres read the whole table again and again",
+                List.of(createIndex(table, List.of(column)) + predicate));
+    }
+
+    private static String createIndex(RelatedTable table, List<String> columns) {
+        return (table.kind() == CatalogTable.Kind.PARTITIONED ? "CREATE INDEX ON " : "CREATE INDEX CONCURRENTLY ON ")
+                + table.name().sql()
+                + inParentheses(columns);
     }
 
     private static boolean serves(Index index, List<String> columns) {

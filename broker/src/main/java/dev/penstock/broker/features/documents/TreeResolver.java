@@ -54,8 +54,11 @@ public final class TreeResolver {
     static DocumentTree resolve(DocumentRequest request, Function<TableName, Optional<RelatedTable>> catalog) {
         TreeResolver resolver = new TreeResolver(catalog);
         Place root = new Place(resolver.table(request.root()), List.of(), List.of(), List.of());
-        return DocumentTree.root(
+        DocumentTree tree = DocumentTree.root(
                 request.root(), request.columns(), resolver.below(root, request.columns(), request.with()));
+        DocumentTree whole = request.timer().map(timer -> timer.appliedTo(tree)).orElse(tree);
+        requireColumns(root.table, whole.namedColumns());
+        return whole;
     }
 
     private List<DocumentTree> below(Place outer, List<String> columns, List<Branch> branches) {
@@ -87,7 +90,8 @@ public final class TreeResolver {
                     link.many(),
                     link.on(),
                     below(inner, member.columns, member.below),
-                    member.where));
+                    member.where,
+                    Optional.empty()));
         });
         return trees;
     }

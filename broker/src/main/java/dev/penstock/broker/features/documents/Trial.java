@@ -13,6 +13,8 @@ import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentTree;
+import dev.penstock.storage.model.Timer;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -22,28 +24,39 @@ import java.util.stream.Stream;
  * What a source's database makes of a tree at one moment. The methods that create one wait for Postgres, and throw {@link Refused}.
  *
  * @param document empty if the root has no rows, or if a finding says why
+ * @param pending what a timer has in place of a document
  */
 public record Trial(
-        DocumentTree tree, List<TableChoice> tables, List<DocumentFinding> findings, Optional<JsonSlice> document) {
+        DocumentTree tree,
+        List<TableChoice> tables,
+        List<DocumentFinding> findings,
+        Optional<JsonSlice> document,
+        Optional<DocumentPages.Pending> pending) {
     /** Stands for the name of a definition that has none yet. */
     static final String UNNAMED = "NAME";
 
     /** The console asks for a document after each click. */
     private static final int MAX_SHOWN_BYTES = 1 << 20;
 
+    private static final int NEXT_ROWS = 10;
+
     static Trial of(SourceConfig source, String name, DocumentRequest request, List<String> key) {
         return of(
                 source,
                 catalog -> new DocumentDefinition(name, TreeResolver.resolve(request, catalog::find), 0, ""),
-                key);
+                key,
+                Optional.empty());
     }
 
-    static Trial of(SourceConfig source, DocumentDefinition stored, List<String> key) {
-        return of(source, catalog -> stored, key);
+    static Trial of(SourceConfig source, DocumentDefinition stored, List<String> key, Optional<Instant> horizon) {
+        return of(source, catalog -> stored, key, horizon);
     }
 
     private static Trial of(
-            SourceConfig source, Function<RelatedTables, DocumentDefinition> resolve, List<String> key) {
+            SourceConfig source,
+            Function<RelatedTables, DocumentDefinition> resolve,
+            List<String> key,
+            Optional<Instant> horizon) {
         try (RelatedTables catalog = new RelatedTables(source)) {
             DocumentDefinition definition = resolve.apply(catalog);
             DocumentTree tree = definition.root();
@@ -51,37 +64,57 @@ public record Trial(
                     tree,
                     TableChoice.of(tree, catalog::find),
                     TreeChecks.of(tree, catalog::find, catalog.publication(), source.user()),
+                    Optional.empty(),
                     Optional.empty());
             if (catalog.find(definition.table()).isPresent()) {
                 return checked.with(DocumentFinding.failure(
                         Check.TABLE,
-                        "the database has a table " + definition.table().text()
-                                + ", whose readers would get the documents too, so these need another name"));
+                        "the database has a table " + definition.table().text() + ", whose readers would get the "
+                                + tree.noun() + " too, so these need another name"));
             }
-            return checked.fails() ? checked : checked.withDocument(source, definition, key);
+            return checked.fails() ? checked : checked.withRows(source, definition, catalog, key, horizon);
         } catch (NotAccepted | SourceFault unreachable) {
             throw new Refused(ErrorCode.SOURCE_UNAVAILABLE, String.valueOf(unreachable.getMessage()));
         }
     }
 
     /** The builder's own query finds what the catalog does not tell, such as two columns that cannot be compared. */
-    private Trial withDocument(SourceConfig source, DocumentDefinition definition, List<String> key)
+    private Trial withRows(
+            SourceConfig source,
+            DocumentDefinition definition,
+            RelatedTables catalog,
+            List<String> key,
+            Optional<Instant> horizon)
             throws SourceFault {
         try (DocumentPages pages = DocumentPages.open(source, definition)) {
-            DocumentPages.Page page = key.isEmpty() ? pages.after(List.of(), 1) : pages.at(key);
-            Optional<byte[]> json = page.documents().stream().findFirst().map(ChangeEvent::record);
-            if (!page.oversized().isEmpty()) {
-                return withWarning("this document is larger than the 16 MiB of an event, so no reader gets it");
-            }
-            if (json.isEmpty() && !key.isEmpty()) {
-                throw new Refused(ErrorCode.NOT_FOUND, tree.table().text() + " has no row with this key");
-            }
-            return json.filter(bytes -> bytes.length > MAX_SHOWN_BYTES).isPresent()
-                    ? withWarning("this document is larger than the 1 MiB that a preview shows")
-                    : new Trial(tree, tables, findings, json.map(JsonSlice::of));
+            return definition.isTimer()
+                    ? withPending(pages.pending(horizon, NEXT_ROWS), catalog)
+                    : withDocument(pages, key);
         } catch (BackfillRefused refused) {
             return with(DocumentFinding.failure(Check.QUERY, String.valueOf(refused.getMessage())));
         }
+    }
+
+    private Trial withPending(DocumentPages.Pending rows, RelatedTables catalog) {
+        Trial read = new Trial(tree, tables, findings, document, Optional.of(rows));
+        return rows.hasIndex()
+                ? read
+                : read.with(
+                        TreeChecks.missingDueIndex(catalog.find(tree.table()).orElseThrow(), tree));
+    }
+
+    private Trial withDocument(DocumentPages pages, List<String> key) throws SourceFault, BackfillRefused {
+        DocumentPages.Page page = key.isEmpty() ? pages.after(List.of(), 1) : pages.at(key);
+        Optional<byte[]> json = page.documents().stream().findFirst().map(ChangeEvent::record);
+        if (!page.oversized().isEmpty()) {
+            return withWarning("this document is larger than the 16 MiB of an event, so no reader gets it");
+        }
+        if (json.isEmpty() && !key.isEmpty()) {
+            throw new Refused(ErrorCode.NOT_FOUND, tree.table().text() + " has no row with this key");
+        }
+        return json.filter(bytes -> bytes.length > MAX_SHOWN_BYTES).isPresent()
+                ? withWarning("this document is larger than the 1 MiB that a preview shows")
+                : new Trial(tree, tables, findings, json.map(JsonSlice::of), pending);
     }
 
     private Trial withWarning(String text) {
@@ -90,7 +123,30 @@ public record Trial(
 
     private Trial with(DocumentFinding first) {
         return new Trial(
-                tree, tables, Stream.concat(Stream.of(first), findings.stream()).toList(), document);
+                tree, tables, Stream.concat(Stream.of(first), findings.stream()).toList(), document, pending);
+    }
+
+    /** Returns the tree to store. A timer keeps its start as long as it selects the same rows by the same column. */
+    DocumentTree treeAfter(Optional<DocumentTree> before) {
+        return tree.timer()
+                .map(timer -> tree.timed(
+                        tree.where(),
+                        timer.withSince(continued(before)
+                                .map(Timer::since)
+                                .orElse(pending.orElseThrow().now()))))
+                .orElse(tree);
+    }
+
+    /** Returns the number of overdue rows if a timer starts with this trial. */
+    public Optional<Long> overdueAfter(Optional<DocumentTree> before) {
+        return pending.filter(rows -> continued(before).isEmpty()).flatMap(DocumentPages.Pending::overdue);
+    }
+
+    private Optional<Timer> continued(Optional<DocumentTree> before) {
+        return before.filter(
+                        was -> was.table().equals(tree.table()) && was.where().equals(tree.where()))
+                .flatMap(DocumentTree::timer)
+                .filter(was -> was.column().equals(tree.timer().orElseThrow().column()));
     }
 
     boolean fails() {

@@ -8,6 +8,7 @@ import dev.penstock.broker.features.backups.BackupRules;
 import dev.penstock.broker.features.deadletters.DeadLetterRules;
 import dev.penstock.broker.features.destinations.SinkRules;
 import dev.penstock.broker.features.documents.DocumentRules;
+import dev.penstock.broker.features.documents.TimerRules;
 import dev.penstock.broker.features.groups.GroupRules;
 import dev.penstock.broker.features.members.MemberRules;
 import dev.penstock.broker.features.sources.SourceRules;
@@ -28,6 +29,7 @@ public final class AlertRules {
         findings.addAll(NodeRules.evaluate(view));
         findings.addAll(SourceRules.evaluate(view, state));
         findings.addAll(DocumentRules.evaluate(view, state));
+        findings.addAll(TimerRules.evaluate(state));
         Stream.of(GroupRules.all(view), DeadLetterRules.all(), SinkRules.all(), VerificationRules.all())
                 .flatMap(List::stream)
                 .flatMap(rule -> rule.evaluate(view, state.groups()))

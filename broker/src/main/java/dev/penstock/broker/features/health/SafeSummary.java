@@ -28,7 +28,8 @@ public final class SafeSummary {
     private static String of(AlertCode code, String summary) {
         return switch (code) {
             case SOURCE_STOPPED, SOURCE_RETRYING, SOURCE_STALLED -> Words.ending(ForeignText.beforeQuote(summary));
-            case DOCUMENTS_BROKEN, DOCUMENTS_STALLED -> Words.ending(summary.split(": ", 2)[0]);
+            case DOCUMENTS_BROKEN, DOCUMENTS_STALLED, TIMER_BROKEN, TIMER_LATE ->
+                Words.ending(summary.split(": ", 2)[0]);
             case BACKFILL_FAILED, BACKFILL_FAILING, SINK_DISABLED, SINK_FAILING, SINK_STALE, SINK_UNVERIFIED ->
                 withKnownWordsOfCause(summary);
             case SINK_HELD -> withKnownWordsOfCause(summary.split(SinkRules.BEFORE_KEY, 2)[0]);

@@ -16,6 +16,7 @@ import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BackfillState.Phase;
+import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.PublicationFacts;
@@ -81,7 +82,7 @@ public final class BackfillService {
     }
 
     public CompletableFuture<Started> start(BackfillRequest wanted) {
-        return ofSource(wanted.source(), source -> {
+        return ofTables(wanted.source(), List.of(wanted.table().text()), source -> {
             BackfillCommand.StartBackfill command = new BackfillCommand.StartBackfill(
                     source.streamId(),
                     wanted.table().schema(),
@@ -248,8 +249,9 @@ public final class BackfillService {
     /** @param result takes the log index and the numbers of the backfills */
     private <T> CompletableFuture<T> queue(
             String source, List<String> tables, long sinceWallMillis, BiFunction<Long, List<Long>, T> result) {
-        return ofSource(
+        return ofTables(
                 source,
+                tables,
                 known -> commands.execute(
                         new BackfillCommand.BackfillTables(known.streamId(), tables, sinceWallMillis),
                         (index, reply) -> result.apply(
@@ -294,6 +296,26 @@ public final class BackfillService {
 
     private interface OnSource<T> {
         CompletableFuture<T> of(SourceState source);
+    }
+
+    private <T> CompletableFuture<T> ofTables(String name, List<String> tables, OnSource<T> doing) {
+        return ofSource(
+                name,
+                source -> hasTimer(source, tables)
+                        ? CompletableFuture.failedFuture(
+                                new Refused(
+                                        ErrorCode.INVALID_REQUEST,
+                                        "expected a backfill for one group, because all readers of a timer would get its due rows again"))
+                        : doing.of(source));
+    }
+
+    private boolean hasTimer(SourceState source, List<String> tables) {
+        try (MachineView view = state.openView()) {
+            return view.documents(source.streamId()).stream()
+                    .map(DocumentState::definition)
+                    .anyMatch(
+                            one -> one.isTimer() && tables.contains(one.table().text()));
+        }
     }
 
     private <T> CompletableFuture<T> ofSource(String name, OnSource<T> doing) {

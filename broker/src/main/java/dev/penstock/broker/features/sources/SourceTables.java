@@ -9,6 +9,7 @@ import dev.penstock.replicator.setup.CatalogTables;
 import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.Timer;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -66,6 +67,15 @@ public final class SourceTables {
                         CatalogTable.Presence.NOT_IN_DELETES,
                         CatalogTable.Collation.C,
                         0));
-        return Stream.concat(own, joined).toList();
+        Stream<CatalogTable.Column> due = root.timer().stream()
+                .map(timer -> new CatalogTable.Column(
+                        Timer.DUE_AT,
+                        "timestamptz",
+                        false,
+                        List.of(),
+                        CatalogTable.Presence.NOT_IN_DELETES,
+                        CatalogTable.Collation.C,
+                        0));
+        return Stream.of(own, due, joined).flatMap(columns -> columns).toList();
     }
 }

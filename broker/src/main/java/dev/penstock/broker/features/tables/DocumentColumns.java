@@ -8,6 +8,7 @@ import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
+import dev.penstock.storage.model.Timer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,12 @@ public record DocumentColumns(Map<String, List<Column>> published, StreamTables 
                         || (column.isKey() && tree.on().isEmpty()))
                 .map(column -> new Column(
                         column.name(), column.nullable(), column.form(), column.dimensions(), column.isKey(), false));
-        return Stream.concat(own, tree.with().stream().map(this::member)).toList();
+        Stream<Column> due = tree.timer().stream()
+                .map(timer ->
+                        new Column(Timer.DUE_AT, false, new JsonForm.BuiltIn("timestamptz", JsonForm.Scalar.TEXT)));
+        return Stream.of(own, due, tree.with().stream().map(this::member))
+                .flatMap(columns -> columns)
+                .toList();
     }
 
     private Column member(DocumentTree joined) {

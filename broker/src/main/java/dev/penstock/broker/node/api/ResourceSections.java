@@ -11,6 +11,7 @@ import dev.penstock.broker.features.destinations.api.SinkResources;
 import dev.penstock.broker.features.destinations.types.SinkType;
 import dev.penstock.broker.features.documents.DocumentService;
 import dev.penstock.broker.features.documents.api.DocumentResources;
+import dev.penstock.broker.features.documents.api.TimerResources;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.api.ConsumerResources;
 import dev.penstock.broker.features.groups.api.GroupResources;
@@ -59,6 +60,8 @@ public record ResourceSections(
                 StreamResources.DEFINITION,
                 Kind.DOCUMENT,
                 DocumentResources.DEFINITION,
+                Kind.TIMER,
+                TimerResources.DEFINITION,
                 Kind.GROUP,
                 GroupResources.definition(Kind.GROUP, QueueRules.OF_RESOURCES),
                 Kind.QUEUE,
@@ -86,6 +89,8 @@ public record ResourceSections(
                 new StreamResources(state, retention, ofSources),
                 Kind.DOCUMENT,
                 new DocumentResources(documents, ofSources),
+                Kind.TIMER,
+                new TimerResources(documents.timers(), ofSources),
                 Kind.GROUP,
                 new GroupResources(Kind.GROUP, groups, consumers, QueueRules.OF_RESOURCES),
                 Kind.QUEUE,

@@ -130,6 +130,8 @@ enum Metric {
             Type.GAUGE,
             "Documents that unfinished builds and large changes have not reached, as an estimate.",
             "documents"),
+    TIMER_LAG(
+            "penstock_timer_lag_seconds", Type.GAUGE, "How late a firing of this timer can be at the moment.", "timer"),
     STREAM_EVENTS("penstock_stream_events", Type.GAUGE, "Stored events.", "stream"),
     STREAM_BYTES(
             "penstock_stream_bytes",

@@ -395,7 +395,12 @@ public final class NodeMetrics implements AutoCloseable {
         rows(Metric.SINK_TABLES, counts);
     }
 
-    private void sampleDocuments(List<DocumentStatus> all) {
+    private void sampleDocuments(List<DocumentStatus> ofBothKinds) {
+        List<DocumentStatus> timers =
+                ofBothKinds.stream().filter(DocumentStatus::isTimer).toList();
+        List<DocumentStatus> all =
+                ofBothKinds.stream().filter(one -> !one.isTimer()).toList();
+        rows(Metric.TIMER_LAG, "timer", timers, DocumentStatus::name, one -> one.lagMillis() / 1e3);
         rows(Metric.DOCUMENTS_LAG, "documents", all, DocumentStatus::name, one -> one.lagMillis() / 1e3);
         rows(Metric.DOCUMENTS_LEFT, "documents", all, DocumentStatus::name, DocumentStatus::left);
     }

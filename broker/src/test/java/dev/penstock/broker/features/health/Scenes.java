@@ -28,7 +28,9 @@ import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.LargeValues;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.Timer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -103,6 +105,8 @@ public final class Scenes {
                         Optional.of(new DocumentProgress.Problem(
                                 code == AlertCode.DOCUMENTS_BROKEN, "denied", NOW_MILLIS - 60_000)),
                         List.of()))));
+            case TIMER_BROKEN, TIMER_LATE ->
+                well.state(StateSurvey.EMPTY.withDocuments(List.of(timer(code == AlertCode.TIMER_BROKEN))));
             case DOCUMENT_TOO_LARGE ->
                 well.state(
                         StateSurvey.EMPTY.withDocuments(List.of(documents(Optional.empty(), List.of("{\"id\":7}")))));
@@ -346,9 +350,23 @@ public final class Scenes {
                 List.of(),
                 new DocumentProgress.Oversized(oversized, false),
                 problem,
-                DocumentProgress.Sent.NONE);
+                DocumentProgress.Sent.NONE,
+                Optional.empty());
         DocumentState stored =
                 new DocumentState(1, 1, 1, new DocumentDefinition("order_docs", root, 0, "{}"), progress);
         return new DocumentStatus("shop", stored, 0);
+    }
+
+    public static DocumentStatus timer(boolean isBroken) {
+        DocumentState plain = documents(
+                        Optional.of(new DocumentProgress.Problem(isBroken, "denied", NOW_MILLIS)), List.of())
+                .stored();
+        DocumentTree root = plain.definition()
+                .root()
+                .timed(Optional.empty(), new Timer("created_at", Duration.ZERO, "UTC", false, Instant.EPOCH));
+        return new DocumentStatus(
+                "shop",
+                new DocumentState(1, 2, 1, new DocumentDefinition("unpaid", root, 0, "{}"), plain.progress()),
+                60_000);
     }
 }

@@ -192,7 +192,8 @@ class DocumentMigrationsIT extends DocumentsTestBase {
                         true,
                         all.on(),
                         List.of(),
-                        Optional.of(SqlCondition.of("product_id = 1 and not id > 100")))));
+                        Optional.of(SqlCondition.of("product_id = 1 and not id > 100")),
+                        Optional.empty())));
 
         assertThat(after("update items set product_id = 3 - product_id")).containsExactly("UPDATE 1");
         assertEqualTo("""

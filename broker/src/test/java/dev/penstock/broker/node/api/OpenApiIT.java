@@ -87,7 +87,7 @@ class OpenApiIT {
         node = cluster.follower();
         cluster.postgres()
                 .execute(
-                        "create table orders (id int primary key, status text, amount numeric(10,2), note text)",
+                        "create table orders (id int primary key, status text, amount numeric(10,2), note text, pay_by date default '2999-01-01')",
                         "alter publication penstock add table orders",
                         "grant select on all tables in schema public to " + TestCluster.ROLE,
                         "insert into orders select i, 'new', i * 50, 'a note' from generate_series(1, 5) i",

@@ -140,7 +140,7 @@ class NodeMetricsTest {
         groups.add(new Samples.Group("workers", 12, 3, 1, 2, 4.5, 6, 5, 8, 7, 9));
         metrics.countWith(
                 () -> Activities.Counts.NONE, () -> Map.of(new TableEvents.Table("main", "public.orders"), 1L));
-        metrics.watchDocuments(() -> List.of(Scenes.documents(Optional.empty(), List.of())));
+        metrics.watchDocuments(() -> List.of(Scenes.documents(Optional.empty(), List.of()), Scenes.timer(false)));
         metrics.watchCopies(() -> List.of(Copies.filling()));
         metrics.watchBackups(() -> backups(Optional.of("newest"), true));
         metrics.sinks().sent("copy", batch(1, 0, 0, 20));

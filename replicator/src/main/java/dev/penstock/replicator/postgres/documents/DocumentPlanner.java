@@ -18,10 +18,12 @@ import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.Timer;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -65,6 +67,7 @@ final class DocumentPlanner {
     /** @param senders the tables whose replica identities decide what its events have */
     private record Published(Set<String> columns, String rowFilter, List<TableShape> senders) {}
 
+    private final DocumentDefinition definition;
     private final PgSettings settings;
     private final Connection connection;
     private final TableLookup lookup;
@@ -73,14 +76,15 @@ final class DocumentPlanner {
     private final List<JoinedTable> tables = new ArrayList<>();
     private final List<DocumentSql.Access> access = new ArrayList<>();
 
-    DocumentPlanner(PgSettings settings, Connection connection) {
+    DocumentPlanner(DocumentDefinition definition, PgSettings settings, Connection connection) {
+        this.definition = definition;
         this.settings = settings;
         this.connection = connection;
         this.lookup = new TableLookup(settings, connection);
         this.shapes = new PgTableShapes(connection, settings.publication(), PgTableShapes.Sizes.OF_ALL);
     }
 
-    DocumentSql plan(DocumentDefinition definition) throws SQLException, SourceFault, BackfillRefused {
+    DocumentSql plan() throws SQLException, SourceFault, BackfillRefused {
         add(definition.root(), -1);
         Set<Integer> own = tables.stream()
                 .flatMap(table -> table.columns().stream())
@@ -88,7 +92,8 @@ final class DocumentPlanner {
                 .filter(oid -> Integer.compareUnsigned(oid, TypeRenderers.FIRST_ASSIGNED_OID) >= 0)
                 .collect(Collectors.toSet());
         Map<Integer, TypeDefinition> types = own.isEmpty() ? Map.of() : new PgCatalog(settings, connection).types(own);
-        return new DocumentSql(new DocumentPlan(definition.table(), tables, types, leftOut), access, equality());
+        return new DocumentSql(
+                new DocumentPlan(definition.table(), tables, types, leftOut), access, equality(), Instant.EPOCH);
     }
 
     private void add(DocumentTree tree, int parent) throws SQLException, BackfillRefused {
@@ -126,10 +131,14 @@ final class DocumentPlanner {
                 tree,
                 found.oid,
                 columns(shape, view, read),
-                columns(shape, view, shown),
+                Stream.concat(
+                                columns(shape, view, shown).stream(),
+                                tree.timer().stream().map(timer -> TimerSql.DUE_AT))
+                        .toList(),
                 key,
                 oldRows(published.senders, own, hasPlainKey ? key : own),
                 tree.where()
+                        .filter(where -> parent >= 0)
                         .map(where -> published.rowFilter.isEmpty()
                                 ? where.sql()
                                 : "(" + published.rowFilter + ") and " + where.sql())
@@ -138,6 +147,9 @@ final class DocumentPlanner {
                 shape.key().partitioned(),
                 partitions(shape, leaves));
         check(table);
+        if (tree.timer().isPresent()) {
+            checkTimer(table, table.column(tree.timer().get().column()));
+        }
         requireFittingJoin(table, shape);
         shape.publishedAttributes().stream()
                 .filter(column -> !tree.columns().isEmpty() && !shown.contains(column.name()))
@@ -155,7 +167,8 @@ final class DocumentPlanner {
         if (shape.hasChildren()) {
             throw refused(
                     tree,
-                    "has tables that inherit from it, whose rows the documents would lack: use those tables themselves, or partitions");
+                    "has tables that inherit from it, whose rows the "
+                            + definition.root().noun() + " would lack: use those tables themselves, or partitions");
         }
         if (table.isRoot()) {
             return;
@@ -176,7 +189,7 @@ final class DocumentPlanner {
             throw refused(
                     tree,
                     "has no unique index on " + String.join(", ", table.joinColumns())
-                            + " any more: restore it, or get an array with penstock documents rebuild");
+                            + " any more: restore it, or get an array with " + definition.rebuildCommand());
         }
     }
 
@@ -204,7 +217,7 @@ final class DocumentPlanner {
                 throw refused(
                         tree,
                         "has an array, a composite or JSON in the column " + name
-                                + ", which cannot be a key or a join of documents");
+                                + ", which cannot be a key or a join here");
             }
         }
         for (DocumentTree joined : tree.with()) {
@@ -214,6 +227,21 @@ final class DocumentPlanner {
                         "has a column " + joined.name()
                                 + ", which is also the name of a joined table: give that another name");
             }
+        }
+    }
+
+    private static void checkTimer(JoinedTable root, TableColumn time) throws BackfillRefused {
+        if (time.type().array() || !TimerSql.TYPES.contains(time.type().name())) {
+            throw refused(
+                    root.tree(),
+                    "has the type " + time.type().declared() + " in the column " + time.name()
+                            + ", but a timer needs timestamptz, timestamp or date");
+        }
+        if (root.columns().stream().anyMatch(column -> column.name().equals(Timer.DUE_AT))) {
+            throw refused(
+                    root.tree(),
+                    "has a column " + Timer.DUE_AT
+                            + ", which is the name of the due time in a firing: give the timer a list of columns without it");
         }
     }
 

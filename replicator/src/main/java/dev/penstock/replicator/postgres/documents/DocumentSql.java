@@ -3,13 +3,17 @@ package dev.penstock.replicator.postgres.documents;
 import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.DocumentSource;
 import dev.penstock.replicator.feed.JoinedTable;
+import dev.penstock.replicator.postgres.connection.Queries;
 import dev.penstock.replicator.postgres.rows.KeyOrderSql;
 import dev.penstock.replicator.postgres.rows.PgRowReader;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.Timer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -22,13 +26,18 @@ import java.util.stream.IntStream;
  *
  * @param access one for each table of the plan
  * @param equality the operators that are not in pg_catalog, by the name of their type
+ * @param now decides which rows of a timer are due
  */
-record DocumentSql(DocumentPlan plan, List<Access> access, Map<String, String> equality) {
+record DocumentSql(DocumentPlan plan, List<Access> access, Map<String, String> equality, Instant now) {
 
     /**
      * @param indexed the columns with which an index begins
      */
     record Access(KeyOrderSql order, Set<String> indexed) {}
+
+    DocumentSql at(Instant time) {
+        return new DocumentSql(plan, access, equality, time);
+    }
 
     /** Returns a row for each key, as {@link DocumentRenderer#render} takes it. */
     String documents(List<List<String>> keys, int maxBytes) {
@@ -40,7 +49,7 @@ record DocumentSql(DocumentPlan plan, List<Access> access, Map<String, String> e
                 .collect(Collectors.joining(", "));
         String document =
                 "(select case when octet_length(body) > %s then '' else body end from (select %s from %s where %s offset 0) d(body))"
-                        .formatted(maxBytes, text(root), rows(root), equalsGiven(root));
+                        .formatted(maxBytes, text(root), rows(root), equalsGiven(root) + " and " + hasDocument());
         return (prefetched.isEmpty() ? "" : "with " + prefetched + " ") + withKeys(keys, document);
     }
 
@@ -90,8 +99,51 @@ record DocumentSql(DocumentPlan plan, List<Access> access, Map<String, String> e
 
     String keys(DocumentSource.Roots roots) {
         JoinedTable table = plan.tables().get(roots.table());
-        String keys = roots.values().isEmpty() ? keysWhere("true") : keysAbove(table, isAmong(table, roots.values()));
+        String keys =
+                roots.values().isEmpty() ? keysWhere(hasDocument()) : keysAbove(table, isAmong(table, roots.values()));
         return roots.where().isEmpty() ? keys : keys + " and " + PgRowReader.condition(roots.where());
+    }
+
+    private String hasDocument() {
+        return plan.timer().isPresent() ? timer().isDueBy(now) : "true";
+    }
+
+    private TimerSql timer() {
+        return new TimerSql(plan.root(), plan.timer().orElseThrow());
+    }
+
+    /** Selects the key, the timer's column and the due time. */
+    String dueBetween(Instant after, Instant until, Optional<DocumentSource.DueRow> cursor, int limit) {
+        JoinedTable root = plan.root();
+        String time = column(root, timer().timer().column());
+        String page = cursor.map(last -> " and %1$s >= %2$s and (%1$s > %2$s or %3$s)"
+                        .formatted(
+                                time,
+                                Queries.literal(last.time()),
+                                access.get(0).order.behind(last.key())))
+                .orElse("");
+        return "select %1$s, %2$s, %3$s from %4$s where %5$s and %6$s%7$s order by %2$s, %1$s limit %8$s"
+                .formatted(
+                        key(root),
+                        time,
+                        Timer.DUE_AT,
+                        rows(root),
+                        timer().isDueBy(until),
+                        timer().isDueAfter(after),
+                        page,
+                        limit);
+    }
+
+    /** Selects for each key its due time in microseconds, an empty text if it is not due, or null if there is no such row. */
+    String timesOf(List<List<String>> keys) {
+        JoinedTable root = plan.root();
+        return "select (select concat(case when %s then %s end) from %s where %s) from %s order by given.place"
+                .formatted(
+                        hasDocument(), TimerSql.micros(Timer.DUE_AT), rows(root), equalsGiven(root), given(root, keys));
+    }
+
+    String inOrderOfTime() {
+        return keysWhere(timer().isPending()) + " order by " + timer().column();
     }
 
     /** Returns the numbers, from 1 on, of the values that lead to more than this many documents. */
@@ -140,7 +192,12 @@ record DocumentSql(DocumentPlan plan, List<Access> access, Map<String, String> e
 
     /** Returns the published rows of a table.  */
     private static String rows(JoinedTable table) {
-        return "(select " + list(table.columns(), column -> TableName.quoted(column.name())) + " from "
+        return "(select " + list(table.columns(), column -> TableName.quoted(column.name()))
+                + table.tree()
+                        .timer()
+                        .map(timer -> ", " + new TimerSql(table, timer).dueAt() + " as " + Timer.DUE_AT)
+                        .orElse("")
+                + " from "
                 + (table.partitioned() ? "" : "only ") + table.tree().table().sql()
                 + (table.rowFilter().isEmpty() ? "" : " where " + table.rowFilter()) + ") " + alias(table);
     }

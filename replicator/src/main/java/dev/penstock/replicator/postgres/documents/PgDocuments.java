@@ -20,12 +20,15 @@ import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.Timer;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.regex.Matcher;
@@ -35,6 +38,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyOut;
+import org.w3c.dom.Document;
 
 /** Reads documents with COPY in text form, which writes values as the stream does. One thread, but for {@link #close()}. */
 public final class PgDocuments implements DocumentSource {
@@ -53,6 +57,8 @@ public final class PgDocuments implements DocumentSource {
     private static final String OF_EACH_TABLE = "tableoid";
 
     private static final Pattern ESTIMATE = Pattern.compile(" rows=(\\d{1,18}) width=");
+
+    private static final Pattern SORT = Pattern.compile("^[ >-]*Sort  \\(");
 
     /** Classes of SQLSTATE that a retry does not cure: unsupported features, values, names, privileges, limits and functions. */
     private static final Pattern LASTING = Pattern.compile("(0A|21|22|23|38|3F|42|54|P0)...|25006");
@@ -76,6 +82,7 @@ public final class PgDocuments implements DocumentSource {
     private volatile boolean closed;
     private @Nullable Prepared prepared;
     private boolean inTransaction;
+    private Instant now = Instant.EPOCH;
 
     /** @param forget receives each connection that was given up */
     public PgDocuments(
@@ -105,10 +112,13 @@ public final class PgDocuments implements DocumentSource {
                     .map(name -> "select from " + name + " limit 0; ")
                     .collect(Collectors.joining());
             List<String> look = Queries.script(
-                    connection, "begin isolation level read committed read only; " + locks + ReadingSql.look(names));
+                    connection,
+                    "begin isolation level read committed read only; " + locks + ReadingSql.look(names) + "; select "
+                            + TimerSql.micros("clock_timestamp()"));
             inTransaction = true;
             prepare(connection, definition, look.get(1));
-            return new Look(plan(), Snapshot.parse(look.get(0)));
+            startClockAt(Timer.instant(Long.parseLong(look.get(look.size() - 1))));
+            return new Look(plan(), Snapshot.parse(look.get(0)), now);
         });
     }
 
@@ -117,7 +127,7 @@ public final class PgDocuments implements DocumentSource {
         if (prepared == null
                 || !prepared.digest.equals(digest)
                 || !plan().root().tree().equals(definition.root())) {
-            DocumentSql sql = new DocumentPlanner(settings, connection).plan(definition);
+            DocumentSql sql = new DocumentPlanner(definition, settings, connection).plan();
             // This finds a missing privilege or operator before any row changes.
             Queries.script(connection, sql.documents(List.of(), 0));
             prepared = new Prepared(digest, sql, new DocumentRenderer(sql.plan(), forms, maxEventBytes));
@@ -202,9 +212,53 @@ public final class PgDocuments implements DocumentSource {
         return texts(table, columns, sql().links(table) + sql().page(table, cursor, limit));
     }
 
+    @Override
+    public void startClockAt(Instant time) {
+        now = time.isAfter(now) ? time : now;
+    }
+
+    @Override
+    public List<DueRow> dueBetween(Instant after, Instant until, Optional<DueRow> cursor, int limit)
+            throws SourceFault, BackfillRefused {
+        List<String> names = new ArrayList<>(plan().root().key());
+        int ofKey = names.size();
+        names.addAll(List.of(plan().timer().orElseThrow().column(), Timer.DUE_AT));
+        return texts(plan().root(), names, sql().dueBetween(after, until, cursor, limit)).stream()
+                .map(row -> new DueRow(row.subList(0, ofKey), row.get(ofKey), Instant.parse(row.get(ofKey + 1))))
+                .toList();
+    }
+
+    @Override
+    public List<RowTime> timesOf(List<List<String>> keys) throws SourceFault, BackfillRefused {
+        return valuesOf(sql().timesOf(keys)).stream()
+                .map(text -> new RowTime(
+                        text != null,
+                        Optional.ofNullable(text)
+                                .filter(micros -> !micros.isEmpty())
+                                .map(micros -> Timer.instant(Long.parseLong(micros)))))
+                .toList();
+    }
+
+    @Override
+    public long countDue() throws SourceFault, BackfillRefused {
+        return Long.parseLong(valuesOf("select count(*) from (" + sql().keys(Roots.ALL) + ") due")
+                .get(0));
+    }
+
+    /** Only the planner knows which partial indexes the condition allows. */
+    @Override
+    public boolean hasDueIndex() throws SourceFault, BackfillRefused {
+        return valuesOf("set local enable_sort = off; explain " + sql().inOrderOfTime()).stream()
+                .noneMatch(SORT.asPredicate());
+    }
+
     private List<List<String>> texts(JoinedTable table, List<String> names, String query)
             throws SourceFault, BackfillRefused {
-        List<TableColumn> columns = names.stream().map(table::column).toList();
+        List<TableColumn> columns = names.stream()
+                .map(name -> name.equals(Timer.DUE_AT) && table.tree().timer().isPresent()
+                        ? TimerSql.DUE_AT
+                        : table.column(name))
+                .toList();
         return ask(connection -> {
             List<List<String>> rows = new ArrayList<>();
             CopyOut copy = copy(connection, query);
@@ -289,10 +343,9 @@ public final class PgDocuments implements DocumentSource {
             return answer;
         } catch (SQLException e) {
             refuseIfLasting(e);
-            throw SqlFaults.of(e, settings, "reading documents");
+            throw SqlFaults.of(e, settings, "reading rows");
         } catch (IOException e) {
-            throw new SourceFault.Retry(
-                    "connection_lost", "lost the connection to Postgres while reading documents", e);
+            throw new SourceFault.Retry("connection_lost", "lost the connection to Postgres while reading rows", e);
         } catch (EventTooLargeException e) {
             throw new BackfillRefused("a key or a joined value has more than " + e.limitBytes() + " bytes");
         } finally {
@@ -308,16 +361,16 @@ public final class PgDocuments implements DocumentSource {
         String role = TableName.quoted(settings.user());
         if (reported.contains("during recovery")) {
             throw new BackfillRefused(
-                    "the source reads a standby, where documents cannot write their markers: connect it to the primary");
+                    "the source reads a standby, where documents and timers cannot write their markers: connect it to the primary");
         }
         if (SqlFaults.PRIVILEGE.equals(e.getSQLState())) {
             String fix = reported.contains("row-level security")
                     ? "ALTER ROLE " + role + " BYPASSRLS"
                     : "GRANT SELECT on the tables, and USAGE on their schemas, to " + role;
-            throw new BackfillRefused("the source's role may not read the documents: " + fix + " (" + reported + ")");
+            throw new BackfillRefused("the source's role may not read the tables: " + fix + " (" + reported + ")");
         }
         if (LASTING.matcher(String.valueOf(e.getSQLState())).matches()) {
-            throw new BackfillRefused("Postgres refuses the query for the documents (" + reported + ")");
+            throw new BackfillRefused("Postgres refuses the query (" + reported + ")");
         }
     }
 
@@ -339,7 +392,7 @@ public final class PgDocuments implements DocumentSource {
     }
 
     private DocumentSql sql() {
-        return prepared().sql;
+        return prepared().sql.at(now);
     }
 
     private DocumentPlan plan() {

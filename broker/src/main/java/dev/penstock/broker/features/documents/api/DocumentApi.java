@@ -51,7 +51,7 @@ public record DocumentApi(DocumentService documents, DefaultStream defaultStream
 
     private static final Api API = new Api("documents", "Derived tables, whose rows are joined from several tables.");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_-]{0,62}");
-    private static final long DATABASE_MILLIS = 90_000;
+    static final long DATABASE_MILLIS = 90_000;
 
     /** The most that an index of Postgres can have. */
     private static final int MAX_KEY_COLUMNS = 32;
@@ -252,7 +252,7 @@ public record DocumentApi(DocumentService documents, DefaultStream defaultStream
     static String checkedName(String name) {
         if (!NAME.matcher(name).matches()) {
             throw HttpFailure.invalid(
-                    "expected 1 to 63 letters, digits, '_' and '-' as the name of documents, without a schema and without '-' at its start, but got '"
+                    "expected 1 to 63 letters, digits, '_' and '-' as the name, without a schema and without '-' at its start, but got '"
                             + HttpFailure.shown(name) + "'");
         }
         return name;

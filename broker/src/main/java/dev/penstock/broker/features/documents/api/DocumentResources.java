@@ -26,39 +26,48 @@ import java.util.function.UnaryOperator;
 
 /** The section {@code documents} of a resource file. */
 public record DocumentResources(DocumentService documents, SourceResources sources) implements ResourceStore {
-    private static final List<Setting<?>> MEMBERS = List.of(
+    static final Setting<?> STREAM = Member.of(
+            "stream",
+            Member.text(name -> GroupNames.checked(name, "stream")),
+            "The stream whose source has the tables.");
+    static final Setting<?> WITH = Member.of(
+                    "with",
+                    Member.set(
+                            0,
+                            TreeResolver.MAX_JOINS,
+                            text -> Branch.parse(text).text()),
+                    DocumentApi.WITH)
+            .byDefault(Member.array(List.of()));
+
+    public static final ResourceDefinition DEFINITION = definition(List.of(
             Member.of("name", Member.text(DocumentApi::checkedName), "The derived table is documents.NAME.")
                     .required(),
-            Member.of(
-                    "stream",
-                    Member.text(name -> GroupNames.checked(name, "stream")),
-                    "The stream whose source has the tables."),
+            STREAM,
             Member.of("root", Member.text(text -> DocumentRequest.table(text).text()), DocumentApi.ROOT)
                     .required(),
-            Member.of("columns", Member.set(0, DocumentRequest.MAX_COLUMNS, column -> column), DocumentApi.COLUMNS)
-                    .byDefault(Member.array(List.of())),
-            Member.of(
-                            "with",
-                            Member.set(
-                                    0,
-                                    TreeResolver.MAX_JOINS,
-                                    text -> Branch.parse(text).text()),
-                            DocumentApi.WITH)
-                    .byDefault(Member.array(List.of())),
+            columns(DocumentApi.COLUMNS),
+            WITH,
             Member.of("rate", ValueType.integer(0, DocumentApi.MAX_RATE), DocumentApi.RATE)
-                    .byDefault(0));
+                    .byDefault(0)));
 
-    public static final ResourceDefinition DEFINITION = new ResourceDefinition() {
-        @Override
-        public List<Setting<?>> members(JsonNode resource) {
-            return MEMBERS;
-        }
+    static Setting<?> columns(String description) {
+        return Member.of("columns", Member.set(0, DocumentRequest.MAX_COLUMNS, column -> column), description)
+                .byDefault(Member.array(List.of()));
+    }
 
-        @Override
-        public Map<String, String> defaults(JsonNode resource, String defaultStream) {
-            return Map.of("stream", defaultStream);
-        }
-    };
+    static ResourceDefinition definition(List<Setting<?>> all) {
+        return new ResourceDefinition() {
+            @Override
+            public List<Setting<?>> members(JsonNode resource) {
+                return all;
+            }
+
+            @Override
+            public Map<String, String> defaults(JsonNode resource, String defaultStream) {
+                return Map.of("stream", defaultStream);
+            }
+        };
+    }
 
     @Override
     public List<ObjectNode> read() {

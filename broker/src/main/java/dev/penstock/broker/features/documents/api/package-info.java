@@ -1,4 +1,4 @@
-/** The routes for definitions of documents, and their section of a resource file. */
+/** The routes for definitions of documents and for timers, and their sections of a resource file. */
 @NullMarked
 package dev.penstock.broker.features.documents.api;
 

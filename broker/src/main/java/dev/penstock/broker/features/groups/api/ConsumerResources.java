@@ -35,6 +35,7 @@ import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TaggedFields;
+import dev.penstock.storage.model.Timer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -179,8 +180,10 @@ public record ConsumerResources(
     private static boolean readsChangedDocuments(GroupConfig config, Checks checks) {
         return new TableFilter(config.filter().tables())
                 .named().stream()
-                        .anyMatch(table -> table.schema().equals(DocumentDefinition.SCHEMA)
-                                && checks.isChanged(Kind.DOCUMENT, table.table()));
+                        .anyMatch(table -> (table.schema().equals(DocumentDefinition.SCHEMA)
+                                        && checks.isChanged(Kind.DOCUMENT, table.table()))
+                                || (table.schema().equals(Timer.SCHEMA)
+                                        && checks.isChanged(Kind.TIMER, table.table())));
     }
 
     /** @param ofOwnMembers the effect of an update of each further member that has one */

@@ -3,7 +3,6 @@ package dev.penstock.broker.features.groups.waits;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.TableFilter;
@@ -27,16 +26,20 @@ final class AwaitedDocuments {
     /** Returns whether the table is one of documents that the group does not name. */
     static boolean areUnread(MachineView view, GroupState group, TableName table) {
         Predicate<DocumentState> hasTable = one -> one.definition().table().equals(table);
-        return table.schema().equals(DocumentDefinition.SCHEMA)
-                && view.documents(group.streamId()).stream().anyMatch(hasTable)
+        return view.documents(group.streamId()).stream().anyMatch(hasTable)
                 && of(view, group).stream().noneMatch(hasTable);
     }
 
-    /** Names a definition that lacks documents for events below the stored offset. Throws {@link Refused} if it is broken. */
-    static Optional<String> unfinished(List<DocumentState> definitions, long end) {
+    /** Names a definition that lacks documents for the awaited events, or firings that were due when the wait began. Throws {@link Refused} if it is broken. */
+    static Optional<String> unfinished(List<DocumentState> definitions, WaitCursor wait) {
         for (DocumentState one : definitions) {
-            if (one.settledOffset() < end) {
-                String documents = "the documents '" + one.name() + "'";
+            if (one.settledOffset() < wait.end()
+                    || one.progress()
+                            .timer()
+                            .filter(timer -> timer.wallMillis() <= wait.wallMillis())
+                            .isPresent()) {
+                String documents = (one.definition().isTimer() ? "the firings of the timer '" : "the documents '")
+                        + one.name() + "'";
                 if (one.progress().isBroken() && one.progress().revision() == one.revision()) {
                     throw new Refused(
                             ErrorCode.WAIT_FAILED, documents + " cannot be built; penstock status has the fix");

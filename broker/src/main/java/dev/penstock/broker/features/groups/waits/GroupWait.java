@@ -117,7 +117,11 @@ final class GroupWait {
                     view.past(group).failedEnd(),
                     Lsn.ZERO,
                     false,
-                    0);
+                    0,
+                    AwaitedDocuments.of(view, group).stream()
+                                    .anyMatch(one -> one.definition().isTimer())
+                            ? System.currentTimeMillis()
+                            : 0);
         } else if (cursor.groupId() != group.id()) {
             throw new Refused(ErrorCode.UNKNOWN_GROUP, "group '" + name + "' was deleted during the wait");
         } else if (cursor.end() > stream.end()) {
@@ -147,7 +151,7 @@ final class GroupWait {
             case DOCUMENTS -> {
                 List<DocumentState> documents = AwaitedDocuments.of(view, group);
                 yield unless(
-                        AwaitedDocuments.unfinished(documents, at.end()),
+                        AwaitedDocuments.unfinished(documents, at),
                         () -> at.at(Stage.GROUP, documents.isEmpty() ? at.end() : stream.end()));
             }
             case GROUP, NEWER_VERSIONS -> {

@@ -12,9 +12,17 @@ import dev.penstock.storage.model.Lsn;
  * @param failedEnd see {@link dev.penstock.storage.model.GroupPast#failedEnd}; as it was when the wait began
  * @param lsn the end of the WAL, or 0/0 while it is not known
  * @param end the stored offset after the awaited events, as far as the stage has found them
+ * @param wallMillis when the wait began, or 0 if the group reads no timer
  */
 public record WaitCursor(
-        int groupId, Stage stage, long lastBackfill, long failedEnd, Lsn lsn, boolean standby, long end) {
+        int groupId,
+        Stage stage,
+        long lastBackfill,
+        long failedEnd,
+        Lsn lsn,
+        boolean standby,
+        long end,
+        long wallMillis) {
 
     /** What is awaited, in this order. */
     enum Stage {
@@ -31,7 +39,7 @@ public record WaitCursor(
     public static WaitCursor parse(String text) {
         String[] parts = text.split("-", -1);
         try {
-            if (parts.length == 7) {
+            if (parts.length == 7 || parts.length == 8) {
                 return new WaitCursor(
                         Integer.parseInt(parts[0]),
                         Stage.valueOf(parts[1]),
@@ -39,7 +47,8 @@ public record WaitCursor(
                         Long.parseLong(parts[3]),
                         Lsn.parse(parts[4]),
                         Boolean.parseBoolean(parts[5]),
-                        Long.parseLong(parts[6]));
+                        Long.parseLong(parts[6]),
+                        parts.length == 7 ? 0 : Long.parseLong(parts[7]));
             }
         } catch (IllegalArgumentException e) {
             throw invalid();
@@ -54,18 +63,19 @@ public record WaitCursor(
     }
 
     public String text() {
-        return groupId + "-" + stage + "-" + lastBackfill + "-" + failedEnd + "-" + lsn + "-" + standby + "-" + end;
+        return groupId + "-" + stage + "-" + lastBackfill + "-" + failedEnd + "-" + lsn + "-" + standby + "-" + end
+                + (wallMillis == 0 ? "" : "-" + wallMillis);
     }
 
     WaitCursor forBackfillsUpTo(long id) {
-        return new WaitCursor(groupId, Stage.BACKFILLS, id, failedEnd, lsn, standby, end);
+        return new WaitCursor(groupId, Stage.BACKFILLS, id, failedEnd, lsn, standby, end, wallMillis);
     }
 
     WaitCursor forSource(Lsn walEnd, boolean ofStandby) {
-        return new WaitCursor(groupId, Stage.SOURCE, lastBackfill, failedEnd, walEnd, ofStandby, end);
+        return new WaitCursor(groupId, Stage.SOURCE, lastBackfill, failedEnd, walEnd, ofStandby, end, wallMillis);
     }
 
     WaitCursor at(Stage next, long offset) {
-        return new WaitCursor(groupId, next, lastBackfill, failedEnd, lsn, standby, offset);
+        return new WaitCursor(groupId, next, lastBackfill, failedEnd, lsn, standby, offset, wallMillis);
     }
 }

@@ -56,7 +56,7 @@ record Alerts(
                 || switch (subject.kind()) {
                     case GROUP -> identity.may(Scope.CONSUME, subject.name());
                     case SOURCE, STREAM -> identity.may(Scope.READ, subject.name());
-                    case CLUSTER, NODE, WEBHOOK, SINK, DOCUMENTS -> false;
+                    case CLUSTER, NODE, WEBHOOK, SINK, DOCUMENTS, TIMER -> false;
                 };
     }
 

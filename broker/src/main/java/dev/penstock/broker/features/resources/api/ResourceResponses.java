@@ -14,6 +14,7 @@ import dev.penstock.broker.http.bind.Doc;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Makes the responses about resources and plans, without their secrets. Thread-safe. */
 record ResourceResponses(ClusterResources cluster) {
@@ -53,8 +54,11 @@ record ResourceResponses(ClusterResources cluster) {
                     document.withArrayProperty(resource.kind().section()).addObject();
             withoutDefaults(resource).forEach(name -> members.set(name, resource.shown(name)));
         }
-        // The command line of a release without documents refuses a file with that section.
-        return document.path(Kind.DOCUMENT.section()).isEmpty() ? document.without(Kind.DOCUMENT.section()) : document;
+        // The command line of a release without documents or timers refuses a file with that section.
+        return document.without(Stream.of(Kind.DOCUMENT, Kind.TIMER)
+                .map(Kind::section)
+                .filter(section -> document.path(section).isEmpty())
+                .toList());
     }
 
     ResourcePlan plan(Plan plan) {

@@ -7,6 +7,7 @@ import dev.penstock.storage.model.PublicationFacts.Kind;
 import dev.penstock.storage.model.PublicationFacts.Unpublished;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TablePattern;
+import dev.penstock.storage.model.Timer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +54,7 @@ final class TableWarnings {
                 : "table " + table.exactText() + " is not published, and was not found in the database"
                         + (table.schema().equals(DocumentDefinition.SCHEMA)
                                 ? " or among the definitions of documents"
-                                : "")
+                                : table.schema().equals(Timer.SCHEMA) ? " or among the timers" : "")
                         + NameHints.didYouMean(nearest(table));
     }
 

@@ -145,7 +145,7 @@ public final class TransformNames {
                         Doubt.MISTYPED,
                         "the transform hides " + column + ", but not within "
                                 + documents.table().text()
-                                + "; leave the column out of the definition of these documents"));
+                                + "; leave the column out of the definition of these " + root.noun()));
     }
 
     private Stream<String> hidden(DocumentTree tree, Selection selection) {

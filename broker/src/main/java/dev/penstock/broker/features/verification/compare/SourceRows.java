@@ -127,11 +127,14 @@ final class SourceRows implements AutoCloseable {
         try (MachineView view = ports.state().openView()) {
             definition = view.documents(sink.group().streamId()).stream()
                     .map(DocumentState::definition)
-                    .filter(one -> one.name().equals(name.table()))
+                    .filter(one -> one.table().equals(name))
                     .map(one ->
                             DocumentNames.today(one, view.tables(sink.group().streamId())))
                     .findFirst()
                     .orElseThrow(() -> new BackfillRefused("its definition was removed"));
+        }
+        if (definition.isTimer()) {
+            throw new BackfillRefused("the firings of a timer cannot be read again");
         }
         try (DocumentPages pages = DocumentPages.open(config(), definition)) {
             List<String> cursor = part.after();

@@ -1,0 +1,239 @@
+package dev.penstock.broker.cli.documents;
+
+import dev.penstock.broker.cli.common.ClientCommand;
+import dev.penstock.broker.cli.common.CommandFailed;
+import dev.penstock.broker.cli.common.ConfirmOption;
+import dev.penstock.broker.cli.common.ExitCode;
+import dev.penstock.broker.cli.common.ParentCommand;
+import dev.penstock.broker.features.documents.Branch;
+import dev.penstock.client.PenstockException;
+import dev.penstock.client.Timers;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Adds, lists and checks timers. */
+@Command(
+        name = "timers",
+        description = {
+            "Sends a row when its time has come.",
+            "A change of the row moves or cancels its timer. The firings are inserts into the table timers.NAME, and only a reader that names this table gets them."
+        },
+        footer = {"", "See docs/recipes/timers.md."},
+        subcommands = {
+            TimersCommand.Add.class,
+            TimersCommand.Check.class,
+            TimersCommand.Ls.class,
+            TimersCommand.Show.class,
+            TimersCommand.Update.class,
+            TimersCommand.Rm.class
+        })
+public final class TimersCommand extends ParentCommand {
+    private static final String NAME = "Name of the timer.";
+
+    static final class RuleOptions {
+        @Option(names = "--table", paramLabel = "SCHEMA.TABLE", description = "Table whose rows fire.")
+        private @Nullable String table;
+
+        @Option(
+                names = "--due",
+                paramLabel = "TIME",
+                description =
+                        "Column with a time, and perhaps an offset, such as 'created_at + 30m' or 'ends_at - 3d'.")
+        private @Nullable String due;
+
+        @Option(
+                names = "--where",
+                paramLabel = "CONDITION",
+                description = "Condition that a row must fulfil when it is due.")
+        private @Nullable String where;
+
+        @Option(
+                names = "--time-zone",
+                paramLabel = "ZONE",
+                description = "Time zone of a timestamp or a date, such as Europe/Berlin. Default: UTC.")
+        private @Nullable String timeZone;
+
+        @Option(
+                names = "--fire-overdue",
+                negatable = true,
+                description = "Also fire the rows that are overdue when the timer is added.")
+        private @Nullable Boolean fireOverdue;
+
+        @Option(
+                names = "--with",
+                paramLabel = "PATH",
+                description = "Table to join, as '" + Branch.FORM + "'. May be repeated.")
+        private @Nullable List<String> with;
+
+        @Option(
+                names = "--columns",
+                paramLabel = "COLUMN",
+                split = "\\s*,\\s*",
+                splitSynopsisLabel = ",",
+                description = "Columns of a firing, beside the key. Default: all.")
+        private @Nullable List<String> columns;
+
+        Timers.Rule change() {
+            return new Timers.Rule(
+                    table,
+                    due,
+                    where,
+                    timeZone,
+                    fireOverdue,
+                    DocumentsCommand.TreeOptions.withoutEmpty(columns),
+                    DocumentsCommand.TreeOptions.withoutEmpty(with));
+        }
+
+        Timers.Rule whole() {
+            if (table == null || due == null) {
+                throw new CommandFailed(
+                        ExitCode.USAGE,
+                        "expected --table and --due, as in --table orders --due 'created_at + 30m'",
+                        "");
+            }
+            return change();
+        }
+    }
+
+    /** A command for one timer. */
+    private abstract static class Named extends ClientCommand {
+        @Parameters(paramLabel = "NAME", description = NAME)
+        String name = "";
+
+        final Timers timers() {
+            return session.client().timers();
+        }
+
+        /** A timer that makes no progress becomes late, which ends the wait. */
+        final int printWhenStarted(Timers.Timer stored) {
+            session.warn(stored.warnings());
+            Timers.Timer now = stored;
+            while (now.state().equals("starting")) {
+                LockSupport.parkNanos(this, DocumentsCommand.POLL_NANOS);
+                now = timers().describe(name);
+            }
+            TimersOutput.changed(session, now, stored);
+            return now.state().equals("broken") ? ExitCode.FAILURE : ExitCode.OK;
+        }
+    }
+
+    @Command(
+            name = "add",
+            aliases = "create",
+            description = "Adds a timer, and returns when it has started.",
+            footer = {"", "Example: penstock timers add trial_ends --table accounts --due 'ends_at - 3d'"})
+    static final class Add extends Named implements Callable<Integer> {
+        @Mixin
+        private final RuleOptions rule = new RuleOptions();
+
+        @Option(names = "--stream", paramLabel = "NAME", description = DocumentsCommand.STREAM)
+        private @Nullable String stream;
+
+        @Override
+        public Integer call() {
+            Timers.Rule wanted = rule.whole();
+            Timers.Timer added = timers().add(name, stream, wanted);
+            int exitCode = printWhenStarted(added);
+            session.err()
+                    .println("next: penstock groups create GROUP" + (stream == null ? "" : " --stream " + stream)
+                            + " --table " + added.firings() + " --start earliest");
+            return exitCode;
+        }
+    }
+
+    @Command(
+            name = "check",
+            aliases = "preview",
+            description = {
+                "Checks the table and its index, and lists the next rows.",
+                "It takes the name of a timer, or --table and --due, and stores nothing."
+            },
+            footer = {"", "Exit code 1: a check has failed."})
+    static final class Check extends ClientCommand implements Callable<Integer> {
+        @Parameters(arity = "0..1", paramLabel = "NAME", description = NAME)
+        private @Nullable String name;
+
+        @Mixin
+        private final RuleOptions rule = new RuleOptions();
+
+        @Option(names = "--stream", paramLabel = "NAME", description = DocumentsCommand.STREAM)
+        private @Nullable String stream;
+
+        @Override
+        public Integer call() {
+            if (name != null && (stream != null || !rule.change().equals(new RuleOptions().change()))) {
+                throw new CommandFailed(
+                        ExitCode.USAGE,
+                        "expected either the name of a timer, or --table and --due with the other options",
+                        "");
+            }
+            Timers timers = session.client().timers();
+            Timers.Check check = name == null ? timers.check(stream, rule.whole()) : timers.check(name);
+            TimersOutput.check(session, check);
+            return DocumentsOutput.hasFailed(check.findings()) ? ExitCode.FAILURE : ExitCode.OK;
+        }
+    }
+
+    @Command(name = "ls", aliases = "list", description = "Lists the timers.")
+    static final class Ls extends ClientCommand implements Runnable {
+        @Override
+        public void run() {
+            TimersOutput.list(session, session.client().timers().list());
+        }
+    }
+
+    @Command(name = "show", aliases = "describe", description = "Shows a timer, its problems and its next rows.")
+    static final class Show extends Named implements Runnable {
+        @Override
+        public void run() {
+            Timers.Timer timer = timers().describe(name);
+            Optional<Timers.Check> check = Optional.empty();
+            try {
+                check = Optional.of(timers().check(name));
+            } catch (PenstockException e) {
+                session.warn(List.of("the next rows cannot be read: " + e.getMessage()));
+            }
+            TimersOutput.show(session, timer, check);
+        }
+    }
+
+    @Command(
+            name = "update",
+            description = {
+                "Changes a timer, which remembers the rows that have fired.",
+                "--with and --columns replace the present lists, and an empty text clears a list or the condition."
+            })
+    static final class Update extends Named implements Callable<Integer> {
+        @Mixin
+        private final RuleOptions rule = new RuleOptions();
+
+        @Override
+        public Integer call() {
+            return printWhenStarted(timers().update(name, rule.change()));
+        }
+    }
+
+    @Command(
+            name = "delete",
+            aliases = {"rm", "remove"},
+            description = "Deletes a timer. Its firings stay in the stream.")
+    static final class Rm extends Named implements Runnable {
+        @Mixin
+        private final ConfirmOption consent = new ConfirmOption();
+
+        @Override
+        public void run() {
+            consent.requireOfScript(name, "the timer '" + name + "' would be deleted", "");
+            consent.ask("the readers of " + timers().describe(name).firings() + " would get no more firings");
+            timers().delete(name);
+            session.err().println("removed " + name);
+        }
+    }
+}

@@ -1,0 +1,238 @@
+package dev.penstock.broker.features.documents.api;
+
+import static dev.penstock.broker.base.ports.ErrorCode.DOCUMENTS_CONFLICT;
+import static dev.penstock.broker.base.ports.ErrorCode.NOT_FOUND;
+import static dev.penstock.broker.base.ports.ErrorCode.SOURCE_CONFLICT;
+import static dev.penstock.broker.base.ports.ErrorCode.SOURCE_UNAVAILABLE;
+import static dev.penstock.broker.base.ports.ErrorCode.UNKNOWN_STREAM;
+import static dev.penstock.broker.base.ports.ErrorCode.UPGRADE_UNFINISHED;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.penstock.broker.base.ports.DefaultStream;
+import dev.penstock.broker.features.documents.DocumentFinding;
+import dev.penstock.broker.features.documents.DocumentRequest;
+import dev.penstock.broker.features.documents.DocumentService;
+import dev.penstock.broker.features.documents.DocumentService.Wanted;
+import dev.penstock.broker.features.documents.TimerRequest;
+import dev.penstock.broker.features.documents.TreeResolver;
+import dev.penstock.broker.features.documents.Trial;
+import dev.penstock.broker.http.bind.As;
+import dev.penstock.broker.http.bind.Default;
+import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.Range;
+import dev.penstock.broker.http.bind.Safe;
+import dev.penstock.broker.http.route.Access;
+import dev.penstock.broker.http.route.Api;
+import dev.penstock.broker.http.route.GroupNames;
+import dev.penstock.broker.http.route.ReaderPool;
+import dev.penstock.broker.http.route.Reply;
+import dev.penstock.broker.http.route.Route;
+import dev.penstock.broker.http.route.Route.Repeat;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** The routes for timers. Thread-safe. */
+public record TimerApi(DocumentService timers, DefaultStream defaultStream, ReaderPool readers) {
+    static final String TABLE = "The table whose rows fire, as `schema.table`.";
+    static final String DUE =
+            "A column with a time, and perhaps an offset, such as `created_at + 30m` or `ends_at - 3d`.";
+    static final String WHERE = "A condition that a row must fulfil when it is due.";
+    static final String ZONE = "The time zone of a column with the type `timestamp` or `date`.";
+    static final String OVERDUE = "Whether the rows fire that are overdue when the timer is added.";
+    static final String COLUMNS = "The columns of a firing, beside the key. By default, all that are published.";
+
+    private static final Api API = new Api("timers", "Timers send a row when its time has come.");
+
+    record TimerPath(@As(DocumentApi.Name.class) String timer) {}
+
+    record TimerRule(
+            @As(GroupNames.OfStream.class) Optional<String> stream,
+            @Doc(TABLE) String table,
+            @Doc(DUE) String due,
+            @Doc(WHERE) @Default("") String where,
+            @Doc(ZONE) @Default(TimerRequest.DEFAULT_ZONE) String timeZone,
+            @Doc(OVERDUE) @Default("false") boolean fireOverdue,
+
+            @Doc(COLUMNS) @Default("") @Range(max = DocumentRequest.MAX_COLUMNS)
+            List<String> columns,
+
+            @Doc(DocumentApi.WITH) @Default("") @Range(max = TreeResolver.MAX_JOINS)
+            List<String> with) {
+        DocumentRequest request() {
+            return DocumentRequest.parse(table, columns, with)
+                    .timed(TimerRequest.parse(where, due, timeZone, fireOverdue));
+        }
+    }
+
+    record NewTimer(
+            @Doc("The firings are inserts into the derived table `timers.NAME`.") @As(DocumentApi.Name.class)
+            String name,
+
+            @JsonUnwrapped TimerRule rule) {}
+
+    @Doc("A member that is left out keeps its value, and a list replaces the present one.")
+    record TimerChange(
+            @Doc(TABLE) Optional<String> table,
+            @Doc(DUE) Optional<String> due,
+            @Doc(WHERE) Optional<String> where,
+            @Doc(ZONE) Optional<String> timeZone,
+            @Doc(OVERDUE) Optional<Boolean> fireOverdue,
+
+            @Doc(COLUMNS) @Range(max = DocumentRequest.MAX_COLUMNS)
+            Optional<List<String>> columns,
+
+            @Doc(DocumentApi.WITH) @Range(max = TreeResolver.MAX_JOINS)
+            Optional<List<String>> with) {
+        DocumentRequest appliedTo(DocumentRequest was) {
+            TimerRequest timer = was.timer().orElseThrow();
+            return DocumentRequest.parse(
+                            table.orElse(was.root().text()),
+                            columns.orElse(was.columns()),
+                            with.orElse(was.withAsTexts()))
+                    .timed(TimerRequest.parse(
+                            where.orElse(timer.where()),
+                            due.orElse(timer.due().text()),
+                            timeZone.orElse(timer.timeZone()),
+                            fireOverdue.orElse(timer.firesOverdue())));
+        }
+    }
+
+    record PendingRow(
+            @Doc("The text of each column of the key.") Map<String, String> key, Instant dueAt) {}
+
+    record TimerCheck(
+            List<DocumentFinding> findings,
+
+            @Doc("How many rows are overdue, if the timer is not stored.")
+            Optional<Long> overdue,
+
+            @Doc("The next ten rows.") List<PendingRow> next) {}
+
+    record TimerList(@Safe List<DescribedTimer> timers) {}
+
+    public List<Route> routes() {
+        return Stream.concat(
+                        ofStore(), ofDatabase().map(route -> route.waiting(exchange -> DocumentApi.DATABASE_MILLIS)))
+                .toList();
+    }
+
+    private Stream<Route> ofStore() {
+        return Stream.of(
+                API.get("/v1/timers", Access.admin().orView())
+                        .named("listTimers", "List the timers.")
+                        .returns(200, TimerList.class, "All timers, by name.")
+                        .handle(call -> readers.read(() -> Reply.ok(new TimerList(
+                                timers.list().stream().map(DescribedTimer::of).toList()))))
+                        .onLeader(Repeat.SAFE),
+                API.get("/v1/timers/{timer}", Access.admin().orView())
+                        .named("describeTimer", "Describe a timer.")
+                        .parameters(TimerPath.class)
+                        .returns(200, DescribedTimer.class, "The timer.")
+                        .fails(NOT_FOUND)
+                        .handle(call -> readers.read(() -> Reply.ok(
+                                DescribedTimer.of(timers.named(call.parameters().timer())))))
+                        .onLeader(Repeat.SAFE),
+                API.delete("/v1/timers/{timer}", Access.admin())
+                        .named("deleteTimer", "Delete a timer. Its firings stay in the stream.")
+                        .parameters(TimerPath.class)
+                        .returns(204, "The timer is deleted.")
+                        .fails(NOT_FOUND, DOCUMENTS_CONFLICT)
+                        .handle(call ->
+                                timers.remove(call.parameters().timer()).thenApply(Reply.noContent()::withLogIndex))
+                        .onLeader(Repeat.NEVER));
+    }
+
+    private Stream<Route> ofDatabase() {
+        return Stream.of(
+                API.post("/v1/timers", Access.admin())
+                        .named("createTimer", "Add a timer, and wait up to 20 seconds until it has started.")
+                        .body(NewTimer.class)
+                        .returns(201, DescribedTimer.class, "The new timer.")
+                        .returns(200, DescribedTimer.class, "The same timer exists already.")
+                        .fails(
+                                UNKNOWN_STREAM,
+                                DOCUMENTS_CONFLICT,
+                                SOURCE_CONFLICT,
+                                SOURCE_UNAVAILABLE,
+                                UPGRADE_UNFINISHED)
+                        .handle(call -> create(call.body()))
+                        .onLeader(Repeat.SAFE),
+                API.patch("/v1/timers/{timer}", Access.admin())
+                        .named("updateTimer", "Change a timer. It remembers which rows have fired.")
+                        .parameters(TimerPath.class)
+                        .body(TimerChange.class)
+                        .returns(200, DescribedTimer.class, "The changed timer.")
+                        .fails(NOT_FOUND, DOCUMENTS_CONFLICT, SOURCE_CONFLICT, SOURCE_UNAVAILABLE)
+                        .handle(call -> update(call.parameters().timer(), call.body()))
+                        .onLeader(Repeat.SAFE),
+                API.post("/v1/timers/check", Access.admin())
+                        .named("checkNewTimer", "Check a timer and read its next rows, without storing anything.")
+                        .body(TimerRule.class)
+                        .returns(200, TimerCheck.class, "The findings and the rows.")
+                        .fails(UNKNOWN_STREAM, SOURCE_UNAVAILABLE)
+                        .handle(call -> stream(call.body())
+                                .thenCompose(stream ->
+                                        timers.preview(stream, call.body().request(), List.of()))
+                                .thenApply(TimerApi::checked))
+                        .onLeader(Repeat.SAFE),
+                API.get("/v1/timers/{timer}/check", Access.admin())
+                        .named("checkTimer", "Check a stored timer, and read its next rows from Postgres.")
+                        .parameters(TimerPath.class)
+                        .returns(200, TimerCheck.class, "The findings and the rows.")
+                        .fails(NOT_FOUND, SOURCE_UNAVAILABLE)
+                        .handle(call -> timers.preview(call.parameters().timer(), List.of())
+                                .thenApply(TimerApi::checked))
+                        .onLeader(Repeat.SAFE));
+    }
+
+    private CompletableFuture<Reply<DescribedTimer>> create(NewTimer body) {
+        return stream(body.rule())
+                .thenCompose(stream -> timers.create(
+                        new Wanted(body.name(), stream, body.rule().request(), 0)))
+                .thenApply(TimerApi::stored);
+    }
+
+    private CompletableFuture<Reply<DescribedTimer>> update(String name, TimerChange change) {
+        return timers.update(
+                        name,
+                        was -> new Wanted(
+                                name,
+                                was.stream(),
+                                change.appliedTo(timers.presentRequest(name).orElse(was.request())),
+                                0),
+                        true)
+                .thenApply(TimerApi::stored);
+    }
+
+    private CompletableFuture<String> stream(TimerRule rule) {
+        return readers.read(() -> rule.stream().orElseGet(defaultStream::required));
+    }
+
+    private static Reply<DescribedTimer> stored(DocumentService.Stored stored) {
+        return Reply.of(
+                        stored.existed() ? 200 : 201,
+                        DescribedTimer.of(stored.status(), stored.overdue(), stored.warnings()))
+                .withLogIndex(stored.logIndex());
+    }
+
+    private static Reply<TimerCheck> checked(Trial trial) {
+        List<PendingRow> next = trial.pending().stream()
+                .flatMap(rows ->
+                        rows.next().stream().map(row -> new PendingRow(named(rows.key(), row.key()), row.due())))
+                .toList();
+        return Reply.ok(new TimerCheck(trial.findings(), trial.overdueAfter(Optional.empty()), next));
+    }
+
+    private static Map<String, String> named(List<String> columns, List<String> values) {
+        Map<String, String> key = new LinkedHashMap<>();
+        for (int i = 0; i < columns.size(); i++) {
+            key.put(columns.get(i), values.get(i));
+        }
+        return key;
+    }
+}

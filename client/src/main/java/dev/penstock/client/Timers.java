@@ -1,0 +1,138 @@
+package dev.penstock.client;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Defines timers, which send a row when its time has come. Changes and checks need the scope {@code admin}. Thread-safe. */
+public final class Timers {
+    private static final String PATH = "/v1/timers";
+    private static final Duration DATABASE_TIME = Duration.ofSeconds(90);
+
+    /**
+     * Which rows fire, and when. A component that is null has its default, or keeps its value in an update.
+     *
+     * @param due a column and perhaps an offset, such as {@code created_at + 30m}
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Rule(
+            @Nullable String table,
+            @Nullable String due,
+            @Nullable String where,
+            @Nullable String timeZone,
+            @Nullable Boolean fireOverdue,
+            @Nullable List<String> columns,
+            @Nullable List<String> with) {
+        /** @param where empty for all rows */
+        public static Rule of(String table, String due, String where, String... with) {
+            return new Rule(table, due, where, null, null, null, List.of(with));
+        }
+    }
+
+    /**
+     * A timer with its progress. Its {@code toString} is its JSON.
+     *
+     * @param firings the derived table, which a reader must name
+     * @param state starting, live, late or broken
+     * @param overdue the number of overdue rows, after a change that starts the timer
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Timer(
+            String name,
+            String stream,
+            String table,
+            String firings,
+            String where,
+            String due,
+            String timeZone,
+            boolean fireOverdue,
+            List<String> columns,
+            List<String> with,
+            String state,
+            String horizon,
+            double lagSeconds,
+            @Nullable String problem,
+            List<String> oversized,
+            @Nullable Long overdue,
+            List<String> warnings) {
+        public Timer {
+            oversized = Objects.requireNonNullElse(oversized, List.of());
+            warnings = Objects.requireNonNullElse(warnings, List.of());
+        }
+
+        @Override
+        public String toString() {
+            return Json.text(this);
+        }
+    }
+
+    /** @param key the text of each column */
+    public record Pending(Map<String, String> key, String dueAt) {}
+
+    /**
+     * Its {@code toString} is its JSON.
+     *
+     * @param overdue null for a stored timer
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Check(
+            List<Documents.Finding> findings, @Nullable Long overdue, List<Pending> next) {
+        @Override
+        public String toString() {
+            return Json.text(this);
+        }
+    }
+
+    private final Requests requests;
+
+    Timers(Requests requests) {
+        this.requests = requests;
+    }
+
+    public List<Timer> list() {
+        return requests.list(PATH, "timers", Timer.class);
+    }
+
+    public Timer describe(String name) {
+        return requests.get(path(name), Timer.class);
+    }
+
+    /**
+     * Stores a timer, and waits up to 20 seconds until it has started. Repeating it is no error.
+     *
+     * @param stream null for the default
+     */
+    public Timer add(String name, @Nullable String stream, Rule rule) {
+        return send("POST", PATH, Json.object(rule).put("name", name).put("stream", stream), Timer.class);
+    }
+
+    public Timer update(String name, Rule change) {
+        return send("PATCH", path(name), change, Timer.class);
+    }
+
+    /** The firings stay in the stream. */
+    public void delete(String name) {
+        requests.delete(path(name));
+    }
+
+    /** Checks the database and reads the next rows, without storing anything. */
+    public Check check(@Nullable String stream, Rule rule) {
+        return send("POST", PATH + "/check", Json.object(rule).put("stream", stream), Check.class);
+    }
+
+    /** Does the same for a stored timer. */
+    public Check check(String name) {
+        return requests.call("GET", path(name) + "/check", null, DATABASE_TIME, true, Check.class);
+    }
+
+    private <T> T send(String method, String path, Object body, Class<T> type) {
+        return requests.call(method, path, Json.write(body), DATABASE_TIME, true, type);
+    }
+
+    private static String path(String name) {
+        return PATH + "/" + Requests.encoded(name);
+    }
+}
