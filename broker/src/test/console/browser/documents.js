@@ -58,4 +58,20 @@ export const documents = {
         await pressAndConfirm(tab, 'Delete');
         await sees(tab, 'No documents are defined');
     },
+
+    async 'should show the next rows and the missing index of a timer, and delete it'(tab, demo) {
+        await sql(demo.postgres, `create table concerts (name text primary key, starts_at timestamptz);
+            grant select on concerts to public;
+            alter publication penstock add table concerts;
+            insert into concerts values ('<b>Late</b>', now() + '9d'), ('Early', now() + '8d')`);
+        await api(demo, 'POST', 'timers', {name: 'doors', stream: demo.stream, table: 'concerts', due: 'starts_at - 1h'});
+        await press(tab, 'Timers');
+        await press(tab, 'doors');
+        await sees(tab.getByRole('table', {name: 'Next rows'}), /name=Early[^]*name=<b>Late<\/b>/);
+        await sees(tab, 'CREATE INDEX CONCURRENTLY ON "public"."concerts" ("starts_at");');
+        await assertAccessible(tab);
+        await pressAndConfirm(tab, 'Delete');
+        await sees(tab, 'There are no timers');
+        await assertAccessible(tab);
+    },
 };

@@ -35,7 +35,7 @@ const EXAMPLES = [
     .../** @type {const} */ (['pause', 'resume', 'cancel']).map((verb) => actions.controlBackfill(backfill, verb)),
     .../** @type {const} */ (['resume', 'accept-gap', 'resync']).map((verb) => actions.controlSource('crm', verb)),
     actions.previewTree('crm', tree), actions.createDocuments('docs', 'crm', tree), actions.updateDocuments('docs', {...tree, with: []}),
-    actions.previewDocuments('docs'), actions.rebuildDocuments('docs'), actions.deleteDocuments('docs'),
+    actions.previewDocuments('docs'), actions.rebuildDocuments('docs'), actions.deleteDocuments('docs'), actions.deleteTimer('unpaid'),
     actions.createGroup({name: 'mail', stream: 'crm', filter: {tables: filter.tables}, delivery: 'pulse'}),
     actions.updateGroup({name: 'billing', filter: {tables: filter.tables}}, {filter, retention: 'hold', max_deliveries: 0}),
     actions.updateGroup(consumer, {filter: {}}),

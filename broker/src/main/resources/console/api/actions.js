@@ -314,3 +314,6 @@ export const rebuildDocuments = (name) => post(['documents', name, 'rebuild'], w
 
 /** @type {(name: string) => Api.Action<unknown>} */
 export const deleteDocuments = (name) => request('DELETE', ['documents', name], words('documents delete', [name], {yes: true}));
+
+/** @type {(name: string) => Api.Action<unknown>} */
+export const deleteTimer = (name) => request('DELETE', ['timers', name], words('timers delete', [name], {yes: true}));

@@ -107,3 +107,12 @@ export const allDocuments = () => get(['documents']);
 
 /** @type {(name: string) => Api.Query<Api.Documents>} */
 export const documents = (name) => get(['documents', name]);
+
+/** @type {() => Api.Query<{timers: Api.Timer[]}>} */
+export const timers = () => get(['timers']);
+
+/** @type {(name: string) => Api.Query<Api.Timer>} */
+export const timer = (name) => get(['timers', name]);
+
+/** @type {(name: string) => Api.Query<Api.TimerCheck>} */
+export const timerCheck = (name) => get(['timers', name, 'check']);

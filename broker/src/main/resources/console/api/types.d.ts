@@ -46,6 +46,8 @@ declare namespace Api {
     type Backfill = Schema<'Backfill'>;
     type Recipients = Schema<'BackfillRecipients'>;
 
+    type Timer = Schema<'DescribedTimer'>;
+    type TimerCheck = Schema<'TimerCheck'>;
     type Documents = Schema<'DescribedDocuments'>;
     type DocumentPreview = Schema<'DocumentPreview'>;
     type TableChoice = Schema<'TableChoice'>;

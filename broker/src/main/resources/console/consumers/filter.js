@@ -36,7 +36,7 @@ const Tables = component(({stream, names, chosen, onChange}) => {
             checkbox(isolated(name), chosen.includes(name), (checked) => onChange(toggled(chosen, name, checked)))))),
         h('p.hint', found.length > TABLES_SHOWN && `Search to see the other ${count(found.length - TABLES_SHOWN)}. `,
             'If you tick none, it gets all tables, including those that you publish later.',
-            derived.length > 0 && ' It gets documents only if you tick their table.'));
+            derived.length > 0 && ' It gets documents and firings only if you tick their table.'));
 });
 
 /** @param {string} stream @param {Api.Table[]} published @param {Api.Filter} filter @param {(filter: Api.Filter) => void} onChange */

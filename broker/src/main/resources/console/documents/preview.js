@@ -15,7 +15,7 @@ export const realDocument = ({document, findings}) => (document === undefined
         ? 'The checks say why there is no document to show.' : 'The root has no rows yet.')
     : Code({label: 'JSON', text: shortened(stringify(document, '  '), SHOWN_CHARACTERS)}));
 
-/** @param {Api.DocumentPreview | undefined} preview */
+/** @param {Pick<Api.DocumentPreview, 'findings'> | undefined} preview */
 export const checks = (preview) => preview && preview.findings.length > 0 && card({title: 'Checks'},
     h('ul.findings', preview.findings.map(({status, text, sql}) => h('li', {key: text},
         badge(status === 'fail' ? {tone: 'bad', word: 'Failed'} : {tone: 'warn', word: 'Advice'}),

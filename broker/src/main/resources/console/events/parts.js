@@ -128,8 +128,12 @@ export const useTables = (stream) => published(useQuery(allows(me().scopes, 'vie
 const published = (data) => data?.tables.filter((other) => other.published);
 
 /** @param {string} stream */
-export const useDerivedTables = (stream) => (useQuery(allows(me().scopes, 'view') && queries.allDocuments()).data?.documents ?? [])
-    .filter((documents) => documents.stream === stream).map((documents) => documents.table);
+export function useDerivedTables(stream) {
+    const mayView = allows(me().scopes, 'view');
+    const documents = useQuery(mayView && queries.allDocuments()).data?.documents ?? [];
+    const timers = useQuery(mayView && queries.timers()).data?.timers ?? [];
+    return [...documents, ...timers].filter((one) => one.stream === stream).map((one) => ('firings' in one ? one.firings : one.table));
+}
 
 /** @param {string} stream */
 export function useTableNames(stream) {

@@ -11,6 +11,7 @@ export const TOPICS = {
     deadLetters: 'reference/groups.md#retries-and-dead-letters',
     java: 'recipes/java.md',
     filters: 'recipes/filters.md',
+    timers: 'recipes/timers.md',
     documents: 'recipes/documents.md',
     formats: 'recipes/formats.md',
     webhooks: 'recipes/webhooks.md',

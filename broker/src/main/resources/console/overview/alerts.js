@@ -22,6 +22,7 @@ const SEVERITIES = {
 function subjectLink({subject, subject_kind: kind}) {
     const segments = {
         cluster: undefined, node: ['cluster'], source: ['sources', subject], stream: ['sources'], documents: ['documents', subject],
+        timer: ['timers', subject],
         group: ['consumers', subject], webhook: ['destinations', subject], sink: ['destinations', subject],
     }[kind];
     return segments && [nameLink(href(segments), `${kind} ${subject}`), ' · '];
