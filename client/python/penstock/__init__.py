@@ -1,0 +1,7 @@
+"""Consumes groups and follows streams of Penstock. Begin with `PenstockClient`."""
+
+from ._client import PenstockClient
+from ._errors import PenstockError
+from ._events import Event, Message
+
+__all__ = ["Event", "Message", "PenstockClient", "PenstockError"]

@@ -1,0 +1,59 @@
+"""Follows a stream with long polls, so a slow reader holds nothing on the node."""
+
+import json
+import re
+from collections.abc import Callable, Generator, Mapping, Sequence
+from contextlib import suppress
+from typing import Any
+from urllib.parse import quote, urlencode
+
+from ._errors import unexpected_answer
+from ._events import Event
+from ._transport import AbandonedError, Call, Transport
+
+WAIT_SECONDS = 15
+
+
+def start_of(at: str | int | None, after: str | int | None) -> dict[str, str]:
+    if at is not None and after is not None:
+        raise ValueError("expected only one of 'at' and 'after'")
+    name, given = ("after", after) if after is not None else ("at", "earliest" if at is None else at)
+    words = ("earliest", "latest") if name == "at" else ()
+    # An offset from a file may have a line end.
+    text = str(given).strip()
+    if text not in words and not re.fullmatch("[0-9]{1,16}", text):
+        raise ValueError(f"expected {' or '.join([*words, 'the offset of an event'])} as '{name}', but got {given!r}")
+    return {name: text}
+
+
+def selection_of(
+    tables: Sequence[str], actions: Sequence[str], where: str | None, transform: Mapping[str, Any] | None
+) -> dict[str, str]:
+    selection = {
+        "tables": tables if isinstance(tables, str) else ",".join(tables),
+        "actions": actions if isinstance(actions, str) else ",".join(actions),
+        "where": where,
+        "transform": json.dumps(dict(transform)) if transform else None,
+    }
+    return {name: value for name, value in selection.items() if value}
+
+
+def pages(
+    transport: Transport, stream: str, start: dict[str, str], selection: dict[str, str], is_over: Callable[[], bool]
+) -> Generator[list[Event], None, None]:
+    # The first request does not wait. If it lost its node meanwhile, `latest` would mean a later event at the next one.
+    position = start
+    with suppress(AbandonedError):
+        while True:
+            path = f"/v1/streams/{quote(stream, safe='')}?{urlencode(position | selection, quote_via=quote)}"
+            response = transport.send(Call(path, is_over, wait_seconds=WAIT_SECONDS))
+            # The events cannot give the position, because a filter leaves some out and a transform changes their form.
+            after = response.headers["Stream-Next-Offset"]
+            if after is None:
+                raise unexpected_answer(response.url, 200, "no Stream-Next-Offset")
+            position = {"offset": after, "live": "long-poll", "wait": f"{WAIT_SECONDS}s"}
+            if response.json:
+                yield [Event(item) for item in response.json]
+            elif "penstock-leader" not in response.headers:
+                # This node may be cut off from those that get new events.
+                transport.nodes.failed(response.url)
