@@ -43,29 +43,23 @@ class ExamplesClusterIT {
     }
 
     @Test
-    void shouldExtendTheLeaseAndFinishAfterASignalInPython() throws Exception {
-        Assumptions.assumeTrue(
-                NpmProject.isInstalled("python3")
-                        && new ProcessBuilder("python3", "-c", "import boto3")
-                                        .start()
-                                        .waitFor()
-                                == 0,
-                "not installed: boto3");
+    void shouldExtendTheLeaseAndStopAtASignalInPython() throws Exception {
+        PythonClient.assumeInstalled();
         String group = "example-shipping";
         client.createGroup(ofOrders(group).visibleAfter(Duration.ofSeconds(12)));
         order(group);
         Map<String, String> variables = Application.variables(cluster, "consume:example-*");
         variables.put("WORK_SECONDS", "14");
 
-        try (Application worker = Application.start(PYTHON, variables, "python3", "worker.py")) {
+        try (Application worker = Application.start(PYTHON, variables, PythonClient.command("worker.py"))) {
             worker.runUntil(() -> worker.printed().contains("for 19.90"));
-            worker.process().destroy();
 
             ReceiveOptions rival = ReceiveOptions.upTo(1).waiting(Duration.ofSeconds(1));
-            Awaitility.await().atMost(Application.TIMEOUT).until(() -> {
+            worker.runUntil(() -> {
                 assertThat(client.receive(group, rival).messages()).isEmpty();
-                return !worker.process().isAlive();
+                return worker.printed().contains("shipped order");
             });
+            worker.process().destroy();
             worker.awaitExit(0);
             assertThat(worker.printed()).containsSubsequence("shipped order", "stopped");
             Awaitility.await().atMost(Application.TIMEOUT).until(() -> Application.isFinished(client.group(group)));

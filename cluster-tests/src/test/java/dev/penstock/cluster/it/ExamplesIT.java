@@ -10,12 +10,7 @@ class ExamplesIT {
 
     @Test
     void shouldPassRuffAndMypy() throws Exception {
-        Assumptions.assumeTrue(
-                NpmProject.isInstalled("ruff") && NpmProject.isInstalled("mypy"), "not installed: ruff, mypy");
-
-        NpmProject.runIn(ExamplesClusterIT.PYTHON, "ruff", "check", "--no-cache");
-        NpmProject.runIn(ExamplesClusterIT.PYTHON, "ruff", "format", "--no-cache", "--diff");
-        NpmProject.runIn(ExamplesClusterIT.PYTHON, "mypy", "--cache-dir=/dev/null", ".");
+        PythonClient.lint(ExamplesClusterIT.PYTHON);
     }
 
     @Test

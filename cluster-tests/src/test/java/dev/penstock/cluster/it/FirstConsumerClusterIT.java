@@ -117,7 +117,6 @@ class FirstConsumerClusterIT {
 
     @Test
     void shouldConsumeInPython() throws Exception {
-        assertThat(Path.of("../README.md")).content().contains(code("python"));
         Assumptions.assumeTrue(
                 start(directory, "sh", "-c", "python3 -c 'import boto3'")
                                 .process()
@@ -125,6 +124,17 @@ class FirstConsumerClusterIT {
                         == 0,
                 "Python needs boto3 (apt-get install python3-boto3)");
         consume(directory, "consumer.py", code("python"), List.of("python3"));
+    }
+
+    @Test
+    void shouldConsumeWithTheProgramOfTheReadme() throws Exception {
+        PythonClient.assumeInstalled();
+        String program = blocks(Path.of("../README.md"))
+                .filter(block -> block.group(1).equals("python"))
+                .findFirst()
+                .orElseThrow()
+                .group(2);
+        consume(directory, "consumer.py", program, List.of(PythonClient.command()));
     }
 
     @Test

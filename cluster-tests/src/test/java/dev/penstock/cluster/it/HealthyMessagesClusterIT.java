@@ -52,7 +52,9 @@ class HealthyMessagesClusterIT {
                             JavaWorker.class.getName())),
             new Language(
                     "typescript",
-                    List.of("node", "--experimental-websocket", "target/typescript/build/test/worker.js")));
+                    List.of("node", "--experimental-websocket", "target/typescript/build/test/worker.js")),
+            new Language("python", List.of(PythonClient.command("-m", "tests.worker", "plain"))),
+            new Language("asyncio", List.of(PythonClient.command("-m", "tests.worker", "async"))));
 
     private static final List<Scenario> SCENARIOS = List.of(
             new Scenario("outlasted_stop", group -> group, HealthyMessagesClusterIT::releasesOnlyWhatHasEnded),
@@ -72,6 +74,7 @@ class HealthyMessagesClusterIT {
     @Test
     void shouldGoOnWithHealthyMessagesInEveryClient(TestCluster cluster) throws Exception {
         NpmProject.missing().ifPresent(reason -> Assumptions.abort(reason));
+        PythonClient.assumeInstalled();
         NpmProject.TYPESCRIPT_CLIENT.install();
         List<Callable<String>> trials = new ArrayList<>();
         SCENARIOS.forEach(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.client.ConsumeOptions;
 import dev.penstock.client.Event;
 import dev.penstock.client.GroupConsumer;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -19,7 +20,10 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The consumer loops of both clients on ordered groups. Each update counts a row's version up, so the table says what they must have handled. */
+/**
+ * The consumer loops of all clients on ordered groups. Each update counts a row's version up, so the table says what they must have handled.
+ * The program in Python also consumes a group without order, and follows the stream from each node.
+ */
 @Tag("slow")
 @OnSharedProcesses
 class OrderedLoopsClusterIT {
@@ -44,41 +48,75 @@ class OrderedLoopsClusterIT {
     @WitnessOf(WitnessOf.Name.CONSUMERS)
     void shouldHandleEachRowInOrderWhileHandlersFailAndLeadersAreKilled(Witness cluster) throws Exception {
         NpmProject.missing().ifPresent(reason -> Assumptions.abort(reason));
+        PythonClient.assumeInstalled();
         NpmProject.TYPESCRIPT_CLIENT.install();
         cluster.openSource();
-        List<String> groups = List.of("lanes-java", "lanes-ts");
+        List<String> groups = List.of("lanes-java", "lanes-ts", "lanes-py");
         groups.forEach(name ->
                 cluster.client().createGroup(cluster.group(name).inOrder().visibleAfter(Duration.ofSeconds(10))));
+        cluster.client().createGroup(cluster.group("unordered-py").visibleAfter(Duration.ofSeconds(10)));
         cluster.postgres()
                 .execute("insert into orders (status, note) select 'new', '0' from generate_series(1, " + ROWS + ")");
         Queue<String> handled = new ConcurrentLinkedQueue<>();
         try (GroupConsumer java = consumer(cluster, handled);
-                Application typeScript = Application.start(
-                        NpmProject.TYPESCRIPT_CLIENT.directory(),
-                        Application.variables(cluster, "consume"),
-                        "node",
-                        "--experimental-websocket",
-                        "--input-type=module",
-                        "-e",
-                        TYPESCRIPT)) {
+                Application typeScript = typeScript(cluster);
+                Application python = python(cluster)) {
             new Thread(java).start();
             for (int kill = 0; kill < 2; kill++) {
                 update(cluster);
                 typeScript.runUntil(
                         () -> handled.size() >= ROWS && typeScript.printed().contains("row "));
+                awaitEachLoop(python, ROWS);
                 cluster.killLeader(() -> update(cluster));
             }
-            cluster.awaitLogEnd(Long.parseLong(cluster.postgres()
+            long changes = Long.parseLong(cluster.postgres()
                     .query("select sum(note::int + 1) from orders")
-                    .get(0)));
+                    .get(0));
+            cluster.awaitLogEnd(changes);
+            awaitEachLoop(python, changes);
             typeScript.runUntil(
                     () -> groups.stream().map(cluster.client()::group).allMatch(OrderClusterIT::isDone));
 
             List<String> table = cluster.postgres().query("select 'row ' || id || '=' || note from orders");
             assertThat(lastVersions(handled.stream())).containsExactlyInAnyOrderElementsOf(table);
-            assertThat(lastVersions(typeScript.printed().lines().filter(line -> line.startsWith("row "))))
-                    .containsExactlyInAnyOrderElementsOf(table);
+            assertThat(lastVersions(said(typeScript, "row"))).containsExactlyInAnyOrderElementsOf(table);
+            assertThat(lastVersions(said(python, "row"))).containsExactlyInAnyOrderElementsOf(table);
+            for (int node = 0; node < cluster.urls().size(); node++) {
+                assertThat(said(python, "followed-" + node).toList())
+                        .hasSize((int) changes)
+                        .isSorted();
+            }
         }
+    }
+
+    private static Application typeScript(Witness cluster) throws IOException {
+        return Application.start(
+                NpmProject.TYPESCRIPT_CLIENT.directory(),
+                Application.variables(cluster, "consume"),
+                "node",
+                "--experimental-websocket",
+                "--input-type=module",
+                "-e",
+                TYPESCRIPT);
+    }
+
+    private static Application python(Witness cluster) throws IOException {
+        return Application.start(
+                PythonClient.DIRECTORY,
+                Application.variables(cluster, "admin"),
+                PythonClient.command("-m", "tests.reader", cluster.stream()));
+    }
+
+    private static void awaitEachLoop(Application python, long changes) throws IOException {
+        for (String loop : List.of("row", "handled", "followed-0", "followed-1", "followed-2")) {
+            python.runUntil(() -> said(python, loop).distinct().count() >= changes);
+        }
+    }
+
+    /** Returns the whole lines that begin with this word. */
+    private static Stream<String> said(Application program, String word) throws IOException {
+        String printed = program.printed();
+        return printed.substring(0, printed.lastIndexOf('\n') + 1).lines().filter(line -> line.startsWith(word + " "));
     }
 
     private static GroupConsumer consumer(Witness cluster, Queue<String> handled) {
