@@ -72,6 +72,16 @@ stage_typescript_client() {
     )
 }
 
+# pip installs the sources without an index too, so an archive that is built without Python still has this client.
+stage_python_client() {
+    copy_sources "$archive" client/python/penstock client/python/pyproject.toml client/python/build_backend.py client/python/LICENSE
+    if python3 -c 'import sys; sys.exit(sys.version_info < (3, 7))' 2>/dev/null; then
+        python3 "$archive/client/python/build_backend.py" "$archive/client"
+    else
+        echo "[WARNING] The archive has the client for Python only as sources, because Python is not installed." >&2
+    fi
+}
+
 # Writes standard input to a file of the Debian package.
 put() {
     mkdir -p "$(dirname "$debian/$1")"
@@ -89,6 +99,7 @@ stage_archive() {
     stage_licenses
     stage_java_client
     stage_typescript_client
+    stage_python_client
     stage_manual "$archive"
     mkdir "$archive/completion"
     chmod +x "$archive/penstock"

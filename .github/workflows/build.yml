@@ -65,6 +65,7 @@ jobs:
           cp deploy/target/*.tar.gz deploy/target/*.deb target/penstock-sbom.json "$out"
           mvn -Prelease -pl client,client/testcontainers -Dpenstock.url="$url" -DaltDeploymentRepository="out::file://$out/maven" deploy
           (cd client/typescript && npm ci && npm pkg set repository.url="git+$url.git" && npm pack --pack-destination "$out")
+          python3 client/python/build_backend.py "$out"
           helm package deploy/helm --destination "$out/helm"
           docker build -t "penstock:$version" deploy
           docker save "penstock:$version" --output "$out/penstock-$version-image.tar"

@@ -79,6 +79,23 @@ class ArchiveContentsIT {
     }
 
     @Test
+    void shouldInstallTheClientForPythonWithoutAnIndex(@TempDir Path project) throws Exception {
+        try (Shell shell = new Shell(project)) {
+            shell.assumeInstalled("python3", "pip3");
+            shell.export("UNPACKED", archive);
+
+            shell.run("""
+                    for form in "penstock_client-$VERSION-py3-none-any.whl" python; do
+                        pip3 install --no-index --no-cache-dir --target site "$UNPACKED/client/$form"
+                        PYTHONPATH=site python3 -S -c 'from penstock import PenstockClient'
+                        test -f site/penstock/py.typed
+                        rm -r site
+                    done
+                    """);
+        }
+    }
+
+    @Test
     void shouldInstallTheLibrariesForJava(@TempDir Path project) throws Exception {
         try (Shell shell = new Shell(project)) {
             MavenApplication application = new MavenApplication(shell, project);

@@ -19,6 +19,7 @@ class VersionIT {
                 .content()
                 .contains("version: " + version + "\nappVersion: " + version + "\n");
         assertThat(Path.of("../client/typescript/package.json")).content().contains("\"version\": \"" + version + "\"");
+        assertThat(Path.of("../client/python/pyproject.toml")).content().contains("version = \"" + version + "\"");
         assertThat(Path.of("../CHANGELOG.md")).content().contains("## " + version + "\n");
     }
 }
