@@ -47,9 +47,11 @@ record DocumentSql(DocumentPlan plan, List<Access> access, Map<String, String> e
                 .map(table -> "rows_of_" + alias(table) + " as materialized (select * from " + rows(table) + " where "
                         + isBelow(table, keys) + ")")
                 .collect(Collectors.joining(", "));
+        // The CASE keeps the planner from the index of a timer, in which it expects far too few due rows.
+        String byKey = equalsGiven(root) + " and case when " + hasDocument() + " then true end";
         String document =
                 "(select case when octet_length(body) > %s then '' else body end from (select %s from %s where %s offset 0) d(body))"
-                        .formatted(maxBytes, text(root), rows(root), equalsGiven(root) + " and " + hasDocument());
+                        .formatted(maxBytes, text(root), rows(root), byKey);
         return (prefetched.isEmpty() ? "" : "with " + prefetched + " ") + withKeys(keys, document);
     }
 
