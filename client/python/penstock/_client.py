@@ -138,7 +138,7 @@ class PenstockClient:
 
         Args:
             at: `earliest`, which is the default, `latest`, or the offset of the first event that you want.
-            after: The offset of the last event that you have.
+            after: The offset of the last event that you have. It takes precedence over `at`.
             tables: Names such as `public.orders`, or patterns such as `audit.*`.
             actions: Such as `insert`.
             where: An expression such as `record.amount > 100`.

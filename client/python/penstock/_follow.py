@@ -15,8 +15,6 @@ WAIT_SECONDS = 15
 
 
 def start_of(at: str | int | None, after: str | int | None) -> dict[str, str]:
-    if at is not None and after is not None:
-        raise ValueError("expected only one of 'at' and 'after'")
     name, given = ("after", after) if after is not None else ("at", "earliest" if at is None else at)
     words = ("earliest", "latest") if name == "at" else ()
     # An offset from a file may have a line end.

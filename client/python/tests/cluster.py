@@ -161,7 +161,7 @@ class ClusterTest(unittest.TestCase):
 
         self.assertEqual([int(event.record["id"]) for event in events], list(range(1, 2_501)))
         self.assertEqual(first(at=int(events[7].offset)), events[7])
-        self.assertEqual(first(after=f"{events[7].offset}\n"), events[8])
+        self.assertEqual(first(at="latest", after=f"{events[7].offset}\n"), events[8])
         shaped = first(actions=["insert"], where="record.id > 2000", transform={"body": "[offset]"})
         self.assertEqual(shaped.json, [events[2_000].offset])
 

@@ -69,7 +69,6 @@ class ClientTest(unittest.TestCase):
             "takes one argument": lambda: client.consume("group", lambda event, message: None),
             "plain function": lambda: client.consume("group", print, on_error=in_a_loop),
             "await consume_async": lambda: asyncio.run(in_a_loop()),
-            "only one of": lambda: next(client.stream("main", at=0, after=0)),
             "offset of an event as 'after'": lambda: next(client.stream("main", after=-1)),
         }
         for words, case in cases.items():
