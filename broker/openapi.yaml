@@ -8631,7 +8631,7 @@ components:
         overdue:
           type: integer
           format: int64
-          description: "How many rows were overdue, in the response to a change that starts the timer."
+          description: "How many rows were overdue, in the response to its creation."
         warnings:
           type: array
           items:
@@ -11495,7 +11495,7 @@ components:
           description: The time zone of a column with the type `timestamp` or `date`. The default is `UTC`.
         fire_overdue:
           type: boolean
-          description: Whether the rows fire that are overdue when the timer is added. The default is `false`.
+          description: Whether the rows fire that are overdue when the timer is added or changed. The default is `false`.
         columns:
           type: array
           items:
@@ -14388,7 +14388,7 @@ components:
       - warnings
     TimerChange:
       type: object
-      description: "A member that is left out keeps its value, and a list replaces the present one."
+      description: "A member that is left out keeps its value, except for `fire_overdue`, and a list replaces the present one."
       properties:
         table:
           type: string
@@ -14404,7 +14404,7 @@ components:
           description: The time zone of a column with the type `timestamp` or `date`.
         fire_overdue:
           type: boolean
-          description: Whether the rows fire that are overdue when the timer is added.
+          description: Whether all due rows fire that have not fired yet. Each change has to ask for that. The default is `false`.
         columns:
           type: array
           items:
@@ -14466,7 +14466,7 @@ components:
           description: The time zone of a column with the type `timestamp` or `date`. The default is `UTC`.
         fire_overdue:
           type: boolean
-          description: Whether the rows fire that are overdue when the timer is added. The default is `false`.
+          description: Whether the rows fire that are overdue when the timer is added or changed. The default is `false`.
         columns:
           type: array
           items:

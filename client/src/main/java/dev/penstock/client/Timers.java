@@ -16,6 +16,7 @@ public final class Timers {
      * Which rows fire, and when. A component that is null has its default, or keeps its value in an update.
      *
      * @param due a column and perhaps an offset, such as {@code created_at + 30m}
+     * @param fireOverdue is not kept by an update
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Rule(
@@ -37,7 +38,7 @@ public final class Timers {
      *
      * @param firings the derived table, which a reader must name
      * @param state starting, live, late or broken
-     * @param overdue the number of overdue rows, after a change that starts the timer
+     * @param overdue the number of overdue rows, if the timer is new
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Timer(

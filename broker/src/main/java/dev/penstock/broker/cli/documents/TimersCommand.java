@@ -60,10 +60,7 @@ public final class TimersCommand extends ParentCommand {
                 description = "Time zone of a timestamp or a date, such as Europe/Berlin. Default: UTC.")
         private @Nullable String timeZone;
 
-        @Option(
-                names = "--fire-overdue",
-                negatable = true,
-                description = "Also fire the rows that are overdue when the timer is added.")
+        @Option(names = "--fire-overdue", description = "Also fire the rows that are overdue now and have not fired.")
         private @Nullable Boolean fireOverdue;
 
         @Option(

@@ -125,14 +125,16 @@ public final class DocumentService implements AutoCloseable {
         return threads.run(() -> {
             requireFreeName(wanted.name());
             Trial trial = passed(wanted);
-            Optional<String> overdue = trial.overdueAfter(
-                            find(wanted.name()).map(one -> today(one).root()))
-                    .filter(rows -> rows > 0)
+            Optional<DocumentTree> former =
+                    find(wanted.name()).map(one -> today(one).root());
+            Optional<String> overdue = trial.due()
+                    .filter(rows -> rows > 0 && former.isEmpty())
                     .map(rows -> wanted.request().timer().orElseThrow().firesOverdue()
                             ? "it fires " + Words.count(rows, "overdue row") + " at once"
                             : "it leaves out " + Words.count(rows, "overdue row")
                                     + ", because fire_overdue is not set");
-            return Stream.concat(trial.sentences().stream(), overdue.stream()).toList();
+            return Stream.concat(trial.sentencesAfter(former).stream(), overdue.stream())
+                    .toList();
         });
     }
 
@@ -212,8 +214,8 @@ public final class DocumentService implements AutoCloseable {
                 index,
                 named(wanted.name()),
                 before.isPresent(),
-                trial.map(Trial::sentences).orElse(List.of()),
-                trial.flatMap(passed -> passed.overdueAfter(former)));
+                trial.map(passed -> passed.sentencesAfter(former)).orElse(List.of()),
+                trial.flatMap(Trial::due).filter(rows -> before.isEmpty()));
     }
 
     /** @param expected what may be stored under the name, which another request can have changed while Postgres was asked */

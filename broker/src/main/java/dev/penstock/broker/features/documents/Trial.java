@@ -137,9 +137,28 @@ public record Trial(
                 .orElse(tree);
     }
 
-    /** Returns the number of overdue rows if a timer starts with this trial. */
-    public Optional<Long> overdueAfter(Optional<DocumentTree> before) {
-        return pending.filter(rows -> continued(before).isEmpty()).flatMap(DocumentPages.Pending::overdue);
+    /** Returns the number of due rows. They are all overdue only if the timer is new. */
+    public Optional<Long> due() {
+        return pending.flatMap(DocumentPages.Pending::overdue);
+    }
+
+    /** Returns the findings, and what the change of a timer does with the rows that it makes due. */
+    List<String> sentencesAfter(Optional<DocumentTree> before) {
+        Optional<String> ofChange = tree.timer()
+                .filter(timer -> before.isPresent() && due().orElse(0L) > 0)
+                .flatMap(timer -> {
+                    Optional<Timer> was = continued(before);
+                    if (timer.firesOverdue()) {
+                        return Optional.of("all due rows that have not fired yet fire at once, which are at most "
+                                + due().orElseThrow());
+                    }
+                    return was.isEmpty()
+                            ? Optional.of("the rows that this change makes due are overdue, and do not fire")
+                            : was.filter(old -> timer.offset().compareTo(old.offset()) < 0)
+                                    .map(old -> "the rows that the smaller offset makes due fire at once");
+                });
+        return Stream.concat(findings.stream().map(DocumentFinding::sentence), ofChange.stream())
+                .toList();
     }
 
     private Optional<Timer> continued(Optional<DocumentTree> before) {
@@ -151,9 +170,5 @@ public record Trial(
 
     boolean fails() {
         return findings.stream().anyMatch(DocumentFinding::fails);
-    }
-
-    List<String> sentences() {
-        return findings.stream().map(DocumentFinding::sentence).toList();
     }
 }

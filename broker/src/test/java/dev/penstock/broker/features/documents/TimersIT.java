@@ -72,6 +72,11 @@ class TimersIT {
         cluster.postgres().execute("update orders set status = 'paid' where id = 1");
         assertThat(run("backfill start timers.unpaid --group mails").exitCode()).isZero();
         assertThat(next("mails")).containsExactly("read 4");
+
+        assertThat(run("timers update unpaid --where=").err())
+                .containsIgnoringWhitespaces("are overdue, and do not fire");
+        cluster.postgres().execute("insert into orders values (5, 'paid', '2020-01-01Z')");
+        assertThat(next("mails")).containsExactly("insert 5");
     }
 
     @Test

@@ -41,7 +41,7 @@ record DescribedTimer(
         @Doc("The keys of the first rows that are too large for an event, each as the text of a JSON object.")
         Optional<List<String>> oversized,
 
-        @Doc("How many rows were overdue, in the response to a change that starts the timer.")
+        @Doc("How many rows were overdue, in the response to its creation.")
         Optional<Long> overdue,
 
         @Doc("What the checks have found, in the response to a change.")

@@ -43,7 +43,7 @@ public record TimerApi(DocumentService timers, DefaultStream defaultStream, Read
             "A column with a time, and perhaps an offset, such as `created_at + 30m` or `ends_at - 3d`.";
     static final String WHERE = "A condition that a row must fulfil when it is due.";
     static final String ZONE = "The time zone of a column with the type `timestamp` or `date`.";
-    static final String OVERDUE = "Whether the rows fire that are overdue when the timer is added.";
+    static final String OVERDUE = "Whether the rows fire that are overdue when the timer is added or changed.";
     static final String COLUMNS = "The columns of a firing, beside the key. By default, all that are published.";
 
     private static final Api API = new Api("timers", "Timers send a row when its time has come.");
@@ -75,13 +75,16 @@ public record TimerApi(DocumentService timers, DefaultStream defaultStream, Read
 
             @JsonUnwrapped TimerRule rule) {}
 
-    @Doc("A member that is left out keeps its value, and a list replaces the present one.")
+    @Doc("A member that is left out keeps its value, except for `fire_overdue`, and a list replaces the present one.")
     record TimerChange(
             @Doc(TABLE) Optional<String> table,
             @Doc(DUE) Optional<String> due,
             @Doc(WHERE) Optional<String> where,
             @Doc(ZONE) Optional<String> timeZone,
-            @Doc(OVERDUE) Optional<Boolean> fireOverdue,
+
+            @Doc("Whether all due rows fire that have not fired yet. Each change has to ask for that.")
+            @Default("false")
+            boolean fireOverdue,
 
             @Doc(COLUMNS) @Range(max = DocumentRequest.MAX_COLUMNS)
             Optional<List<String>> columns,
@@ -98,7 +101,7 @@ public record TimerApi(DocumentService timers, DefaultStream defaultStream, Read
                             where.orElse(timer.where()),
                             due.orElse(timer.due().text()),
                             timeZone.orElse(timer.timeZone()),
-                            fireOverdue.orElse(timer.firesOverdue())));
+                            fireOverdue));
         }
     }
 
@@ -225,7 +228,7 @@ public record TimerApi(DocumentService timers, DefaultStream defaultStream, Read
                 .flatMap(rows ->
                         rows.next().stream().map(row -> new PendingRow(named(rows.key(), row.key()), row.due())))
                 .toList();
-        return Reply.ok(new TimerCheck(trial.findings(), trial.overdueAfter(Optional.empty()), next));
+        return Reply.ok(new TimerCheck(trial.findings(), trial.due(), next));
     }
 
     private static Map<String, String> named(List<String> columns, List<String> values) {

@@ -79,11 +79,8 @@ public record TimerResources(DocumentService timers, SourceResources sources) im
 
     @Override
     public List<String> effects(Change change) {
-        if (change.action() == Change.Action.DELETE) {
-            return List.of("No more rows fire. The stored firings stay in the stream.");
-        }
-        return change.resource().members().path("fire_overdue").asBoolean()
-                ? List.of("The overdue rows that have not fired yet fire at once.")
+        return change.action() == Change.Action.DELETE
+                ? List.of("No more rows fire. The stored firings stay in the stream.")
                 : List.of();
     }
 

@@ -145,7 +145,8 @@ public final class TransformNames {
                         Doubt.MISTYPED,
                         "the transform hides " + column + ", but not within "
                                 + documents.table().text()
-                                + "; leave the column out of the definition of these " + root.noun()));
+                                + "; leave the column out of the definition of these " + root.noun()
+                                + ", because allow_unknown would deliver its values"));
     }
 
     private Stream<String> hidden(DocumentTree tree, Selection selection) {
