@@ -64,7 +64,7 @@ export const documents = {
             grant select on concerts to public;
             alter publication penstock add table concerts;
             insert into concerts values ('<b>Late</b>', now() + '9d'), ('Early', now() + '8d')`);
-        await api(demo, 'POST', 'timers', {name: 'doors', stream: demo.stream, table: 'concerts', due: 'starts_at - 1h'});
+        await api(demo, 'POST', 'timers', {name: 'doors', stream: 'main', table: 'concerts', due: 'starts_at - 1h'});
         await press(tab, 'Timers');
         await press(tab, 'doors');
         await sees(tab.getByRole('table', {name: 'Next rows'}), /name=Early[^]*name=<b>Late<\/b>/);

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.penstock.broker.base.tls.CertificateAuthority;
 import dev.penstock.broker.cli.common.CliEnvironment;
+import dev.penstock.client.Timers;
 import dev.penstock.testkit.InProcessCluster;
 import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestEndpoint;
@@ -28,7 +29,7 @@ class ConsoleCommandsIT {
     private static final Path COMMANDS = Path.of("src/test/console/logic/commands.txt");
 
     private static final String TABLES = "create table a(id int primary key, n int, secret int);"
-            + " create table b(id int primary key, a int references a, x text, y text); create table c(id int primary key, pin text)";
+            + " create table b(id int primary key, a int references a, x text, y text, at date); create table c(id int primary key, pin text)";
 
     /** The remedies for trouble that this cluster does not have, with what the node answers. */
     private static final Map<String, String> REFUSALS = Map.of(
@@ -66,6 +67,10 @@ class ConsoleCommandsIT {
             SoftAssertions all = new SoftAssertions();
 
             for (String line : Files.readAllLines(COMMANDS)) {
+                if (line.startsWith("penstock timers delete")) {
+                    // The console adds no timers.
+                    cluster.client().timers().add("unpaid", "crm", Timers.Rule.of("b", "at", ""));
+                }
                 CliRun run = CliRun.of(
                         cli,
                         words(line.replace(
