@@ -2,6 +2,7 @@ package dev.penstock.replicator.documents;
 
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.DocumentSource;
+import dev.penstock.replicator.feed.EpochMicros;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
@@ -45,6 +46,10 @@ record FiredRows(Timer timer, Progress progress) {
     }
 
     private Firing firing(List<String> key, Instant due) {
-        return Firing.of(due, progress.sent().get(key), timer, progress.timer().silence());
+        return Firing.of(
+                EpochMicros.of(due),
+                progress.sent().get(key),
+                timer,
+                progress.timer().silence());
     }
 }

@@ -4,7 +4,6 @@ import dev.penstock.storage.model.SentDocument;
 import dev.penstock.storage.model.Timer;
 import dev.penstock.storage.model.TimerProgress;
 import java.math.BigInteger;
-import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,13 +15,13 @@ import org.jspecify.annotations.Nullable;
 record Firing(boolean isSent, SentDocument state) {
     private static final long QUARTER_HOUR_MICROS = 900_000_000;
 
-    static Firing of(Instant due, @Nullable SentDocument was, Timer timer, TimerProgress.Silence silence) {
-        long time = Timer.micros(due.minus(timer.offset()));
+    static Firing of(long dueMicros, @Nullable SentDocument was, Timer timer, TimerProgress.Silence silence) {
+        long time = dueMicros - timer.offsetMillis() * 1_000;
         boolean isKnown = was != null
-                && (was.digest() == time || (!due.isAfter(silence.retyped()) && mayBeConverted(was.digest(), time)));
+                && (was.digest() == time || (dueMicros <= silence.retyped() && mayBeConverted(was.digest(), time)));
         boolean wasLeftOut = isKnown && was != null && was.record().length > 0;
-        boolean hasFired = isKnown ? !wasLeftOut : !due.isAfter(silence.rekeyed());
-        boolean isLeftOut = !hasFired && !timer.firesOverdue() && (wasLeftOut || !due.isAfter(silence.overdue()));
+        boolean hasFired = isKnown ? !wasLeftOut : dueMicros <= silence.rekeyed();
+        boolean isLeftOut = !hasFired && !timer.firesOverdue() && (wasLeftOut || dueMicros <= silence.overdue());
         return new Firing(!hasFired && !isLeftOut, new SentDocument(time, new byte[isLeftOut ? 1 : 0]));
     }
 

@@ -3,6 +3,7 @@ package dev.penstock.replicator.documents;
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.DocumentSource;
+import dev.penstock.replicator.feed.EpochMicros;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.storage.model.Action;
 import java.time.Instant;
@@ -72,7 +73,7 @@ final class HorizonLane implements Lane {
     private Window readPage(Window open, long nowNanos) throws SourceFault, BackfillRefused {
         long begunNanos = System.nanoTime();
         List<DocumentSource.DueRow> rows =
-                source.dueBetween(progress.timer().horizon(), open.end, open.cursor, KEYS_AT_ONCE);
+                source.dueBetween(EpochMicros.instant(progress.timer().horizon()), open.end, open.cursor, KEYS_AT_ONCE);
         nextNanos =
                 OptionalLong.of(nowNanos + Math.max(INTERVAL_NANOS, REST_FACTOR * (System.nanoTime() - begunNanos)));
         keys = rows.stream().map(DocumentSource.DueRow::key).toList();

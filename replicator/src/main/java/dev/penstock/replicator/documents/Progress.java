@@ -3,6 +3,7 @@ package dev.penstock.replicator.documents;
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.DocumentSource;
+import dev.penstock.replicator.feed.EpochMicros;
 import dev.penstock.replicator.feed.JoinedTable;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.log.DocumentLog;
@@ -123,7 +124,7 @@ final class Progress {
     }
 
     void reach(Instant horizon, long wallMillis) {
-        timer = Optional.of(timer().reaching(horizon, wallMillis));
+        timer = Optional.of(timer().reaching(EpochMicros.of(horizon), wallMillis));
     }
 
     private void know(long set, boolean isComplete, boolean resends) {
@@ -150,7 +151,7 @@ final class Progress {
         timer = plan.timer()
                 .map(rule -> Shapes.basis(plan, rule))
                 .map(basis -> timer.orElse(TimerProgress.first(basis)).on(basis));
-        timer.ifPresent(begun -> ports.source().startClockAt(begun.horizon()));
+        timer.ifPresent(begun -> ports.source().startClockAt(EpochMicros.instant(begun.horizon())));
         boolean isNew = lacksStates();
         // No event can name a document whose key has other columns or types.
         truncateIf(known.set() != 0 && known.key() != Shapes.key(plan));

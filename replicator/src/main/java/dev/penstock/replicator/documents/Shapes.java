@@ -56,7 +56,7 @@ final class Shapes {
     static TimerProgress.Basis basis(DocumentPlan plan, Timer timer) {
         JoinedTable root = plan.root();
         return new TimerProgress.Basis(
-                timer.since(),
+                timer.sinceMicros(),
                 key(plan),
                 digest(List.of(
                         root.key().stream().map(name -> root.column(name).id()).toList(), keyTypes(root))),

@@ -1,14 +1,12 @@
 package dev.penstock.storage.model;
 
-import java.time.Instant;
-
 /**
- * How far a timer has fired. Its instants are due times, by the clock of Postgres.
+ * How far a timer has fired. Its due times are microseconds since 1970 UTC, by the clock of Postgres.
  *
  * @param horizon the rows that were due up to here have been read. It never falls.
  * @param wallMillis the leader's time just before Postgres had the time of the horizon
  */
-public record TimerProgress(Instant horizon, long wallMillis, Basis basis, Silence silence) {
+public record TimerProgress(long horizon, long wallMillis, Basis basis, Silence silence) {
     /**
      * What the stored firings refer to.
      *
@@ -17,7 +15,7 @@ public record TimerProgress(Instant horizon, long wallMillis, Basis basis, Silen
      * @param keyIds digest of their numbers and types
      * @param timeType digest of the column's type and time zone
      */
-    public record Basis(Instant since, long keyNames, long keyIds, long timeType) {}
+    public record Basis(long since, long keyNames, long keyIds, long timeType) {}
 
     /**
      * The due times up to which rows are recorded without a firing, until the running build ends.
@@ -26,12 +24,12 @@ public record TimerProgress(Instant horizon, long wallMillis, Basis basis, Silen
      * @param rekeyed for all rows, because they may have fired under another key
      * @param retyped for the rows whose recorded time a conversion of the column may have moved
      */
-    public record Silence(Instant overdue, Instant rekeyed, Instant retyped) {
-        public static final Silence NONE = new Silence(Instant.MIN, Instant.MIN, Instant.MIN);
+    public record Silence(long overdue, long rekeyed, long retyped) {
+        public static final Silence NONE = new Silence(Long.MIN_VALUE, Long.MIN_VALUE, Long.MIN_VALUE);
     }
 
     public static TimerProgress first(Basis basis) {
-        return new TimerProgress(basis.since, 0, basis, new Silence(basis.since, Instant.MIN, Instant.MIN));
+        return new TimerProgress(basis.since, 0, basis, new Silence(basis.since, Long.MIN_VALUE, Long.MIN_VALUE));
     }
 
     /** A key stays the same if its columns are renamed, or if they are replaced by columns with their names. */
@@ -41,12 +39,12 @@ public record TimerProgress(Instant horizon, long wallMillis, Basis basis, Silen
                 wallMillis,
                 next,
                 new Silence(
-                        next.since.equals(basis.since) ? silence.overdue : horizon,
+                        next.since == basis.since ? silence.overdue : horizon,
                         next.keyNames == basis.keyNames || next.keyIds == basis.keyIds ? silence.rekeyed : horizon,
                         next.timeType == basis.timeType ? silence.retyped : horizon));
     }
 
-    public TimerProgress reaching(Instant time, long newWallMillis) {
+    public TimerProgress reaching(long time, long newWallMillis) {
         return new TimerProgress(time, newWallMillis, basis, silence);
     }
 

@@ -34,7 +34,6 @@ import dev.penstock.storage.model.TableVersion;
 import dev.penstock.storage.model.Timer;
 import dev.penstock.storage.model.TimerProgress;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -163,14 +162,14 @@ class DocumentsTest {
 
     @Test
     void shouldWriteAndReadATimerByteForByte() {
-        Instant since = Timer.instant(1_795_255_200_123_456L);
+        long since = 1_795_255_200_123_456L;
         DocumentTree root = GoldenDocuments.ORDERS
                 .root()
                 .timed(
                         Optional.of(new DocumentTree.Condition("(not paid)", List.of("paid"))),
-                        new Timer("ends_at", Duration.ofDays(-3), "Asia/Tokyo", true, since));
+                        new Timer("ends_at", Duration.ofDays(-3).toMillis(), "Asia/Tokyo", true, since));
         TimerProgress timer = TimerProgress.first(new TimerProgress.Basis(since, 1, 2, 3))
-                .reaching(since.plusSeconds(1), 4)
+                .reaching(since + 1_000_000, 4)
                 .on(new TimerProgress.Basis(since, 5, 6, 3));
         DocumentProgress progress = new DocumentProgress(
                 9,

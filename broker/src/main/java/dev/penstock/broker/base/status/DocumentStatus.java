@@ -8,6 +8,7 @@ import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.Timer;
 import dev.penstock.storage.model.TimerProgress;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -41,10 +42,7 @@ public record DocumentStatus(String stream, DocumentState stored, long lagMillis
                 .timer()
                 .map(TimerProgress::wallMillis)
                 .filter(reached -> reached > 0)
-                .or(() -> stored.definition()
-                        .root()
-                        .timer()
-                        .map(timer -> timer.since().toEpochMilli()))
+                .or(() -> stored.definition().root().timer().map(timer -> timer.sinceMicros() / 1_000))
                 .orElse(wallMillis);
         return new DocumentStatus(stream.name(), stored, Math.max(0, wallMillis - Math.min(since, horizon)));
     }
@@ -70,7 +68,8 @@ public record DocumentStatus(String stream, DocumentState stored, long lagMillis
         return progress()
                 .timer()
                 .map(TimerProgress::horizon)
-                .or(() -> stored.definition().root().timer().map(Timer::since));
+                .or(() -> stored.definition().root().timer().map(Timer::sinceMicros))
+                .map(micros -> Instant.EPOCH.plus(micros, ChronoUnit.MICROS));
     }
 
     public boolean isLate() {

@@ -9,7 +9,6 @@ import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.Timer;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -70,7 +69,11 @@ public record TimerRequest(String where, Due due, String timeZone, boolean fires
     }
 
     static TimerRequest of(String where, Timer timer) {
-        return new TimerRequest(where, new Due(timer.column(), timer.offset()), timer.timeZone(), timer.firesOverdue());
+        return new TimerRequest(
+                where,
+                new Due(timer.column(), Duration.ofMillis(timer.offsetMillis())),
+                timer.timeZone(),
+                timer.firesOverdue());
     }
 
     public static String checkedWhere(String text) {
@@ -88,7 +91,7 @@ public record TimerRequest(String where, Due due, String timeZone, boolean fires
 
     /** The timer gets its start when it is stored. */
     DocumentTree appliedTo(DocumentTree root) {
-        return root.timed(condition(where), new Timer(due.column, due.offset, timeZone, firesOverdue, Instant.EPOCH));
+        return root.timed(condition(where), new Timer(due.column, due.offset.toMillis(), timeZone, firesOverdue, 0));
     }
 
     private static Optional<DocumentTree.Condition> condition(String text) {

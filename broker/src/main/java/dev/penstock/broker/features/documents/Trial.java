@@ -5,6 +5,7 @@ import dev.penstock.broker.base.ports.Refused;
 import dev.penstock.broker.features.documents.DocumentFinding.Check;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.feed.BackfillRefused;
+import dev.penstock.replicator.feed.EpochMicros;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.flow.DocumentPages;
 import dev.penstock.replicator.flow.NotAccepted;
@@ -132,8 +133,8 @@ public record Trial(
                 .map(timer -> tree.timed(
                         tree.where(),
                         timer.withSince(continued(before)
-                                .map(Timer::since)
-                                .orElse(pending.orElseThrow().now()))))
+                                .map(Timer::sinceMicros)
+                                .orElse(EpochMicros.of(pending.orElseThrow().now())))))
                 .orElse(tree);
     }
 
@@ -154,7 +155,7 @@ public record Trial(
                     }
                     return was.isEmpty()
                             ? Optional.of("the rows that this change makes due are overdue, and do not fire")
-                            : was.filter(old -> timer.offset().compareTo(old.offset()) < 0)
+                            : was.filter(old -> timer.offsetMillis() < old.offsetMillis())
                                     .map(old -> "the rows that the smaller offset makes due fire at once");
                 });
         return Stream.concat(findings.stream().map(DocumentFinding::sentence), ofChange.stream())

@@ -30,7 +30,6 @@ import dev.penstock.storage.model.LargeValues;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.Timer;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -361,9 +360,8 @@ public final class Scenes {
         DocumentState plain = documents(
                         Optional.of(new DocumentProgress.Problem(isBroken, "denied", NOW_MILLIS)), List.of())
                 .stored();
-        DocumentTree root = plain.definition()
-                .root()
-                .timed(Optional.empty(), new Timer("created_at", Duration.ZERO, "UTC", false, Instant.EPOCH));
+        DocumentTree root =
+                plain.definition().root().timed(Optional.empty(), new Timer("created_at", 0, "UTC", false, 0));
         return new DocumentStatus(
                 "shop",
                 new DocumentState(1, 2, 1, new DocumentDefinition("unpaid", root, 0, "{}"), plain.progress()),

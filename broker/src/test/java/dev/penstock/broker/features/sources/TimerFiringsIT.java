@@ -2,6 +2,7 @@ package dev.penstock.broker.features.sources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.replicator.feed.EpochMicros;
 import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.Timer;
 import java.sql.Connection;
@@ -23,7 +24,7 @@ class TimerFiringsIT extends DocumentsTestBase {
 
     private static DocumentTree timer(Duration offset, String zone, boolean firesOverdue) {
         return root("orders", one("customers", "id", "customer_id"))
-                .timed(Optional.empty(), new Timer("at", offset, zone, firesOverdue, START));
+                .timed(Optional.empty(), new Timer("at", offset.toMillis(), zone, firesOverdue, EpochMicros.of(START)));
     }
 
     /** The first order is overdue, and the second has become due before the builder starts. */
@@ -116,7 +117,7 @@ class TimerFiringsIT extends DocumentsTestBase {
         List<String> all = new ArrayList<>(
                 build(timer(Duration.between(Instant.parse(day + "T01:00:00Z"), change), "Europe/Berlin", false)));
 
-        await(() -> state().progress().timer().orElseThrow().horizon().isAfter(change.plusSeconds(1)));
+        await(() -> state().progress().timer().orElseThrow().horizon() > EpochMicros.of(change.plusSeconds(1)));
         all.addAll(news());
         assertThat(all).hasSize(10_012).contains("INSERT 4", "INSERT 5");
         assertThat(documents()).hasSize(10_012);

@@ -3,6 +3,7 @@ package dev.penstock.replicator.postgres.documents;
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.DocumentSource;
+import dev.penstock.replicator.feed.EpochMicros;
 import dev.penstock.replicator.feed.JoinedTable;
 import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.replicator.feed.SourceFault;
@@ -117,7 +118,7 @@ public final class PgDocuments implements DocumentSource {
                             + TimerSql.micros("clock_timestamp()"));
             inTransaction = true;
             prepare(connection, definition, look.get(1));
-            startClockAt(Timer.instant(Long.parseLong(look.get(look.size() - 1))));
+            startClockAt(EpochMicros.instant(Long.parseLong(look.get(look.size() - 1))));
             return new Look(plan(), Snapshot.parse(look.get(0)), now);
         });
     }
@@ -235,7 +236,7 @@ public final class PgDocuments implements DocumentSource {
                         text != null,
                         Optional.ofNullable(text)
                                 .filter(micros -> !micros.isEmpty())
-                                .map(micros -> Timer.instant(Long.parseLong(micros)))))
+                                .map(micros -> EpochMicros.instant(Long.parseLong(micros)))))
                 .toList();
     }
 

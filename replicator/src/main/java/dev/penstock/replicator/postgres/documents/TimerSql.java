@@ -36,8 +36,8 @@ record TimerSql(JoinedTable root, Timer timer) {
     /** It is null for the infinities, for placeholders such as 0001-01-01, and wherever a sum could overflow. */
     String dueAt() {
         String instant = hasZone() ? column() : "cast(" + column() + " as timestamp)" + inZone();
-        return "case when " + isOrdinary() + " then " + instant + " + interval '"
-                + timer.offset().toHours() + " hours " + timer.offset().toMillis() % 3_600_000 + " milliseconds' end";
+        return "case when " + isOrdinary() + " then " + instant + " + interval '" + timer.offsetMillis() / 3_600_000
+                + " hours " + timer.offsetMillis() % 3_600_000 + " milliseconds' end";
     }
 
     String isPending() {
@@ -58,7 +58,7 @@ record TimerSql(JoinedTable root, Timer timer) {
 
     /** Local times are out of order around a change of the clocks, so their bound is the widest one that a nearby offset gives. */
     private String compared(String operator, String widest, Instant due) {
-        Instant time = due.minus(timer.offset());
+        Instant time = due.minusMillis(timer.offsetMillis());
         if (hasZone()) {
             return column() + " " + operator + " " + literal(time);
         }
