@@ -207,7 +207,8 @@ class SendingIT {
                 .formatted(cluster.postgres().url(TestCluster.ROLE, "crm"), TestCluster.PASSWORD, slot);
         assertThat(respond("POST", "/v1/sources", source)).isEqualTo(201);
         await().atMost(Duration.ofSeconds(30))
-                .until(() -> cluster.get(0, "/v1/sources/crm").contains("\"phase\":\"ready\""));
+                .until(() -> cluster.get(0, "/v1/sources/crm").contains("\"phase\":\"ready\"")
+                        && cluster.send(0, "GET", "/v1/streams/crm", "").statusCode() == 200);
     }
 
     @Test
