@@ -2,8 +2,10 @@ package dev.penstock.broker.engine.planning;
 
 import dev.penstock.broker.engine.planning.ReadyMessageCursor.Pass;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.UnsettledMessage;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -43,6 +45,14 @@ final class ReadyMessages {
     private long untriedFrom;
     private int retries;
 
+    /** The keys of the retries in this plan, in an ordered group. */
+    private final Set<Long> retriedKeys = new HashSet<>();
+
+    /** The lowest offset of a retry in this plan that keeps failing, and the highest one of an untried message that need not follow a retry. */
+    private long firstFailing;
+
+    private long lastUntried;
+
     /** Whether the pass has begun in this round, so that its end shows that no ready message is left. */
     private boolean isWholePass;
 
@@ -70,6 +80,9 @@ final class ReadyMessages {
     /** Returns true if there may be more to take or to evaluate. */
     boolean fill(Picks picks, GrantPlanner.Retries wanted) {
         retries = 0;
+        firstFailing = Long.MAX_VALUE;
+        lastUntried = -1;
+        retriedKeys.clear();
         if (wanted.lastFirst()) {
             takeWithheld(picks);
         }
@@ -112,7 +125,7 @@ final class ReadyMessages {
         }
     }
 
-    /** Continues the pass over all ready messages. Returns true if it has used up its budget. */
+    /** Continues the pass over all ready messages. Returns true if it has used up its budget, or left a message to the next plan. */
     private boolean takeInTurn(Picks picks, int allowed) {
         int read = 0;
         while (!noneLeft && picks.room() > 0 && retries < allowed) {
@@ -126,6 +139,9 @@ final class ReadyMessages {
                 pass = noneLeft ? Pass.ENDED : new Pass(0, group.unsettledRows(), view.appliedIndex());
             }
             for (int i = 0; i < page.size() && picks.room() > 0 && retries < allowed; i++, read++) {
+                if (needsOtherPlan(page.get(i))) {
+                    return true;
+                }
                 boolean took = take(picks, page.get(i));
                 if (took || picks.room() > 0) {
                     pass = new Pass(page.get(i).offset() + 1, pass.left() - 1, took ? -1 : pass.emptyAtIndex());
@@ -139,7 +155,7 @@ final class ReadyMessages {
         return false;
     }
 
-    /** Returns true if it has used up its budget. */
+    /** Returns true if it has used up its budget, or left a message to the next plan. */
     private boolean takeUntried(Picks picks) {
         int read = 0;
         while (untriedFrom != ReadyMessageCursor.NOWHERE && picks.room() > 0) {
@@ -154,6 +170,8 @@ final class ReadyMessages {
                 UnsettledMessage message = page.get(i);
                 if (message.deliveries() > 0) {
                     skipTo(message.offset() + 1);
+                } else if (needsOtherPlan(message)) {
+                    return true;
                 } else if (taken.contains(message.offset()) || take(picks, message)) {
                     skipTo(message.offset());
                     untriedFrom++;
@@ -174,12 +192,40 @@ final class ReadyMessages {
         untriedFrom = offset;
     }
 
+    /**
+     * A consumer may release the rest of a response after a failure, so an untried message that came behind the same retry each time would never be
+     * handled.
+     */
+    private boolean needsOtherPlan(UnsettledMessage message) {
+        return !taken.contains(message.offset())
+                && (isFreeAndUntried(message)
+                        ? message.offset() > firstFailing
+                        : keepsFailing(message) && message.offset() < lastUntried);
+    }
+
+    private static boolean keepsFailing(UnsettledMessage message) {
+        return message.deliveries() > 1;
+    }
+
+    private boolean isFreeAndUntried(UnsettledMessage message) {
+        return message.deliveries() == 0
+                && Arrays.stream(message.order().waitingKeys()).noneMatch(retriedKeys::contains);
+    }
+
     private boolean take(Picks picks, UnsettledMessage message) {
         if (taken.contains(message.offset()) || !picks.take(message)) {
             return false;
         }
         taken.add(message.offset());
         retries += message.deliveries() > 0 ? 1 : 0;
+        if (isFreeAndUntried(message)) {
+            lastUntried = Math.max(lastUntried, message.offset());
+        } else {
+            firstFailing = keepsFailing(message) ? Math.min(firstFailing, message.offset()) : firstFailing;
+            if (group.config().ordering() == GroupConfig.Ordering.KEY) {
+                Arrays.stream(message.order().waitingKeys()).forEach(retriedKeys::add);
+            }
+        }
         int most = group.config().maxDeliveries();
         if (most > 0 && message.deliveries() + 1 >= most) {
             cursor.lastDeliveries.add(message.offset());

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How long healthy messages wait beside failing ones, and what the limits of a group do. */
 class HealthyMessagesTest {
@@ -37,6 +38,7 @@ class HealthyMessagesTest {
     /** Promise 10: Healthy messages go on. */
     @ParameterizedTest
     @MethodSource("seeds")
+    @ValueSource(longs = {13, 1_334_312_720}) // A healthy message is released behind a failing one.
     void shouldGoOnWithHealthyMessagesWhateverOthersDo(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         Handlers handlers = new Handlers(
