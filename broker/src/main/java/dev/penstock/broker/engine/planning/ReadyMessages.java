@@ -2,10 +2,8 @@ package dev.penstock.broker.engine.planning;
 
 import dev.penstock.broker.engine.planning.ReadyMessageCursor.Pass;
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.UnsettledMessage;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -41,17 +39,10 @@ final class ReadyMessages {
     private final GroupState group;
     private final ReadyMessageCursor cursor;
     private final Set<Long> taken = new HashSet<>();
+    private final FailureOrder order;
     private Pass pass;
     private long untriedFrom;
     private int retries;
-
-    /** The keys of the retries in this plan, in an ordered group. */
-    private final Set<Long> retriedKeys = new HashSet<>();
-
-    /** The lowest offset of a retry in this plan that keeps failing, and the highest one of an untried message that need not follow a retry. */
-    private long firstFailing;
-
-    private long lastUntried;
 
     /** Whether the pass has begun in this round, so that its end shows that no ready message is left. */
     private boolean isWholePass;
@@ -62,6 +53,7 @@ final class ReadyMessages {
         this.view = view;
         this.group = group;
         this.cursor = cursor;
+        this.order = new FailureOrder(group.config().ordering());
         this.noneLeft = group.ready() == 0;
         if (noneLeft) {
             cursor.pass = Pass.ENDED;
@@ -80,9 +72,7 @@ final class ReadyMessages {
     /** Returns true if there may be more to take or to evaluate. */
     boolean fill(Picks picks, GrantPlanner.Retries wanted) {
         retries = 0;
-        firstFailing = Long.MAX_VALUE;
-        lastUntried = -1;
-        retriedKeys.clear();
+        order.clear();
         if (wanted.lastFirst()) {
             takeWithheld(picks);
         }
@@ -192,24 +182,8 @@ final class ReadyMessages {
         untriedFrom = offset;
     }
 
-    /**
-     * A consumer may release the rest of a response after a failure, so an untried message that came behind the same retry each time would never be
-     * handled.
-     */
     private boolean needsOtherPlan(UnsettledMessage message) {
-        return !taken.contains(message.offset())
-                && (isFreeAndUntried(message)
-                        ? message.offset() > firstFailing
-                        : keepsFailing(message) && message.offset() < lastUntried);
-    }
-
-    private static boolean keepsFailing(UnsettledMessage message) {
-        return message.deliveries() > 1;
-    }
-
-    private boolean isFreeAndUntried(UnsettledMessage message) {
-        return message.deliveries() == 0
-                && Arrays.stream(message.order().waitingKeys()).noneMatch(retriedKeys::contains);
+        return !taken.contains(message.offset()) && !order.admits(message);
     }
 
     private boolean take(Picks picks, UnsettledMessage message) {
@@ -218,14 +192,7 @@ final class ReadyMessages {
         }
         taken.add(message.offset());
         retries += message.deliveries() > 0 ? 1 : 0;
-        if (isFreeAndUntried(message)) {
-            lastUntried = Math.max(lastUntried, message.offset());
-        } else {
-            firstFailing = keepsFailing(message) ? Math.min(firstFailing, message.offset()) : firstFailing;
-            if (group.config().ordering() == GroupConfig.Ordering.KEY) {
-                Arrays.stream(message.order().waitingKeys()).forEach(retriedKeys::add);
-            }
-        }
+        order.add(message);
         int most = group.config().maxDeliveries();
         if (most > 0 && message.deliveries() + 1 >= most) {
             cursor.lastDeliveries.add(message.offset());

@@ -12,10 +12,12 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupConfig.Ordering;
 import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.testkit.Seed;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -168,6 +170,31 @@ class HealthyMessagesTest {
 
         assertThat(heldForSeconds(nobody, single).deliveryCount()).isEqualTo(1);
         assertThat(heldForSeconds(nobody, single.forWithheld()).deliveryCount()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NONE, 1", "KEY, 1", "NONE, 5", "KEY, 5"})
+    void shouldNotKeepARetryBehindAMessageThatAlwaysFails(Ordering ordering, int outage) {
+        SimulatedWorkers nobody =
+                new SimulatedWorkers(group(ordering, 30_000, Map.of()), new Handlers(0, 1, 1, 1, true, false));
+        LongStream.rangeClosed(1, 2).forEach(nobody::change);
+        Set<Long> firsts = new HashSet<>();
+
+        for (int i = 0; i < 2 * outage + 5; i++) {
+            var receive = nobody.delivery.receive(new ReceiveRequest("g", 10, 0, OptionalLong.empty(), 1 << 20));
+            nobody.run(100, () -> false);
+            List<DeliveredMessage> response = receive.getNow(null).deliveries();
+            firsts.add(response.get(0).event().offset());
+            for (DeliveredMessage message : response) {
+                if (i < outage || message.equals(response.get(0))) {
+                    nobody.delivery.nack("g", List.of(message.receipt()), 0, "").join();
+                } else {
+                    nobody.delivery.release("g", List.of(message.receipt())).join();
+                }
+            }
+        }
+
+        assertThat(firsts).hasSize(2);
     }
 
     private static DeliveredMessage heldForSeconds(SimulatedWorkers workers, ReceiveRequest request) {
