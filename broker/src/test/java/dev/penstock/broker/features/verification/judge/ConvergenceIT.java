@@ -110,6 +110,19 @@ class ConvergenceIT {
         }
     }
 
+    /** The gap changes all visits, which have no key. Only the second backup lacks that their target is the mirror's own. */
+    @Test
+    void shouldAskAfterARestoreOnlyAboutTargetsThatTheBackupDoesNotKnow() throws Exception {
+        List<Step> steps = Stream.of("wait", "restore", "wait", "pause", "target", "restore")
+                .map(what -> new Step(what, "visits", 8))
+                .toList();
+        try (InProcessCluster own = InProcessCluster.own()) {
+            own.client().sources().pause("main");
+            assertThat(failure(own, 2, steps, name -> new Place.Postgres(own.postgres(), name + "_copy")))
+                    .isEmpty();
+        }
+    }
+
     @Test
     void shouldDrawEachActionThatARouteOffers() throws IOException {
         List<String> ofConsumers = List.of("receive", "ack", "nack", "release", "extend", "discard");

@@ -23,10 +23,30 @@ record Verdict(World world) {
 
     /** An operator's repair leaves no excuse. */
     void requireAfterRepair() throws Exception {
+        repair();
+        require(false);
+    }
+
+    private void repair() throws Exception {
+        world.isNewerThanBackup = table -> false;
         world.sink("verification/cancel", "{}");
         world.sink("verify", "{'repair':true}");
         await().atMost(TIMEOUT).until(() -> !verification().hasNonNull("running"));
-        require(false);
+    }
+
+    List<String> tablesWith(String member, String text) throws Exception {
+        return verification()
+                .path("tables")
+                .valueStream()
+                .filter(one -> one.path(member).asText().contains(text))
+                .map(one -> one.path("table").asText())
+                .toList();
+    }
+
+    /** A mirror has to ask before it deletes most rows of a target of which it has no record. */
+    private boolean asksOnlyAboutForgottenTargets() throws Exception {
+        List<String> asking = tablesWith("obstacle", "until you confirm");
+        return !asking.isEmpty() && asking.stream().allMatch(world.isNewerThanBackup);
     }
 
     private JsonNode verification() throws Exception {
@@ -37,6 +57,11 @@ record Verdict(World world) {
         try {
             waitAsOperator();
         } catch (PenstockException e) {
+            if (!mayBeStale && e.code().equals("WAIT_FAILED") && asksOnlyAboutForgottenTargets()) {
+                repair();
+                awaitCopy(false);
+                return;
+            }
             // The wait for any copy fails if its backfill has failed, and the table needs an operator.
             assertThat(e.code().equals("WAIT_FAILED") && (world.hasExcuse || mayBeStale))
                     .as(

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
 
 /** A source with a database of its own, a sink with the same name, and the steps that happen to them. */
 final class World implements AutoCloseable {
@@ -74,6 +75,9 @@ final class World implements AutoCloseable {
     boolean hasForeignRow;
 
     boolean mayAskAboutRepeats;
+
+    /** Tells the tables whose targets a restored backup may not know as the mirror's own. */
+    Predicate<String> isNewerThanBackup = table -> false;
 
     private boolean hasSnapshot;
     private Optional<Application> application = Optional.empty();
@@ -292,6 +296,7 @@ final class World implements AutoCloseable {
     private void restore(Step step) throws Exception {
         Path home = Files.createTempDirectory("penstock-judge-");
         String backups = home.resolve("backups").toString();
+        List<String> filled = new Verdict(this).tablesWith("state", "current");
         cli(home, "backup", "create", backups);
         for (Step later : Step.draw(step.number(), 8)) {
             if (!Step.ACTIONS.contains(later.what())) {
@@ -303,6 +308,7 @@ final class World implements AutoCloseable {
         cluster.replaceNodes(config -> cli(home, "backup", "restore", backups, "--config", config.toString()));
         Directories.delete(home);
         mayAskAboutRepeats = true;
+        isNewerThanBackup = table -> !filled.contains(table);
         gap(step);
     }
 
