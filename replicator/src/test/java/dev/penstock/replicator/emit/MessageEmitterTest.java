@@ -26,7 +26,7 @@ class MessageEmitterTest {
     /** Server that accepts messages, fails, or blocks. */
     private static final class Server implements EmitServer {
         final AtomicInteger connects = new AtomicInteger();
-        final AtomicInteger closes = new AtomicInteger();
+        final Semaphore closes = new Semaphore(0);
         final Semaphore entered = new Semaphore(0);
         /** The first has the id 701. */
         final List<List<Message>> transactions = new ArrayList<>();
@@ -66,7 +66,7 @@ class MessageEmitterTest {
 
                 @Override
                 public void close() {
-                    closes.incrementAndGet();
+                    closes.release();
                 }
             };
         }
@@ -107,7 +107,8 @@ class MessageEmitterTest {
         server.failing = false;
 
         assertThat(emit().get(20, TimeUnit.SECONDS)).isEqualTo(new Emitted(701, 0));
-        assertThat(server.closes.get()).isEqualTo(1);
+        assertThat(server.closes.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(server.closes.availablePermits()).isZero();
         assertThat(server.connects.get()).isEqualTo(2);
     }
 
