@@ -53,7 +53,7 @@ final class ChangeLane implements Lane {
             return pace().restNanos(nowNanos);
         }
         round = null;
-        logEnd = ports.documents().endOffset();
+        logEnd = ports.log().endOffset();
         progress.moveTo(follower.skip(plan, progress.position(), logEnd));
         if (progress.position() == logEnd) {
             isSlowed = false;

@@ -3,7 +3,7 @@ package dev.penstock.replicator.documents;
 import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.DocumentSource;
 import dev.penstock.replicator.feed.JoinedTable;
-import dev.penstock.replicator.log.DocumentLog;
+import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.ChangeEvent;
@@ -45,7 +45,7 @@ final class LogFollower {
     long skip(DocumentPlan plan, long from, long end) {
         long offset = from;
         for (int i = 0; i < MAX_BATCHES && offset < end; i++) {
-            Optional<DocumentLog.Batch> batch = ports.documents().batchAt(offset);
+            Optional<ReplicatedLog.Batch> batch = ports.log().batchAt(offset);
             if (batch.isEmpty() || concerns(plan, batch.get())) {
                 break;
             }
@@ -58,7 +58,7 @@ final class LogFollower {
     long read(DocumentSource.Look look, long from, long end, Touched into, long nowNanos) {
         long offset = from;
         for (int i = 0; i < MAX_BATCHES && offset < Math.min(end, from + MAX_EVENTS); i++) {
-            DocumentLog.Batch batch = ports.documents().batchAt(offset).orElse(null);
+            ReplicatedLog.Batch batch = ports.log().batchAt(offset).orElse(null);
             if (batch == null) {
                 into.widen(Touched.Reach.RESTART);
                 return end;
@@ -71,7 +71,7 @@ final class LogFollower {
         return offset;
     }
 
-    private long read(DocumentSource.Look look, DocumentLog.Batch batch, long from, Touched into, long nowNanos) {
+    private long read(DocumentSource.Look look, ReplicatedLog.Batch batch, long from, Touched into, long nowNanos) {
         EventBatch events = batch.events().apply(ports.largeTurn()::awaitFor);
         EventBatch.Columns columns = events.columns();
         List<List<JoinedTable>> bySubject = batch.header().subjects().stream()
@@ -107,7 +107,7 @@ final class LogFollower {
         return skipsLargeTransactions && isOfLargeTransaction(position);
     }
 
-    private boolean concerns(DocumentPlan plan, DocumentLog.Batch batch) {
+    private boolean concerns(DocumentPlan plan, ReplicatedLog.Batch batch) {
         BatchHeader header = batch.header();
         boolean isSkipped = skips(header.first())
                 && header.first().commitLsn().equals(header.last().commitLsn());

@@ -43,7 +43,7 @@ final class OvertakingLane implements Lane {
             due.clear();
             return IDLE;
         }
-        logEnd = ports.documents().endOffset();
+        logEnd = ports.log().endOffset();
         position = follower.skip(plan, Math.max(position, heldBack.getAsLong()), logEnd);
         return position < logEnd || !due.isEmpty() ? 0 : IDLE;
     }

@@ -201,7 +201,7 @@ final class Progress {
     /** Builds all documents again, because some may be gone without events. Unless their keys are known, it removes all of them first. */
     void restart(DocumentPlan plan) throws SourceFault, BackfillRefused {
         truncateIf(!known.isComplete() && mayHaveSent());
-        position = ports.documents().endOffset();
+        position = ports.log().endOffset();
         restarts++;
         uncheckedBuild++;
         rebuild(plan);

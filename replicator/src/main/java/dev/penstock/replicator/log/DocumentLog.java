@@ -1,29 +1,18 @@
 package dev.penstock.replicator.log;
 
-import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentProgress;
 import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.LinkPage;
 import dev.penstock.storage.model.SentDocument;
-import dev.penstock.storage.model.StreamTables;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import java.util.function.IntConsumer;
 
 /** The part of a {@link ReplicatedLog} for builders of documents. Any thread reads what this node has applied. The source's thread writes. */
 public interface DocumentLog {
-
-    /** @param events decompresses them, after it has told their size to its argument */
-    record Batch(long baseOffset, BatchHeader header, StreamTables tables, Function<IntConsumer, EventBatch> events) {
-        public long endOffset() {
-            return baseOffset + header.eventCount();
-        }
-    }
 
     /** The next progress of the definition with this name and id. */
     record Step(String name, long id, long previousToken, DocumentProgress progress, List<LinkPage> pages) {}
@@ -34,11 +23,6 @@ public interface DocumentLog {
 
     /** Returns a definition with the names that its tables and columns have in the newest versions. */
     DocumentDefinition today(DocumentDefinition written);
-
-    long endOffset();
-
-    /** Returns the batch with a stored offset, or nothing if retention has deleted it. */
-    Optional<Batch> batchAt(long offset);
 
     /** Returns no bytes if the page does not exist. */
     byte[] links(long linkSet, long page);

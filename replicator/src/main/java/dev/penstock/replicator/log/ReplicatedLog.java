@@ -2,6 +2,7 @@ package dev.penstock.replicator.log;
 
 import dev.penstock.replicator.envelope.QueueMessage;
 import dev.penstock.storage.model.BackfillState;
+import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.LargeValues;
@@ -16,6 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
 
 /**
  * The replicated log, as one source's replicator uses it: appends events, and reads its own state. The broker
@@ -108,6 +111,19 @@ public interface ReplicatedLog {
 
     /** Returns the commit of the event at this position, unless retention has deleted the event. */
     Optional<StoredCommit> commitAt(SourcePosition position);
+
+    /** @param events decompresses them, after it has told their size to its argument */
+    record Batch(long baseOffset, BatchHeader header, StreamTables tables, Function<IntConsumer, EventBatch> events) {
+        public long endOffset() {
+            return baseOffset + header.eventCount();
+        }
+    }
+
+    /** Returns the stored offset after the last event that this node has applied. From any thread. */
+    long endOffset();
+
+    /** Returns the batch with a stored offset, or nothing if retention has deleted it. From any thread. */
+    Optional<Batch> batchAt(long offset);
 
     /** Backfills of the source as applied on this node, by id, finished ones included. */
     List<BackfillState> backfills();

@@ -107,6 +107,23 @@ class FakeReplicatedLog implements ReplicatedLog {
         return events;
     }
 
+    @Override
+    public synchronized long endOffset() {
+        return endOffset;
+    }
+
+    @Override
+    public synchronized Optional<Batch> batchAt(long offset) {
+        long base = 0;
+        for (EventBatch batch : batches) {
+            if (offset < base + batch.size() && !isTrimmed) {
+                return Optional.of(new Batch(base, batch.header(), versions, size -> batch));
+            }
+            base += batch.size();
+        }
+        return Optional.empty();
+    }
+
     synchronized long eventCount() {
         return endOffset - schemaEvents;
     }

@@ -12,12 +12,10 @@ import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.DocumentCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.SentDocument;
-import dev.penstock.storage.model.StoredBatch;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,25 +38,6 @@ record RaftDocumentLog(int streamId, CommandSubmitter submitter, AppliedState st
     @Override
     public DocumentDefinition today(DocumentDefinition written) {
         return DocumentNames.today(written, read(view -> view.tables(streamId)));
-    }
-
-    @Override
-    public long endOffset() {
-        return read(view -> view.stream(streamId)).orElseThrow().end();
-    }
-
-    @Override
-    public Optional<Batch> batchAt(long offset) {
-        return read(view -> view.batchAt(streamId, offset)).map(RaftDocumentLog::batch);
-    }
-
-    private static Batch batch(StoredBatch stored) {
-        BatchHeader header = BatchCodec.header(stored.encoded());
-        return new Batch(stored.baseOffset(), header, stored.tables(), beforeRead -> {
-            EventBatch.Columns columns = BatchCodec.columns(stored.encoded());
-            beforeRead.accept(columns.unpackedBytes());
-            return new EventBatch(header, columns, BatchCodec.bodies(stored.encoded(), columns));
-        });
     }
 
     @Override

@@ -18,6 +18,7 @@ import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.VersionCommand;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillState;
+import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.GroupConfig;
@@ -28,6 +29,7 @@ import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceState;
+import dev.penstock.storage.model.StoredBatch;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableVersion;
@@ -233,6 +235,29 @@ public final class RaftReplicatedLog implements ReplicatedLog {
                         .map(columns -> new StoredCommit(columns.commitMicros(i), columns.isLoneMessage(i)));
             });
         }
+    }
+
+    @Override
+    public long endOffset() {
+        try (MachineView view = state.openView()) {
+            return view.stream(streamId()).orElseThrow().end();
+        }
+    }
+
+    @Override
+    public Optional<Batch> batchAt(long offset) {
+        try (MachineView view = state.openView()) {
+            return view.batchAt(streamId(), offset).map(RaftReplicatedLog::batch);
+        }
+    }
+
+    private static Batch batch(StoredBatch stored) {
+        BatchHeader header = BatchCodec.header(stored.encoded());
+        return new Batch(stored.baseOffset(), header, stored.tables(), beforeRead -> {
+            EventBatch.Columns columns = BatchCodec.columns(stored.encoded());
+            beforeRead.accept(columns.unpackedBytes());
+            return new EventBatch(header, columns, BatchCodec.bodies(stored.encoded(), columns));
+        });
     }
 
     @Override
