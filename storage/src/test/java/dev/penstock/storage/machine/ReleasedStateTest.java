@@ -75,7 +75,14 @@ class ReleasedStateTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0ae78f2, 1, 24", "38d1fe27, 4, 27", "56aa7724, 5, 35", "ecf96aaf, 6, 43", "0070a35a, 7, 45"})
+    @CsvSource({
+        "0ae78f2, 1, 24",
+        "38d1fe27, 4, 27",
+        "56aa7724, 5, 35",
+        "ecf96aaf, 6, 43",
+        "0070a35a, 7, 45",
+        "0308c177, 8, 45"
+    })
     void shouldOpenWhatAReleaseStoredAndGoOnWithItsLog(String release, int level, int tables) throws IOException {
         unpack(release + "/state.zip");
         Iterator<String> log = Files.readAllLines(directory.resolve("log.txt")).iterator();
