@@ -18,7 +18,8 @@ import java.util.TreeSet;
 public final class Released {
 
     private static final Path DIRECTORY = Path.of("src", "test", "resources", "released");
-    private static final List<String> RELEASES = List.of("0ae78f2", "38d1fe27", "56aa7724", "ecf96aaf", "0070a35a");
+    private static final List<String> RELEASES =
+            List.of("0ae78f2", "38d1fe27", "56aa7724", "ecf96aaf", "0070a35a", "0308c177");
     private static final String NEEDS = "needs ";
 
     private Released() {}

@@ -76,6 +76,25 @@ class ReleasedBackupIT {
                         .containsExactly("update"));
     }
 
+    @Test
+    void shouldRestoreABackupWithATimerAPacedBackfillAndLimits() throws Exception {
+        assertRestored("0308c177", client -> {
+            assertThat(receive(client, "reminders"))
+                    .as("the firing of the only row that was due and matched")
+                    .extracting(event -> event.row().path("_due_at").asText())
+                    .containsExactly("2020-01-06T23:00:00+00:00");
+            assertThat(receive(client, "limited"))
+                    .as("as many as may be in flight, without the row that waits for its backoff")
+                    .extracting(event -> event.row().path("id").asInt())
+                    .containsExactly(2, 3);
+            assertThat(receive(client, "paced"))
+                    .as("the first chunk of the backfill")
+                    .extracting(Event::action)
+                    .hasSize(10)
+                    .containsOnly("read");
+        });
+    }
+
     /** Restores the backup of a release and starts one node. Checks what all these backups have, and then {@code further}. */
     private void assertRestored(String release, Consumer<PenstockClient> further) throws Exception {
         // given
