@@ -75,7 +75,7 @@ jobs:
         run: |
           sudo apt-get update
           sudo apt-get install -y "$RUNNER_TEMP"/packages/*.deb
-          mvn -Pslow -pl cluster-tests -am verify -Dit.test=UpgradeFromLevel7ClusterIT -Dpenstock.launcher=/usr/bin/penstock \
+          mvn -Pslow -pl cluster-tests -am verify -Dit.test=UpgradeFromLevel8ClusterIT -Dpenstock.launcher=/usr/bin/penstock \
             -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
       - uses: actions/upload-artifact@v4
         with:

@@ -52,7 +52,8 @@ public final class ClientBrokerApi implements BrokerApi {
 
     @Override
     public boolean isDocument(String stream, long offset) throws IOException, InterruptedException {
-        return raw.event(stream, offset).schema().equals("documents");
+        String schema = raw.event(stream, offset).schema();
+        return schema.equals("documents") || schema.equals("timers");
     }
 
     @Override
