@@ -7,7 +7,7 @@
 
   <groupId>dev.penstock</groupId>
   <artifactId>penstock-parent</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0</version>
   <packaging>pom</packaging>
 
   <name>Penstock</name>

@@ -1,8 +1,8 @@
 # A Penstock node, built from the archive that brings its own Java:
-#   mvn -DskipTests package && deploy/bundle.sh deploy/target/penstock-0.5.0-linux-amd64.tar.gz
-#   docker build -t penstock:0.5.0 deploy
+#   mvn -DskipTests package && deploy/bundle.sh deploy/target/penstock-0.6.0-linux-amd64.tar.gz
+#   docker build -t penstock:0.6.0 deploy
 FROM ubuntu:noble
-ARG VERSION=0.5.0
+ARG VERSION=0.6.0
 ARG TARGETARCH
 LABEL org.opencontainers.image.title=Penstock \
       org.opencontainers.image.version=$VERSION \

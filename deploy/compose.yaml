@@ -9,7 +9,7 @@
 name: penstock
 
 x-node: &node
-  image: penstock:0.5.0
+  image: penstock:0.6.0
   # The service init builds it.
   pull_policy: never
   restart: on-failure
@@ -63,7 +63,7 @@ services:
 
   # Writes the configurations, once: secrets are made here and stay in the volume.
   init:
-    image: penstock:0.5.0
+    image: penstock:0.6.0
     build: .
     pull_policy: build
     entrypoint:
