@@ -8,7 +8,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.postgresql.PGConnection;
+import org.jspecify.annotations.Nullable;
 
 /** Ends a long read when another session waits for its lock, because all queries of the table would queue behind that one. Thread-safe. */
 final class LockWatch implements AutoCloseable {
@@ -24,17 +24,29 @@ final class LockWatch implements AutoCloseable {
         return watching;
     });
     private volatile boolean hasGivenWay;
+    private @Nullable Connection watched;
+    private int watchedPid;
 
     LockWatch(Connection asking) {
         this.asking = asking;
     }
 
-    /** Watches a connection until the result is cancelled. */
+    /** Watches a connection until the result is cancelled. Call it before the transaction begins, because it may run a query there. */
     Future<?> watch(Connection reading) throws SQLException {
-        int pid = reading.unwrap(PGConnection.class).getBackendPID();
+        int pid = pidOf(reading);
         hasGivenWay = false;
         return thread.scheduleWithFixedDelay(
                 () -> look(reading, pid), PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Asks the server once for each connection, because a proxy may have told the driver an id of its own. */
+    private synchronized int pidOf(Connection reading) throws SQLException {
+        if (!reading.equals(watched)) {
+            watchedPid = Queries.list(reading, "select pg_catalog.pg_backend_pid()", row -> row.getInt(1))
+                    .get(0);
+            watched = reading;
+        }
+        return watchedPid;
     }
 
     private void look(Connection reading, int pid) {
