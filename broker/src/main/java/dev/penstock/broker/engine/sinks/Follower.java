@@ -206,6 +206,9 @@ final class Follower {
         } else if (outcome.fault() == Outcome.Fault.BATCH_SIZE) {
             limit = limit.refused(
                     batch.portion.events().stream().mapToLong(batch.claim::size).sum(), now.millis());
+            if (outcome.retryAfterMillis() > 0) {
+                setPace(pace.failed(true, outcome.retryAfterMillis(), now.millis()), now);
+            }
         } else {
             hold.end();
             setPace(pace.failed(true, outcome.retryAfterMillis(), now.millis()), now);

@@ -40,7 +40,8 @@ final class SinkActivity {
         if (attempt.hasSettledAny()) {
             forgetFailure();
             worksUntilWallMillis = attempt.wallMillis() + attempt.millis() + RECENT_SUCCESS_MILLIS;
-        } else if (attempt.outcome().fault() != Outcome.Fault.BATCH_SIZE) {
+        } else if (attempt.outcome().fault() != Outcome.Fault.BATCH_SIZE
+                || attempt.outcome().retryAfterMillis() > 0) {
             failure = Optional.of(attempt.outcome());
         }
     }

@@ -227,6 +227,19 @@ class LogRunnerTest {
     }
 
     @Test
+    void shouldPauseBeforeASmallerBatchIfTheSinkAsksForThat() {
+        events.insert(Events.ORDERS, 2);
+        script.add(List.of(new Outcome(Outcome.Fault.BATCH_SIZE, "a migration was undone", false, 60_000)));
+
+        start(ordered());
+        stepped.pass(59_000);
+        assertThat(sent).hasSize(1);
+        stepped.pass(3_000);
+
+        assertThat(stepped.group("copy").readPosition()).isEqualTo(2);
+    }
+
+    @Test
     void shouldAcknowledgeNothingIfOutcomesAreMissing() {
         events.insert(Events.ORDERS, 2);
         script.addAll(List.of(List.of(), List.of(Outcome.ACCEPTED)));

@@ -54,13 +54,18 @@ final class CopySession implements AutoCloseable {
                 open.rollback();
             }
         } catch (NotWritten e) {
-            throw new Copy.Failed(e.outcome());
+            throw failed(e.outcome());
         } catch (SQLException e) {
             Outcome outcome = SqlFailures.of(e);
             throw session != null && SqlFailures.isOfEvent(outcome)
                     ? new InvalidEventException(outcome.reason())
-                    : new Copy.Failed(outcome);
+                    : failed(outcome);
         }
+    }
+
+    private Copy.Failed failed(Outcome failure) {
+        Outcome outcome = session == null ? failure : session.migration().undoneBy(failure);
+        return new Copy.Failed(outcome, outcome.retryAfterMillis() > 0);
     }
 
     @Override

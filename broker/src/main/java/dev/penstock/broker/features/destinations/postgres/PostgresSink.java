@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.destinations.postgres;
 
+import dev.penstock.broker.features.destinations.postgres.connection.MigrationLock;
 import dev.penstock.broker.features.destinations.postgres.connection.NotWritten;
 import dev.penstock.broker.features.destinations.postgres.connection.PostgresSettings;
 import dev.penstock.broker.features.destinations.postgres.connection.Session;
@@ -107,16 +108,36 @@ public final class PostgresSink implements Sink {
         if (current == null) {
             return CompletableFuture.completedFuture(List.of(connected));
         }
-        long atMillis = clockMillis.getAsLong() + settings.timeoutMillis() / 2;
-        Deadline deadline = new Deadline(clockMillis, atMillis, batch.events().size());
-        List<Outcome> outcomes = new BatchWriter(
-                        current.transaction, new RefusedRow(current.session, settings), batch, deadline)
-                .write();
+        List<Outcome> outcomes = write(current, batch);
         source.disconnect();
         if (BatchWriter.losesConnection(outcomes.get(outcomes.size() - 1))) {
             close();
         }
         return CompletableFuture.completedFuture(outcomes);
+    }
+
+    private List<Outcome> write(Open current, SinkBatch batch) {
+        MigrationLock migration = current.session.migration();
+        long begunMillis = clockMillis.getAsLong();
+        // A smaller batch would have to repeat the migration, so one that has begun gets the whole timeout.
+        Deadline deadline = new Deadline(
+                clockMillis,
+                () -> begunMillis + settings.timeoutMillis() / (migration.isTaken() ? 1 : 2),
+                batch.events().size());
+        List<Outcome> outcomes;
+        try {
+            outcomes = new BatchWriter(current.transaction, new RefusedRow(current.session, settings), batch, deadline)
+                    .write();
+        } catch (IllegalStateException e) {
+            // The runner interrupts a request to the cluster when the timeout is over.
+            if (!migration.isTaken() || !Thread.currentThread().isInterrupted()) {
+                throw e;
+            }
+            outcomes = List.of(deadline.missed());
+        }
+        return outcomes.stream()
+                .map(outcome -> outcome.isAccepted() ? outcome : migration.undoneBy(outcome))
+                .toList();
     }
 
     @Override

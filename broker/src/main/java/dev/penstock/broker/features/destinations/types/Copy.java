@@ -37,10 +37,21 @@ public interface Copy extends AutoCloseable {
         private static final long serialVersionUID = 1;
 
         private final boolean mayPass;
+        private final boolean hasBlockedReaders;
 
         public Failed(Outcome outcome) {
+            this(outcome, false);
+        }
+
+        /** @param hasBlockedReaders whether the attempt has kept a target locked for long, so that it must not be repeated soon */
+        public Failed(Outcome outcome, boolean hasBlockedReaders) {
             super(outcome.reason(), null, false, false);
             this.mayPass = outcome.fault() == Outcome.Fault.DESTINATION;
+            this.hasBlockedReaders = hasBlockedReaders;
+        }
+
+        public boolean hasBlockedReaders() {
+            return hasBlockedReaders;
         }
 
         public boolean mayPass() {

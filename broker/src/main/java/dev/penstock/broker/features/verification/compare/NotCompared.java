@@ -46,6 +46,9 @@ final class NotCompared extends RuntimeException {
             throw stopped;
         } else if (e instanceof NotCompared known) {
             return known;
+        } else if (e instanceof Copy.Failed failed && failed.hasBlockedReaders()) {
+            // This raises the alert at once, and each pause is longer than all attempts before it.
+            return hindered(reason);
         } else if (e instanceof Copy.Failed failed) {
             return failed.mayPass() ? forNow(reason) : because(reason);
         } else if (e instanceof Refused || e instanceof InvalidEventException || e instanceof OpenRanges.Undecided) {

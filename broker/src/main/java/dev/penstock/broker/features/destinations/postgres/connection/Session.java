@@ -67,15 +67,18 @@ public final class Session {
     private final Connection connection;
     private final Pipeline pipeline;
     private final String settings;
+    private final MigrationLock migration;
     private final Map<List<Object>, Boolean> hadRows = new HashMap<>();
     private boolean isAssuming;
 
     public Session(PostgresSettings of) throws NotWritten, SQLException {
         long millis = of.timeoutMillis();
+        long lockMillis = millis / 4;
+        this.migration = new MigrationLock(lockMillis);
         this.skipsTriggers = of.has(Option.SKIP_TRIGGERS);
         this.settings = FIXED_SETTINGS
                 + "set local statement_timeout = " + millis / 2
-                + "; set local lock_timeout = " + millis / 4
+                + "; set local lock_timeout = " + lockMillis
                 + "; set local idle_in_transaction_session_timeout = " + millis
                 + (skipsTriggers ? "; set local session_replication_role = replica" : "");
         this.connection = Connections.open(of.server(), millis);
@@ -89,6 +92,10 @@ public final class Session {
         for (String setting : settings.split(";", -1)) {
             later(setting);
         }
+    }
+
+    public MigrationLock migration() {
+        return migration;
     }
 
     public void setAssuming(boolean assuming) {
@@ -171,6 +178,7 @@ public final class Session {
     public void commit() throws SQLException {
         later("commit");
         flush();
+        migration.committed();
     }
 
     public void rollback() throws SQLException {

@@ -111,7 +111,7 @@ final class CopyMigration {
         }
         tables.refusePublished(name);
         // Another sink may have widened a column further since the table was read.
-        session.execute("lock table " + name.sql());
+        definitions.run(Ddl.of("LOCK TABLE " + name.sql()));
         for (TableColumn column : wider(tables.read(name))) {
             definitions.changeType(name, column.name(), tables.typeFor(column.type()));
         }

@@ -5,10 +5,10 @@ import dev.penstock.sinks.Outcome;
 import java.util.function.LongSupplier;
 
 /** Ends a batch before the runner does, so that the next one is smaller and not just as slow. */
-public record Deadline(LongSupplier clockMillis, long atMillis, int events) {
+public record Deadline(LongSupplier clockMillis, LongSupplier atMillis, int events) {
 
     public void check() throws NotWritten {
-        if (events > 1 && clockMillis.getAsLong() > atMillis) {
+        if (events > 1 && clockMillis.getAsLong() > atMillis.getAsLong()) {
             throw new NotWritten(missed());
         }
     }

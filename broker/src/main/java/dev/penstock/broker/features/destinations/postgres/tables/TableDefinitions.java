@@ -63,8 +63,14 @@ public final class TableDefinitions {
     }
 
     public void add(TableName table, Source.Column column) throws SQLException {
-        session.execute("alter table " + table.sql() + " add column if not exists "
-                + definitions(List.of(column)).get(0));
+        execute(Ddl.alter(
+                table,
+                "ADD COLUMN IF NOT EXISTS " + definitions(List.of(column)).get(0)));
+    }
+
+    private void execute(Ddl statement) throws SQLException {
+        session.migration().take(statement.shown());
+        session.execute(statement.sql());
     }
 
     /** Postgres parses the source's text as the name of a type first, so nothing else gets into the statement. */
@@ -127,7 +133,7 @@ public final class TableDefinitions {
     public void run(Ddl statement) throws SQLException, NotWritten {
         session.flush();
         try {
-            session.execute(statement.sql());
+            execute(statement);
         } catch (SQLException e) {
             throw waiting(statement, e);
         }
@@ -172,7 +178,7 @@ public final class TableDefinitions {
         session.execute("savepoint attempt");
         for (Ddl statement : statements) {
             try {
-                session.execute(statement.sql());
+                execute(statement);
             } catch (SQLException e) {
                 if (expected.stream().noneMatch(SqlFailures.state(e)::startsWith)) {
                     throw waiting(statement, e);
