@@ -93,6 +93,12 @@ public interface SourceTables {
         invalidate(List.of(new Stale(table.tableId(), reason, surplus)));
     }
 
+    /**
+     * Says that the sink is about to create a table or an index, so that the tables which have had rows there become stale. The call must come
+     * first, because the next leader would find the target and not know that it was missing.
+     */
+    default void reportMissingTarget(String target) {}
+
     /** Reports a delete that has not found its row, which row-level security may have hidden. */
     default void reportMissedDelete(TableVersion table, String reason) {
         invalidate(table, reason, Surplus.POSSIBLE);

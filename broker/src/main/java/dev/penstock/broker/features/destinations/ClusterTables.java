@@ -29,12 +29,18 @@ import java.util.concurrent.ExecutionException;
  * Does in the cluster what a sink asks for during one batch. The sink's thread calls it.
  *
  * @param due the tables that wait for a reconciliation
+ * @param losses is empty where no copy is written
  */
-record ClusterTables(SinkService service, GroupState sink, long generation, Set<TableName> due)
+record ClusterTables(
+        SinkService service, GroupState sink, long generation, Set<TableName> due, Optional<TargetLosses> losses)
         implements SourceTables {
 
     /** A version is stored some time after its migration, and a backfill may have read the wrong table in between. */
     private static final long NOTICED_WITHIN_MILLIS = 60_000;
+
+    ClusterTables(SinkService service, GroupState sink, long generation, Set<TableName> due) {
+        this(service, sink, generation, due, Optional.empty());
+    }
 
     @Override
     public StreamTables versions() {
@@ -122,6 +128,12 @@ record ClusterTables(SinkService service, GroupState sink, long generation, Set<
         store(tables.stream()
                 .map(one -> Map.<Integer, Cause>entry(one.tableId(), new Cause.Doubted(one.reason(), one.surplus())))
                 .toList());
+    }
+
+    @Override
+    public void reportMissingTarget(String target) {
+        losses.ifPresent(found ->
+                store(found.ofMissing(target, service.copies().status(sink).orElseThrow())));
     }
 
     @Override

@@ -19,6 +19,7 @@ import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,9 @@ final class CopyingSink implements Sink {
     private final GroupState group;
     private final SinkService service;
     private final Supplier<Copy> destinations;
+    /** The ids of the tables of which this instance has sent rows of a backfill. */
+    private final Set<Integer> begun = new HashSet<>();
+
     private @Nullable Known known;
 
     CopyingSink(Sink sink, GroupState group, SinkService service, Supplier<Copy> destinations) {
@@ -62,6 +66,8 @@ final class CopyingSink implements Sink {
     @Override
     public CompletableFuture<List<Outcome>> send(SinkBatch batch) throws Exception {
         Known now = known(batch.generation());
+        TargetLosses losses = new TargetLosses(
+                service, now.status, now.withheld.names(), (table, state) -> reliesOnRows(table, state, batch));
         GroupState stored = now.status.plan().sink();
         // A batch of former settings says nothing about the targets of the present ones.
         if (StoredSink.definition(group, batch.generation()).equals(StoredSink.definition(stored, stored.generation()))
@@ -77,15 +83,26 @@ final class CopyingSink implements Sink {
 
         new ClusterTables(service, group, batch.generation(), now.due).store(stale);
         Set<TableName> due = stale.isEmpty() ? now.due : known(batch.generation()).due;
-        return sink.send(new SinkBatch(
+        CompletableFuture<List<Outcome>> sent = sink.send(new SinkBatch(
                 events,
                 batch.generation(),
                 batch.deliveries(),
                 batch.origin(),
                 batch.lowWatermark(),
                 batch.memory(),
-                new ClusterTables(service, group, batch.generation(), due),
+                new ClusterTables(service, group, batch.generation(), due, Optional.of(losses)),
                 batch.sequence()));
+        events.stream()
+                .filter(event -> event.action() == Action.READ)
+                .forEach(event -> event.version().ifPresent(table -> begun.add(table.tableId())));
+        return sent;
+    }
+
+    /** A backfill that is yet to begin brings all rows, and nobody has asked for those of a partial table. */
+    private boolean reliesOnRows(TableVersion table, TableState state, SinkBatch batch) {
+        return batch.tables().backfilling(batch.events().get(0).offset()).contains(table.name())
+                ? begun.contains(table.tableId())
+                : state.phase() != TableState.Phase.PARTIAL;
     }
 
     /** Stores the state first, because a sink without one is judged by the versions that it has passed. */

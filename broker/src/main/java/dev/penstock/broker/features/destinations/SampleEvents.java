@@ -42,23 +42,22 @@ final class SampleEvents {
                             columns.isEmpty() || member.column().isEmpty() || columns.contains(member.column());
                     return ACTIONS.stream()
                             .filter(action -> filter.mayMatch(new EventShape(Optional.of(table), action, has)))
-                            .map(action -> event(stream, table, action));
+                            .map(action -> event(stream, "", table, action));
                 })
                 .toList();
     }
 
-    private static SinkEvent event(String stream, TableName table, Action action) {
+    /** @param database empty if it is unknown */
+    static SinkEvent event(String stream, String database, TableName table, Action action) {
+        var metadata = JsonOutput.object()
+                .put("stream", stream)
+                .put("schema", table.schema())
+                .put("table", table.table());
         byte[] json = JsonOutput.object()
                 .put("action", action.word())
                 .put("record", JsonOutput.object().finish())
                 .put("changes", JsonOutput.object().finish())
-                .put(
-                        "metadata",
-                        JsonOutput.object()
-                                .put("stream", stream)
-                                .put("schema", table.schema())
-                                .put("table", table.table())
-                                .finish())
+                .put("metadata", (database.isEmpty() ? metadata : metadata.put("database", database)).finish())
                 .finish()
                 .copy();
         return new SinkEvent(0, "", action, table.schema(), table.table(), 0, new byte[0], json, json);

@@ -2,6 +2,9 @@ package dev.penstock.broker.features.destinations;
 
 import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.engine.settings.SinkFields;
+import dev.penstock.broker.features.destinations.copies.CopyStatus;
+import dev.penstock.broker.features.destinations.copies.TableState;
+import dev.penstock.broker.features.destinations.types.Copy;
 import dev.penstock.broker.features.destinations.types.Destination;
 import dev.penstock.sinks.BatchMemory;
 import dev.penstock.sinks.Outcome;
@@ -39,6 +42,20 @@ public record SinkPositions(SinkService service, AppliedState state) {
                 0,
                 BatchMemory.UNLIMITED,
                 new ClusterTables(service, sink, sink.generation(), Set.of()));
+    }
+
+    /** Returns the batch with which a pass prepares its repairs. A pass that reads a stale table from its beginning relies on no earlier rows. */
+    public SinkBatch repairBatch(CopyStatus copy, Copy destination) {
+        GroupState sink = copy.plan().sink();
+        TargetLosses losses = new TargetLosses(
+                service,
+                copy,
+                destination,
+                (table, state) -> state.phase() == TableState.Phase.CURRENT
+                        || state.cursor().isPresent()
+                        || state.partitionsSince() != 0);
+        return emptyBatch(sink)
+                .with(new ClusterTables(service, sink, sink.generation(), Set.of(), Optional.of(losses)));
     }
 
     Sink around(Destination destination, GroupState group) {

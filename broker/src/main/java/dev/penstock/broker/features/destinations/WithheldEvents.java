@@ -46,6 +46,11 @@ final class WithheldEvents {
         this.names = destinations.get();
     }
 
+    /** Returns what names the targets. It is not connected. */
+    Copy names() {
+        return names;
+    }
+
     /** Returns true if it has stored something, so that this instance is outdated. */
     boolean recordTargets(List<SinkEvent> events) {
         Map<String, SinkEvent> firsts = new HashMap<>();

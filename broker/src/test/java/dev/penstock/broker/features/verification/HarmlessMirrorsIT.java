@@ -184,6 +184,39 @@ class HarmlessMirrorsIT {
         awaitSameRows("t");
     }
 
+    @Test
+    void shouldFillATableThatItCreatesAgainWithTheRowsOfAllItsSources() throws Exception {
+        schema(
+                "shared",
+                "create table a (id int primary key); create table b (like a including all); insert into a values (1); insert into b values (2)");
+        call("POST", "/v1/sinks", mirror(",'background_rate':0,'target_table':'`t`'"));
+        cluster.client().waitFor(name, TIMEOUT);
+
+        sql(COPY, "drop table t");
+        sql(SOURCE, "insert into a values (3)");
+        cluster.client().waitFor(name, TIMEOUT);
+
+        assertThat(sql(COPY, "table t order by 1")).containsExactly("1", "2", "3");
+    }
+
+    @Test
+    void shouldTellALostTargetOfRowsFromANewOne() throws Exception {
+        schema("spread", "create table t (id int primary key); insert into t values (1), (2)");
+        call("POST", "/v1/sinks", mirror(",'background_rate':0,'target_table':'record.id > 10 ? `high` : `low`'"));
+        cluster.client().waitFor(name, TIMEOUT);
+        // Only a repair would bring this row back.
+        sql(COPY, "delete from low where id = 1");
+        sql(SOURCE, "insert into t values (20)");
+        cluster.client().waitFor(name, TIMEOUT);
+        assertThat(sql(COPY, "table low")).containsExactly("2");
+
+        sql(COPY, "drop table high");
+        sql(SOURCE, "insert into t values (21)");
+        cluster.client().waitFor(name, TIMEOUT);
+
+        assertThat(sql(COPY, "table high order by 1")).containsExactly("20", "21");
+    }
+
     /** Returns when the log has the tables and their rows, so that a new sink begins after them. */
     private void schema(String schema, String tables) throws Exception {
         name = schema;

@@ -89,6 +89,12 @@ final class PendingRequests implements SourceTables {
         cluster.warn(warnings);
     }
 
+    /** The rows are gone whether this transaction commits or not. */
+    @Override
+    public void reportMissingTarget(String target) {
+        cluster.reportMissingTarget(target);
+    }
+
     /** The row stays hidden whether this transaction commits or not. */
     @Override
     public void reportMissedDelete(TableVersion table, String reason) {

@@ -20,6 +20,7 @@ import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
+import dev.penstock.sinks.SourceTables;
 import dev.penstock.storage.codec.Digests;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
@@ -75,6 +76,7 @@ final class PostgresCopy implements Copy {
     private final Map<TableName, Optional<TargetTable>> tables = new HashMap<>();
     private final CopySession reading;
     private final CopySession writing;
+    private SourceTables cluster = SourceTables.NONE;
     private boolean creates;
 
     PostgresCopy(PostgresSettings settings, Source source) {
@@ -159,6 +161,7 @@ final class PostgresCopy implements Copy {
     @Override
     public boolean prepare(SinkBatch of, List<SinkEvent> samples) {
         creates = settings.has(PostgresSettings.Option.CREATE_TABLES);
+        cluster = of.tables();
         boolean isIntact = true;
         for (SinkEvent sample : creates ? samples : List.<SinkEvent>of()) {
             isIntact &= writing.transaction(session -> {
@@ -256,8 +259,9 @@ final class PostgresCopy implements Copy {
         Set<String> columns = version.columns().stream().map(TableColumn::name).collect(Collectors.toSet());
         // The sink adopts only a table that is younger than those of its position.
         new Position(session, settings, 0).prepare();
-        new Tables(session, settings, new Feedback(session, source))
-                .with(name, columns, () -> Source.Table.of(version));
+        Tables all = new Tables(session, settings, new Feedback(session, source));
+        all.reportIfMissing(name, cluster);
+        all.with(name, columns, () -> Source.Table.of(version));
         session.commit();
         session.begin();
     }

@@ -72,9 +72,9 @@ final class Elasticsearch implements SearchServer {
     }
 
     @Override
-    public void begin(String stream, Set<String> names) {
+    public void begin(String stream, Set<String> names, Consumer<String> missing) {
         withVectors.forgetRefusal();
-        indexes.begin(stream, names);
+        indexes.begin(stream, names, missing);
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,12 +49,13 @@ final class ElasticsearchIndexes {
     /**
      * What is known of an index. The sink adds fields only to one that it {@code manages}.
      *
+     * @param isVisible false if the user may not read its mapping, and so cannot tell whether it exists
      * @param undecided arrays of floats, whose first value will show whether they are embeddings
      */
-    private record Index(boolean manages, Set<String> declared, List<Field> undecided) {
+    private record Index(boolean manages, boolean isVisible, Set<String> declared, List<Field> undecided) {
 
-        Index(boolean manages) {
-            this(manages, new HashSet<>(), new ArrayList<>());
+        Index(boolean manages, boolean isVisible) {
+            this(manages, isVisible, new HashSet<>(), new ArrayList<>());
         }
     }
 
@@ -61,13 +63,15 @@ final class ElasticsearchIndexes {
     private final Map<String, Index> known = new HashMap<>();
     private final Map<String, List<SourceFilter>> filtersOfBatch = new HashMap<>();
     private String stream = "";
+    private Consumer<String> missing = index -> {};
 
     ElasticsearchIndexes(Api api) {
         this.api = api;
     }
 
-    /** Forgets the indexes that were deleted, because a write would create them again with guessed types. */
-    void begin(String ofStream, Set<String> names) {
+    /** Forgets the indexes that were deleted, because a write would create them again unnoticed, and with guessed types. */
+    void begin(String ofStream, Set<String> names, Consumer<String> missing) {
+        this.missing = missing;
         stream = ofStream;
         filtersOfBatch.clear();
         if (known.size() > MAX_KNOWN_INDEXES) {
@@ -77,7 +81,7 @@ final class ElasticsearchIndexes {
         int characters = 0;
         for (String name : names) {
             Index index = known.get(name);
-            if (index != null && index.manages) {
+            if (index != null && index.isVisible) {
                 some.add(name);
                 characters += Api.encode(name).length() + 1;
             }
@@ -93,10 +97,11 @@ final class ElasticsearchIndexes {
     private void forgetDeleted(List<String> names) {
         if (!names.isEmpty()) {
             String list = names.stream().map(Api::encode).collect(Collectors.joining(","));
-            JsonNode found = Documents.parse(
-                    api.call("GET", "/" + list + "/_mapping?ignore_unavailable=true&filter_path=**._meta." + STREAM)
-                            .body());
-            names.stream().filter(name -> !found.has(name)).forEach(known::remove);
+            Response response = api.call("GET", "/" + list + "/_mapping?filter_path=**._meta." + STREAM);
+            JsonNode found = Documents.parse(response.body());
+            // One missing index fails the whole request, and each is then opened again.
+            names.forEach(name -> known.computeIfPresent(
+                    name, (same, index) -> response.isSuccess() && (!index.manages || found.has(name)) ? index : null));
         }
     }
 
@@ -170,14 +175,15 @@ final class ElasticsearchIndexes {
     private Index open(String name) {
         Response response = api.call("GET", path(name) + "/_mapping?filter_path=**._meta." + STREAM);
         if (response.status() == 404) {
-            return new Index(create(name));
+            missing.accept(name);
+            return new Index(create(name), true);
         }
         List<String> streams =
                 response.status() == 403 ? List.of() : success(response).findValuesAsText(STREAM);
         if (!streams.stream().allMatch(stream::equals)) {
             throw new RequestFailed(OTHER_STREAM);
         }
-        return new Index(!streams.isEmpty());
+        return new Index(!streams.isEmpty(), response.status() != 403);
     }
 
     /**

@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -40,6 +42,7 @@ final class Meilisearch implements SearchServer {
     /** From version 1.9 on, Meilisearch returns a document without {@code _vectors} unless the request asks for them. */
     private final NewerParameter withVectors = new NewerParameter("retrieveVectors", true);
 
+    private Consumer<String> missing = index -> {};
     private @Nullable Task unfinished;
 
     Meilisearch(Api api) {
@@ -68,6 +71,11 @@ final class Meilisearch implements SearchServer {
     @Override
     public boolean hasVersions() {
         return false;
+    }
+
+    @Override
+    public void begin(String stream, Set<String> indexes, Consumer<String> missing) {
+        this.missing = missing;
     }
 
     @Override
@@ -146,7 +154,7 @@ final class Meilisearch implements SearchServer {
                     changes.stream().map(change -> change.address().id()).toList();
             return api.call("POST", documents + "/delete-batch", ids);
         }
-        String field = primaryKey(first.address());
+        String field = primaryKey(first.address(), missing);
         byte[] body = JsonList.array(changes.stream()
                 .map(change -> document((Change.Write) change, field))
                 .toList());
@@ -164,10 +172,16 @@ final class Meilisearch implements SearchServer {
     }
 
     String primaryKey(Address address) {
+        return primaryKey(address, index -> {});
+    }
+
+    private String primaryKey(Address address, Consumer<String> ifMissing) {
         Response response = api.call("GET", index(address));
-        return isNotFound(response)
-                ? ID_FIELD
-                : success(response).path("primaryKey").asText(ID_FIELD);
+        if (isNotFound(response)) {
+            ifMissing.accept(address.index());
+            return ID_FIELD;
+        }
+        return success(response).path("primaryKey").asText(ID_FIELD);
     }
 
     @Override

@@ -5,7 +5,9 @@ import dev.penstock.broker.features.destinations.types.Copy;
 import dev.penstock.broker.features.destinations.types.OpenRanges;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
+import dev.penstock.sinks.SourceTables;
 import dev.penstock.storage.json.JsonDocument;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.TableColumn;
@@ -46,6 +48,10 @@ final class SearchCopy implements Copy {
     private final DocumentDigests digests;
     private final Map<String, IndexReader.Layout> layouts = new HashMap<>();
     private final Map<Integer, Set<String>> floats = new HashMap<>();
+    /** The ids of the tables whose rows this instance has written, by their indexes. */
+    private final Map<String, Set<Integer>> written = new HashMap<>();
+
+    private SourceTables cluster = SourceTables.NONE;
 
     /** @param writes the lock that the sink holds during each of its requests */
     SearchCopy(URI endpoint, Api api, SearchServer server, EventChanges mapper, Lock writes) {
@@ -231,6 +237,12 @@ final class SearchCopy implements Copy {
     }
 
     @Override
+    public boolean prepare(SinkBatch of, List<SinkEvent> samples) {
+        cluster = of.tables();
+        return true;
+    }
+
+    @Override
     public void repair(Supplier<Repair> wanted) {
         writes.lock();
         try {
@@ -247,15 +259,29 @@ final class SearchCopy implements Copy {
                             }
                         }
                     }));
+            for (Row row : repair.writes()) {
+                Set<Integer> tables = written.computeIfAbsent(row.place().target(), first -> new HashSet<>());
+                row.event().version().map(TableVersion::tableId).ifPresent(tables::add);
+            }
         } finally {
             writes.unlock();
         }
     }
 
+    /** The cluster learns of the progress of a pass only some time later. */
+    private void reportMissing(String index) {
+        cluster.reportMissingTarget(index);
+        cluster.invalidate(written.getOrDefault(index, Set.of()).stream()
+                .map(id ->
+                        new SourceTables.Stale(id, "its index was deleted during a repair", SourceTables.Surplus.NONE))
+                .toList());
+    }
+
     private boolean declare(Repair repair) {
         server.begin(
                 repair.stream(),
-                repair.writes().stream().map(row -> row.place().target()).collect(Collectors.toSet()));
+                repair.writes().stream().map(row -> row.place().target()).collect(Collectors.toSet()),
+                this::reportMissing);
         Set<Object> declared = new HashSet<>();
         for (Row row : repair.writes()) {
             row.event()

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Speaks the protocol of one kind of server, for one thread. Each method with IO may throw {@link RequestFailed}. */
 interface SearchServer {
@@ -19,8 +20,12 @@ interface SearchServer {
     /** Returns whether the server refuses a change that is older than the document. */
     boolean hasVersions();
 
-    /** Begins a batch of this stream that writes to these indexes, any of which a user may have deleted since the last batch. */
-    default void begin(String stream, Set<String> indexes) {}
+    /**
+     * Begins a batch of this stream that writes to these indexes, any of which a user may have deleted since the last batch.
+     *
+     * @param missing is told of each index before a request creates it
+     */
+    void begin(String stream, Set<String> indexes, Consumer<String> missing);
 
     /** Gives these fields their types, unless they have one already or the index is the user's own. */
     default void declare(String index, List<Field> fields) {}

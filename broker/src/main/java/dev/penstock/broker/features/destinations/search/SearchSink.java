@@ -84,7 +84,8 @@ final class SearchSink implements Sink {
             recall(batch.generation(), all);
             server.begin(
                     batch.origin().stream(),
-                    all.stream().map(change -> change.address().index()).collect(Collectors.toSet()));
+                    all.stream().map(change -> change.address().index()).collect(Collectors.toSet()),
+                    batch.tables()::reportMissingTarget);
             declareFields(events, byEvent);
             writer.write(server.hasVersions() ? all : all.subList(0, Rounds.repeatable(all, followsUnstored)));
             followMigrations(batch, byEvent, writer, refused);

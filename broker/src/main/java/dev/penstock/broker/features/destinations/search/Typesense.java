@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -28,6 +29,7 @@ final class Typesense implements SearchServer {
 
     private final Api api;
     private final TypesenseCollections collections;
+    private Consumer<String> missing = index -> {};
 
     Typesense(Api api) {
         this.api = api;
@@ -57,7 +59,8 @@ final class Typesense implements SearchServer {
     }
 
     @Override
-    public void begin(String stream, Set<String> indexes) {
+    public void begin(String stream, Set<String> indexes, Consumer<String> missing) {
+        this.missing = missing;
         collections.trim();
     }
 
@@ -149,6 +152,7 @@ final class Typesense implements SearchServer {
 
         Response response = upload(index, action, lines);
         if (response.status() == 404) {
+            missing.accept(index);
             collections.create(index);
             response = upload(index, action, lines);
         }

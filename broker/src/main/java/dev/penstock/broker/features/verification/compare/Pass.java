@@ -1,5 +1,7 @@
 package dev.penstock.broker.features.verification.compare;
 
+import dev.penstock.broker.features.destinations.SinkPositions;
+import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.SourceTables;
 import dev.penstock.storage.model.TableVersion;
@@ -107,7 +109,9 @@ final class Pass implements AutoCloseable {
                 .filter(table -> sides.expected.home(table).isPresent())
                 .map(sides.expected::sample)
                 .toList();
-        if (work.repairs().isPresent() && !sides.copy.prepare(sides.emptyBatch(), samples)) {
+        SinkBatch batch = new SinkPositions(sides.ports.sinks())
+                .repairBatch(work.journal().ownership().copy(), sides.copy);
+        if (work.repairs().isPresent() && !sides.copy.prepare(batch, samples)) {
             throw NotCompared.forNow("its copy had to be altered or created again");
         }
         if (work.scope().request().isWhole()) {

@@ -306,4 +306,17 @@ abstract class ElasticsearchContract extends SearchSinkContract {
             assertThat(found("docs", query)).as(query).containsOnlyKeys("2");
         }
     }
+
+    @Test
+    void shouldNoticeThatAnIndexOfTheUserWasDeleted() throws Exception {
+        MissingIndexes cluster = new MissingIndexes();
+        Sink sink = newSink();
+        call("PUT", "/docs", "{}");
+        sink.send(cluster.batch(rows.insert("{'id':'a'}"))).join();
+
+        call("DELETE", "/docs", "");
+        sink.send(cluster.batch(rows.insert("{'id':'b'}"))).join();
+
+        assertThat(cluster.reported).containsExactly("docs");
+    }
 }

@@ -3,6 +3,7 @@ package dev.penstock.broker.features.destinations.search;
 import static dev.penstock.broker.features.destinations.search.Rows.json;
 import static dev.penstock.sinks.Outcome.ACCEPTED;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.features.destinations.search.SearchHttp.Response;
@@ -395,5 +396,19 @@ abstract class SearchSinkContract extends SinkContract {
 
         assertThat(roundTripsOfABatch(() -> sink(Mapping.DEFAULT, counting), requests::get))
                 .isBetween(1, 4);
+    }
+
+    @Test
+    void shouldCreateNoIndexBeforeTheClusterKnowsThatItWasMissing() throws Exception {
+        MissingIndexes cluster = new MissingIndexes();
+        SinkBatch first = cluster.batch(rows.insert("{'id':'a'}"));
+        cluster.leads = false;
+        assertThatIllegalStateException().isThrownBy(() -> newSink().send(first).join());
+
+        cluster.leads = true;
+        newSink().send(first).join();
+        newSink().send(cluster.batch(rows.insert("{'id':'b'}"))).join();
+
+        assertThat(cluster.reported).containsExactly("docs");
     }
 }

@@ -105,6 +105,7 @@ final class CopyMigration {
 
     /** Gives a target without a state what harms none of its writers: missing columns, and wider types if a sink has made it. */
     TargetTable extend(TableName name, Set<String> columns) throws SQLException, NotWritten {
+        tables.reportIfMissing(name, cluster);
         TargetTable table = tables.with(name, columns, () -> Source.Table.of(version));
         if (wider(table).isEmpty() || !states.looksMadeBySink(name)) {
             return table;
@@ -206,6 +207,9 @@ final class CopyMigration {
             return copy;
         }
         if (!definitions.exists(home)) {
+            if (copy.isEmpty()) {
+                cluster.reportMissingTarget(home.exactText());
+            }
             states.deleteAt(home);
             return Optional.of(moveOrCreate(copy, home));
         }

@@ -194,8 +194,9 @@ public final class CopyChanges {
         }
         TableName from = new TableName(event.schema(), event.table());
         List<String> eventKey = event.keyColumns();
-        Route route =
-                event.version().isPresent() ? routes.of(event, batch) : unversioned(event, from, columns, eventKey);
+        Route route = event.version().isPresent()
+                ? routes.of(event, batch)
+                : unversioned(event, from, columns, eventKey, batch);
         Set<String> key = new LinkedHashSet<>();
         eventKey.forEach(column -> Optional.ofNullable(route.name(column)).ifPresent(key::add));
         // A reconciliation makes up for outdated events, but it may not be allowed to delete.
@@ -230,7 +231,8 @@ public final class CopyChanges {
     }
 
     /** Without a version, the types of a new table or column are those that the source has now. */
-    private Route unversioned(SinkEvent event, TableName from, List<SinkColumn> columns, List<String> key)
+    private Route unversioned(
+            SinkEvent event, TableName from, List<SinkColumn> columns, List<String> key, SinkBatch batch)
             throws SQLException, NotWritten {
         if (key.isEmpty() && !keyless.contains(from)) {
             refuseHiddenKey(from, source.table(from));
@@ -238,7 +240,9 @@ public final class CopyChanges {
         }
         Set<String> names = new LinkedHashSet<>();
         columns.forEach(column -> names.add(column.name()));
-        return new Route(from, tables.with(settings.target(event), names, () -> model(from)));
+        TableName target = settings.target(event);
+        tables.reportIfMissing(target, batch.tables());
+        return new Route(from, tables.with(target, names, () -> model(from)));
     }
 
     private static Change withKey(Action action, Row row, Route route, Set<String> key) throws NotWritten {

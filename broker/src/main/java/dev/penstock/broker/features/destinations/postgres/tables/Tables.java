@@ -6,6 +6,7 @@ import dev.penstock.broker.features.destinations.postgres.connection.PostgresSet
 import dev.penstock.broker.features.destinations.postgres.connection.Session;
 import dev.penstock.broker.features.destinations.postgres.source.Source;
 import dev.penstock.sinks.InvalidEventException;
+import dev.penstock.sinks.SourceTables;
 import dev.penstock.storage.model.ColumnType;
 import dev.penstock.storage.model.TableName;
 import java.sql.SQLException;
@@ -109,6 +110,13 @@ public final class Tables {
     public void forgetAll() {
         known.clear();
         catalog = new TableCatalog(session);
+    }
+
+    /** Tells the cluster if {@link #with} would create this copy. */
+    public void reportIfMissing(TableName name, SourceTables cluster) throws SQLException, NotWritten {
+        if (existing(name).isEmpty()) {
+            cluster.reportMissingTarget(name.exactText());
+        }
     }
 
     /** Returns the table, which has at least these columns. */
