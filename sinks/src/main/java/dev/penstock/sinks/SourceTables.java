@@ -99,6 +99,9 @@ public interface SourceTables {
      */
     default void reportMissingTarget(String target) {}
 
+    /** Makes the tables stale whose rows belong in these tables or indexes, because the sink has changed rows there that the source has not. */
+    default void invalidateTargets(Set<String> targets, String reason) {}
+
     /** Reports a delete that has not found its row, which row-level security may have hidden. */
     default void reportMissedDelete(TableVersion table, String reason) {
         invalidate(table, reason, Surplus.POSSIBLE);

@@ -137,6 +137,12 @@ record ClusterTables(
     }
 
     @Override
+    public void invalidateTargets(Set<String> targets, String reason) {
+        losses.ifPresent(found -> store(
+                found.ofChanged(targets, reason, service.copies().status(sink).orElseThrow())));
+    }
+
+    @Override
     public void reportMissedDelete(TableVersion table, String reason) {
         store(List.of(Map.entry(table.tableId(), new Cause.Omitted(reason))));
     }

@@ -15,6 +15,7 @@ import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.TableVersion;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiPredicate;
 
 /**
@@ -38,6 +39,14 @@ record TargetLosses(
                     TableState state = present.record().tables().get(table.tableId());
                     return state != null && !(isNew && state.doubt().isPresent()) && reliesOnRows.test(table, state);
                 })
+                .map(table -> Map.entry(table.tableId(), cause))
+                .toList();
+    }
+
+    List<Map.Entry<Integer, Cause>> ofChanged(Set<String> targets, String reason, CopyStatus present) {
+        Cause cause = new Cause.Doubted(reason, SourceTables.Surplus.NONE);
+        return targets.stream()
+                .flatMap(target -> tablesOf(target, present).stream())
                 .map(table -> Map.entry(table.tableId(), cause))
                 .toList();
     }

@@ -217,6 +217,44 @@ class HarmlessMirrorsIT {
         assertThat(sql(COPY, "table high order by 1")).containsExactly("20", "21");
     }
 
+    @Test
+    void shouldRepairWhatOnlyTheForeignKeysOfTheCopyHaveChanged() throws Exception {
+        schema(
+                "cascading",
+                "create table p (id int primary key); create table c (id int primary key, p int); create table g (id int primary key, c int); insert into p values (1); insert into c values (1, 1); insert into g values (1, 1)");
+        call("POST", "/v1/sinks", mirror(",'background_rate':0"));
+        cluster.client().waitFor(name, TIMEOUT);
+        sql(
+                COPY,
+                "alter table c add foreign key (p) references p on delete cascade; alter table g add foreign key (c) references c on delete set null");
+
+        sql(SOURCE, "truncate p; insert into p values (1)");
+        cluster.client().waitFor(name, TIMEOUT);
+
+        assertThat(sql(COPY, "select p from c union all select c from g")).containsExactly("1", "1");
+    }
+
+    @Test
+    void shouldNotRepairAfterCascadesThatTheSourceHasToo() throws Exception {
+        String keys =
+                "alter table c add foreign key (p) references p on delete cascade; alter table g add foreign key (c) references c on delete set null";
+        schema(
+                "alike",
+                "create table p (id int primary key); create table c (id int primary key, p int); create table g (id int primary key, c int); insert into p select generate_series(1, 9); insert into c select n, 1 + n % 9 from generate_series(1, 1500) n; insert into g select id, id from c; "
+                        + keys);
+        call("POST", "/v1/sinks", mirror(",'background_rate':0"));
+        cluster.client().waitFor(name, TIMEOUT);
+        // Only a repair would bring these rows back.
+        sql(COPY, "delete from g where id = 9; delete from c where id = 9; " + keys);
+
+        sql(SOURCE, "delete from p where id > 1");
+        cluster.client().waitFor(name, TIMEOUT);
+
+        assertThat(sql(COPY, "select id from c where id = 9 union select id from g where id = 9"))
+                .isEmpty();
+        awaitSameRows("(select * from c full join g using (id) where id <> 9)");
+    }
+
     /** Returns when the log has the tables and their rows, so that a new sink begins after them. */
     private void schema(String schema, String tables) throws Exception {
         name = schema;

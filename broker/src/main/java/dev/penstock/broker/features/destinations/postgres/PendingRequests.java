@@ -7,8 +7,10 @@ import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -20,17 +22,19 @@ final class PendingRequests implements SourceTables {
     private final SourceTables cluster;
     private final Set<Stale> stale = new LinkedHashSet<>();
     private final Set<String> reports = new LinkedHashSet<>();
+    private final Map<Set<String>, String> reasonsOfTargets = new LinkedHashMap<>();
 
     PendingRequests(SourceTables cluster) {
         this.cluster = cluster;
     }
 
     boolean isEmpty() {
-        return stale.isEmpty() && reports.isEmpty();
+        return stale.isEmpty() && reports.isEmpty() && reasonsOfTargets.isEmpty();
     }
 
     void send() {
         cluster.invalidate(stale);
+        reasonsOfTargets.forEach(cluster::invalidateTargets);
         reports.forEach(cluster::reportStale);
     }
 
@@ -42,6 +46,11 @@ final class PendingRequests implements SourceTables {
     @Override
     public void invalidate(Collection<Stale> tables) {
         stale.addAll(tables);
+    }
+
+    @Override
+    public void invalidateTargets(Set<String> targets, String reason) {
+        reasonsOfTargets.put(targets, reason);
     }
 
     @Override

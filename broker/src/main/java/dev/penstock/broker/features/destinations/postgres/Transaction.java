@@ -6,6 +6,7 @@ import dev.penstock.broker.features.destinations.postgres.connection.Session;
 import dev.penstock.broker.features.destinations.postgres.migrations.Route;
 import dev.penstock.broker.features.destinations.postgres.migrations.Routes;
 import dev.penstock.broker.features.destinations.postgres.rows.AuditRows;
+import dev.penstock.broker.features.destinations.postgres.rows.Cascades;
 import dev.penstock.broker.features.destinations.postgres.rows.Change;
 import dev.penstock.broker.features.destinations.postgres.rows.ChangeWriter;
 import dev.penstock.broker.features.destinations.postgres.rows.CopyChanges;
@@ -75,6 +76,7 @@ final class Transaction {
     private final Routes routes;
     private final CopyChanges copies;
     private final ForeignKeys foreignKeys;
+    private final Cascades cascades;
     private final ChangeWriter.Parts parts;
     private final Warnings warnings;
     private final Suspension suspension = new Suspension();
@@ -100,7 +102,9 @@ final class Transaction {
         this.routes = new Routes(session, settings, source, tables);
         this.copies = new CopyChanges(settings, source, tables, routes);
         this.foreignKeys = new ForeignKeys(session);
-        this.parts = new ChangeWriter.Parts(session, source, foreignKeys, new EarlyDeletes(session, settings));
+        this.cascades = new Cascades(session);
+        this.parts =
+                new ChangeWriter.Parts(session, source, foreignKeys, new EarlyDeletes(session, settings), cascades);
         this.warnings = new Warnings(settings);
     }
 
@@ -246,7 +250,8 @@ final class Transaction {
 
     private void flush(List<SinkEvent> events, SinkBatch batch, boolean isReplay, Deadline deadline)
             throws SQLException, NotWritten {
-        List<Change> wanted = changesOf(repeats.without(events, batch));
+        List<SinkEvent> unwritten = repeats.without(events, batch);
+        List<Change> wanted = changesOf(unwritten);
         Map<TableName, TargetTable> targets = new LinkedHashMap<>();
         wanted.forEach(change -> targets.put(change.table().name(), change.table()));
         feedback.refusePublished(Stream.concat(position.tables().stream(), targets.keySet().stream())
@@ -267,6 +272,11 @@ final class Transaction {
                     .flatMap(change -> change.route().version().stream())
                     .forEach(table ->
                             requests.invalidate(table, "its events were written again", SourceTables.Surplus.POSSIBLE));
+        }
+        for (SinkEvent event : unwritten) {
+            for (Change change : changes.getOrDefault(event.offset(), List.of())) {
+                cascades.expect(change, event.commitMicros());
+            }
         }
         new ChangeWriter(parts, batch, phase, deadline, batchesInDoubt == 0 && !isReplay)
                 .write(wanted, suspension.applies(firstOffset, phase, wanted));
@@ -319,6 +329,7 @@ final class Transaction {
                 && requests.backfilling(last.offset() + 1).isEmpty()) {
             foreignKeys.check().ifPresent(requests::reportStale);
         }
+        cascades.report(requests);
         position.store(batch, last);
         if (!requests.isEmpty()) {
             session.flush();
@@ -334,6 +345,7 @@ final class Transaction {
         batchesInDoubt = BATCHES_IN_DOUBT;
         if (hasParts) {
             session.rollbackTo("part");
+            cascades.partUndone();
             hasDeferredChecks = true;
             forget();
         } else {
@@ -352,6 +364,7 @@ final class Transaction {
         hasParts = false;
         hasDeferredChecks = false;
         hasFiredTriggers = false;
+        cascades.transactionEnded();
     }
 
     private void forget() {

@@ -31,6 +31,7 @@ final class VersionedScript implements SourceTables {
 
     final List<Integer> backfills = new ArrayList<>();
     final List<String> reports = new ArrayList<>();
+    final List<String> staleTargets = new ArrayList<>();
     final Set<TableName> backfilling = new HashSet<>();
     List<String> warnings = List.of();
     boolean refusesBackfills;
@@ -162,6 +163,14 @@ final class VersionedScript implements SourceTables {
             throw new IllegalStateException("this node does not lead");
         }
         backfills.add(tableId);
+    }
+
+    @Override
+    public void invalidateTargets(Set<String> targets, String reason) {
+        if (refusesBackfills) {
+            throw new IllegalStateException("this node does not lead");
+        }
+        staleTargets.addAll(targets);
     }
 
     @Override

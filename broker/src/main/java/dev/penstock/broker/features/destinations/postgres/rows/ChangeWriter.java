@@ -39,7 +39,8 @@ public final class ChangeWriter {
     private static final int MIN_NEW_ROWS = 50;
 
     /** What outlasts a batch. */
-    public record Parts(Session session, Source source, ForeignKeys foreignKeys, EarlyDeletes earlyDeletes) {}
+    public record Parts(
+            Session session, Source source, ForeignKeys foreignKeys, EarlyDeletes earlyDeletes, Cascades cascades) {}
 
     private final Parts parts;
     private final Session session;
@@ -76,6 +77,7 @@ public final class ChangeWriter {
             }
         }
         writePlanned(changes.subList(from, changes.size()), suspendsForeignKeys);
+        parts.cascades.written();
     }
 
     /** If the values are newer than the event, or the row is gone, later events of the row follow. */
@@ -93,6 +95,7 @@ public final class ChangeWriter {
 
     private void writePlanned(List<Change> changes, boolean suspendsForeignKeys) throws SQLException, NotWritten {
         for (List<Change> set : Plan.of(changes)) {
+            parts.cascades.before(set);
             isSuspended =
                     suspendsForeignKeys && parts.foreignKeys.suspend(set.get(0).table());
             if (set.get(0).isRemoval() && !isSuspended) {
