@@ -1,6 +1,6 @@
 package dev.penstock.replicator.backfill;
 
-import dev.penstock.storage.model.BackfillState;
+import dev.penstock.storage.model.BackfillWait;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -13,15 +13,20 @@ final class BackfillWaits {
 
     private static final long SHOWN_AFTER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private record Wait(String reason, long sinceNanos) {}
+    private record Wait(BackfillWait reason, long sinceNanos) {}
 
     private final Map<Long, Wait> byBackfill = new HashMap<>();
     /** A failure outlasts the steps of the next attempt that succeed. */
     private final Map<Long, Wait> failures = new HashMap<>();
 
-    void begin(long backfill, String reason, long nowNanos) {
+    void begin(long backfill, BackfillWait reason, long nowNanos) {
         Wait before = byBackfill.get(backfill);
         byBackfill.put(backfill, new Wait(reason, before == null ? nowNanos : before.sinceNanos()));
+    }
+
+    void awaitsTransaction(long backfill, String cause, long nowNanos) {
+        failures.remove(backfill);
+        begin(backfill, new BackfillWait(BackfillWait.Kind.TRANSACTION, cause), nowNanos);
     }
 
     void end(long backfill) {
@@ -31,7 +36,7 @@ final class BackfillWaits {
     void failed(long backfill, String problem, long nowNanos) {
         failures.merge(
                 backfill,
-                new Wait(BackfillState.RETRYING + problem, nowNanos),
+                new Wait(new BackfillWait(BackfillWait.Kind.FAILURE, problem), nowNanos),
                 (first, last) -> new Wait(last.reason(), first.sinceNanos()));
     }
 
@@ -47,7 +52,7 @@ final class BackfillWaits {
     }
 
     /** Causes of long waits, by number of the backfill. */
-    Map<Long, String> shown(long nowNanos) {
+    Map<Long, BackfillWait> shown(long nowNanos) {
         return byBackfill.isEmpty() && failures.isEmpty()
                 ? Map.of()
                 : Stream.concat(byBackfill.entrySet().stream(), failures.entrySet().stream())

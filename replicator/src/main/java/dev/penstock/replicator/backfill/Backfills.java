@@ -2,30 +2,26 @@ package dev.penstock.replicator.backfill;
 
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.RowReader;
-import dev.penstock.replicator.feed.Snapshot;
+import dev.penstock.replicator.feed.SnapshotGate;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceServer;
-import dev.penstock.replicator.log.BatchAssembler;
 import dev.penstock.replicator.log.EventLimit;
 import dev.penstock.replicator.log.Outcomes;
-import dev.penstock.replicator.log.PendingAppends;
 import dev.penstock.replicator.log.ReplicatedLog;
+import dev.penstock.replicator.pgoutput.PgOutputMessage;
 import dev.penstock.replicator.pgoutput.Tuple;
 import dev.penstock.replicator.render.NumberForms;
 import dev.penstock.replicator.render.TableRenderer;
 import dev.penstock.replicator.versions.TableVersions;
+import dev.penstock.storage.json.EventTooLargeException;
 import dev.penstock.storage.model.BackfillState;
-import dev.penstock.storage.model.BackfillState.Phase;
+import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.ChangeEvent;
-import dev.penstock.storage.model.EventBatch;
-import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.ForeignText;
-import dev.penstock.storage.model.SourcePosition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -41,10 +37,9 @@ import org.slf4j.LoggerFactory;
  *
  * <ol>
  *   <li>records from now on which rows of the table the stream changes, and in which transaction
- *   <li>takes a snapshot, and reads rows in it
+ *   <li>takes a snapshot that the {@link SnapshotGate} trusts, and reads rows in it
  *   <li>commits a message to the stream; once it arrives, all earlier commits are recorded
- *   <li>appends the rows in the place of the message, without those whose change the snapshot did not see. Where the stream
- *       has only a part of such a row, because a large value was unchanged, the row from the snapshot has the rest
+ *   <li>appends the rows in the place of the message, with the changes that the snapshot did not see
  * </ol>
  *
  * <p>The snapshot decides whether a change precedes a row, never LSNs: with synchronous replication a commit is sent before
@@ -67,7 +62,7 @@ public final class Backfills implements AutoCloseable {
      */
     private static final long IDLE_CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Delay before rows are read again because their snapshot was too old, or the table was altered. */
+    /** Delay before rows are read again because too many have changed, or the table was altered. */
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final long AFTER_FAULT_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -81,18 +76,17 @@ public final class Backfills implements AutoCloseable {
     /** At this {@linkplain TableRead#weight weight} only first reads begin: the rows and changes of large tables must not fill the memory. */
     private static final int FULL_WEIGHT = 3;
 
-    private static final String BEHIND = "waits for the source to read the changes before it: the source is behind";
+    private static final BackfillWait BEHIND =
+            BackfillWait.usual("waits for the source to read the changes before it: the source is behind");
 
     private final ReplicatedLog log;
     private final AsyncRowReader reader;
-    private final BatchAssembler batches;
-    private final PendingAppends pendingAppends;
-    private final TableVersions versions;
+    private final ChunkWriter writer;
     private final NumberForms forms;
     private final EventLimit limit;
     private final Runnable wake;
     private final KeylessRuns keyless;
-    private final DeliveredXids delivered = new DeliveredXids();
+    private final BackfillRuns runs;
     private final List<ChunkWork> works = new ArrayList<>();
 
     private long notBeforeNanos;
@@ -103,27 +97,21 @@ public final class Backfills implements AutoCloseable {
     private final BackfillWaits waits = new BackfillWaits();
     private final ReadSizes sizes = new ReadSizes();
 
-    /** Above all transactions that an earlier connection can have delivered, where commits wait for standbys. */
-    private long firstXid = -1;
-
     private String lastProblem = "";
 
     public Backfills(
             ReplicatedLog log,
             SourceServer server,
             Executor reading,
-            BatchAssembler batches,
-            PendingAppends pendingAppends,
-            TableVersions versions,
+            ChunkWriter writer,
             NumberForms forms,
             EventLimit limit,
             Runnable wake,
             long nowNanos) {
         this.log = log;
         this.reader = new AsyncRowReader(server, reading, wake);
-        this.batches = batches;
-        this.pendingAppends = pendingAppends;
-        this.versions = versions;
+        this.writer = writer;
+        this.runs = new BackfillRuns(log);
         this.forms = forms;
         this.limit = limit;
         this.wake = wake;
@@ -135,31 +123,38 @@ public final class Backfills implements AutoCloseable {
 
     // ---- events of the stream ----
 
-    public KeylessRuns keyless() {
-        return keyless;
-    }
-
-    public void delivered(int xid) {
-        delivered.add(xid);
-    }
-
-    /** True if a running chunk needs the changes of the table. */
-    public boolean watches(String schema, String table) {
-        for (ChunkWork work : works) {
-            if (work.read.touched.isOf(schema, table)) {
-                return true;
-            }
+    /** Takes note of a change that the log does not have yet. */
+    public void changed(ChangeEvent event, TableRenderer table, PgOutputMessage.RowChange change)
+            throws EventTooLargeException {
+        List<BackfillRun> concerned = runs.of(table.relation());
+        if (concerned.isEmpty()) {
+            return;
         }
-        return false;
+        keyless.changed(event.xid(), table, change);
+        byte[] keyBefore =
+                change instanceof PgOutputMessage.Update update ? table.keyBefore(update) : ChangeEvent.ABSENT;
+        for (BackfillRun run : concerned) {
+            run.gate.delivered(event.xid());
+            if (keyBefore.length > 0) {
+                run.keyChanged(keyBefore, event.key());
+            }
+            readsOf(run).forEach(read -> read.touched.changed(event, keyBefore, table, rowAfter(change)));
+        }
     }
 
-    /** Records a change, see {@link TouchedKeys#changed}. */
-    public void changed(ChangeEvent event, byte[] keyBefore, TableRenderer table, @Nullable Tuple updated) {
-        readsOf(table).forEach(read -> read.touched.changed(event, keyBefore, table, updated));
+    private static @Nullable Tuple rowAfter(PgOutputMessage.RowChange change) {
+        if (change instanceof PgOutputMessage.Update update) {
+            return update.row();
+        }
+        return change instanceof PgOutputMessage.Insert insert ? insert.row() : null;
     }
 
     public void truncated(TableRenderer table, int xid) {
-        readsOf(table).forEach(read -> read.touched.truncated(xid));
+        keyless.truncated(table);
+        for (BackfillRun run : runs.of(table.relation())) {
+            run.gate.delivered(xid);
+            readsOf(run).forEach(read -> read.touched.truncated(xid));
+        }
     }
 
     private Stream<TableRead> reads() {
@@ -170,9 +165,8 @@ public final class Backfills implements AutoCloseable {
         return works.isEmpty() || reads().count() <= MOST_READS / 2;
     }
 
-    private Stream<TableRead> readsOf(TableRenderer table) {
-        return reads().filter(read ->
-                read.touched.isOf(table.relation().schema(), table.relation().name()));
+    private Stream<TableRead> readsOf(BackfillRun run) {
+        return reads().filter(read -> read.run == run);
     }
 
     public boolean awaits(String marker) {
@@ -191,57 +185,27 @@ public final class Backfills implements AutoCloseable {
 
     private void take(ChunkWork now, TableVersions.Marker place, long nowNanos) throws SourceFault {
         ReadRows rows = now.rows();
-        TouchedKeys.Evaluated evaluated = now.evaluate(rows);
-        if (evaluated.count() == 0) {
+        TouchedKeys.Evaluated evaluated = now.evaluate(rows).orElse(null);
+        if (evaluated == null) {
             again(now, nowNanos, RETRY_NANOS);
             return;
         }
-        List<ChangeEvent> fresh = evaluated.latest();
-        if (!isNext(now, !fresh.isEmpty())) {
+        boolean followsBatch = works.stream()
+                .anyMatch(work ->
+                        work.isAppended && work.next.filter(now::beginsAt).isPresent());
+        ChunkWriter.Proposal proposal = writer.write(
+                        now, rows.first(evaluated.count()), evaluated.latest(), followsBatch, place, nowNanos)
+                .orElse(null);
+        if (proposal == null) {
             again(now, nowNanos, 0);
             return;
         }
-        if (evaluated.count() < rows.events().size()) {
+        now.stored = proposal.stored();
+        now.isAppended = proposal.hasBatch();
+        Outcomes.wake(now.stored, wake);
+        if (evaluated.count() < rows.events().size() || (!now.isAppended && now.next.isPresent())) {
             dropChunksAfter(now);
         }
-        ReplicatedLog.Chunk chunk = now.chunk(rows.first(evaluated.count()));
-        if (fresh.isEmpty()) {
-            now.stored = log.advance(chunk);
-        } else {
-            EventSubject table = rows.events().get(0).subject();
-            OptionalInt version = versions.ofBackfill(rows.of().relation(), table.keyColumns(), place, nowNanos);
-            if (version.isEmpty()) {
-                again(now, nowNanos, 0);
-                return;
-            }
-            EventSubject subject = table.withVersion(version.getAsInt());
-            EventBatch.Builder batch = batches.beginSeparate(nowNanos);
-            for (int i = 0; i < fresh.size(); i++) {
-                SourcePosition at =
-                        new SourcePosition(place.at().epoch(), place.at().commitLsn(), i);
-                batch.add(fresh.get(i).at(at, subject, place.commitMicros(), rows.isTruncate() ? 0 : place.xid()));
-            }
-            batch.endTransaction(place.end());
-            batch.forGroup(now.groupId(rows));
-            EventBatch built = batch.build();
-            CompletableFuture<ReplicatedLog.AppendOutcome> outcome = log.append(chunk, built);
-            batches.continueAfter(built.header().last());
-            pendingAppends.add(built, outcome);
-            now.stored = outcome;
-            now.isAppended = true;
-        }
-        Outcomes.wake(now.stored, wake);
-    }
-
-    /** Returns whether the chunk continues a running backfill: where the log has it, or as a batch after the batch of the chunk before. */
-    private boolean isNext(ChunkWork now, boolean hasBatch) {
-        boolean followsBatch = hasBatch
-                && works.stream()
-                        .anyMatch(work -> work.isAppended
-                                && work.next.filter(now::beginsAt).isPresent());
-        return log.backfill(now.of.id())
-                .filter(one -> one.phase() == Phase.RUNNING && (followsBatch || now.beginsAt(one)))
-                .isPresent();
     }
 
     private void dropChunksAfter(ChunkWork now) {
@@ -283,7 +247,7 @@ public final class Backfills implements AutoCloseable {
     }
 
     /** Causes of unusually long waits, by number of the backfill. */
-    public Map<Long, String> waits(long nowNanos) {
+    public Map<Long, BackfillWait> waits(long nowNanos) {
         return waits.shown(nowNanos);
     }
 
@@ -293,9 +257,7 @@ public final class Backfills implements AutoCloseable {
     }
 
     private void begin(long nowNanos) {
-        List<BackfillState> running = log.backfills().stream()
-                .filter(one -> one.phase() == Phase.RUNNING && !isOfDocuments(one))
-                .toList();
+        List<BackfillState> running = runs.refresh();
         List<Long> ids = running.stream().map(BackfillState::id).toList();
         sizes.keepOnly(ids);
         waits.keepOnly(ids);
@@ -317,13 +279,6 @@ public final class Backfills implements AutoCloseable {
         }
     }
 
-    private boolean isOfDocuments(BackfillState one) {
-        return log.documents()
-                .flatMap(documents -> documents.definition(one.table()))
-                .filter(state -> state.definition().table().schema().equals(one.schema()))
-                .isPresent();
-    }
-
     /** Returns where a further chunk of the backfill may begin now. */
     private Optional<BackfillState> nextChunk(BackfillState stored) {
         Optional<BackfillState> next = Optional.of(stored);
@@ -336,9 +291,14 @@ public final class Backfills implements AutoCloseable {
 
     private void begin(BackfillState of, long nowNanos) {
         TableRead read = new TableRead(
-                of, sizes.request(of, turns.mostRows(of)), delivered.untilNow(), keyless.next(of), nowNanos);
+                of,
+                runs.of(of),
+                sizes.request(of, turns.mostRows(of)),
+                writer.lastVersion(),
+                keyless.next(of),
+                nowNanos);
         works.add(new ChunkWork(of, read));
-        read.result = reader.submit(rows -> read.run(rows, forms, limit));
+        read.result = reader.submit(rows -> read.fetch(rows, forms, limit));
     }
 
     private void afterRead(ChunkWork now, long nowNanos) {
@@ -350,51 +310,15 @@ public final class Backfills implements AutoCloseable {
             return;
         }
         now.read.readNanos = nowNanos;
-        if (now.read.keyless.filter(KeylessRun::isPlaced).isEmpty() && !isTrusted(now, rows)) {
-            waits.begin(now.of.id(), unseen(rows.of().snapshot()), nowNanos);
-            again(now, nowNanos, RETRY_NANOS);
-            return;
-        }
         waits.end(now.of.id());
         sizes.adapt(now.of, now.read.result.join());
-        if (rows.events().isEmpty() && !isNext(now, false)) {
-            // Without a batch it must wait until the chunk before it is stored.
-            if (works.stream().noneMatch(work -> work.next.filter(now::beginsAt).isPresent())) {
-                again(now, nowNanos, 0);
-            }
-            return;
-        }
-        if (rows.events().isEmpty()) {
-            now.stored = log.advance(now.chunk(rows));
-            Outcomes.wake(now.stored, wake);
-            return;
-        }
+        now.read.run.read(now.read.result.join());
         List<ChunkWork> chunks = now.split();
         works.addAll(chunks.subList(1, chunks.size()));
         List<String> markers = chunks.stream().map(ChunkWork::marker).toList();
         now.read.marked =
                 reader.submit(open -> open.mark(now.read.request, rows.of().shape(), markers));
         beginSoon(nowNanos);
-    }
-
-    /**
-     * True if the snapshot sees everything that the stream delivered before it began to record changes. Deliveries of
-     * an earlier connection are not known one by one: where commits wait for standbys, all transactions that were open
-     * at the start of this connection have to be over.
-     */
-    private boolean isTrusted(ChunkWork now, ReadRows rows) {
-        if (firstXid < 0) {
-            firstXid = rows.of().nextXid();
-        }
-        Snapshot snapshot = rows.of().snapshot();
-        return snapshot.xmin() >= firstXid && now.read.before.areSeenBy(snapshot);
-    }
-
-    private static String unseen(Snapshot snapshot) {
-        int xid = (int) snapshot.xmin();
-        return "waits for transaction " + Integer.toUnsignedString(xid) + " of the database to end: SELECT * FROM"
-                + " pg_stat_activity WHERE backend_xid = '" + Integer.toUnsignedString(xid)
-                + "' shows who has it open, or pg_prepared_xacts";
     }
 
     private void afterMark(ChunkWork now, CompletableFuture<Boolean> marked, long nowNanos) {
@@ -428,6 +352,12 @@ public final class Backfills implements AutoCloseable {
 
     private void failed(ChunkWork now, CompletionException e, long nowNanos) {
         Throwable cause = e.getCause() == null ? e : e.getCause();
+        if (SnapshotGate.hasRefused(cause)) {
+            waits.awaitsTransaction(now.of.id(), String.valueOf(cause.getMessage()), nowNanos);
+            Optional<SnapshotGate.Wait> wait = now.read.run.gate.waiting();
+            again(now, nowNanos, wait.map(SnapshotGate.Wait::restNanos).orElse(0L));
+            return;
+        }
         if (cause instanceof BackfillRefused) {
             LOG.error(
                     "backfill {} of {}.{} failed: {}",

@@ -1,10 +1,7 @@
 package dev.penstock.replicator.backfill;
 
-import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.model.BackfillState;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -23,7 +20,7 @@ final class ChunkWork {
     /** Where the next chunk begins, once that is known and if one follows. */
     Optional<BackfillState> next = Optional.empty();
 
-    /** Whether its rows are proposed as a batch. The log refuses any later batch unless it has stored that one. */
+    /** Whether its rows are proposed as a batch. */
     boolean isAppended;
 
     ChunkWork(BackfillState of, TableRead read) {
@@ -47,18 +44,24 @@ final class ChunkWork {
         BackfillState at = of;
         for (ReadRows rows : read.result.join().chunks()) {
             ChunkWork work = all.isEmpty() ? this : new ChunkWork(at, read);
-            at = at.afterChunk(work.chunk(rows).cursor());
-            work.next = rows.complete() ? Optional.empty() : Optional.of(at);
+            at = at.afterChunk(new Checkpoint(rows.cursor(), Optional.empty()).bytes());
+            boolean continues = !rows.complete()
+                    && !rows.events().isEmpty()
+                    && read.plan.moves().isEmpty();
+            work.next = continues ? Optional.of(at) : Optional.empty();
             all.add(work);
         }
         return all;
     }
 
     boolean beginsAt(BackfillState state) {
-        return state.id() == of.id() && state.chunks() == of.chunks() && Arrays.equals(state.cursor(), of.cursor());
+        return state.id() == of.id()
+                && state.chunks() == of.chunks()
+                && Checkpoint.of(state).rows().equals(Checkpoint.of(of).rows());
     }
 
-    TouchedKeys.Evaluated evaluate(ReadRows rows) {
+    /** Returns nothing if all rows have to be read again. */
+    Optional<TouchedKeys.Evaluated> evaluate(ReadRows rows) {
         return runOf(rows).map(run -> run.evaluate(rows)).orElseGet(() -> read.touched.evaluate(rows));
     }
 
@@ -69,15 +72,5 @@ final class ChunkWork {
 
     private Optional<KeylessRun> runOf(ReadRows rows) {
         return read.keyless.filter(run -> rows.of().keyColumns().isEmpty());
-    }
-
-    ReplicatedLog.Chunk chunk(ReadRows rows) {
-        return new ReplicatedLog.Chunk(
-                of.id(),
-                of.chunks(),
-                rows.cursor().getBytes(StandardCharsets.UTF_8),
-                rows.isTruncate() ? 0 : rows.events().size(),
-                rows.of().estimate(),
-                rows.complete());
     }
 }

@@ -73,10 +73,6 @@ final class KeylessRun {
         return isPlaced && !isSpoiled && of.chunks() > firstChunk;
     }
 
-    boolean isPlaced() {
-        return isPlaced;
-    }
-
     void spoil() {
         isSpoiled = true;
         changes.clear();
@@ -117,9 +113,9 @@ final class KeylessRun {
             throws SourceFault, BackfillRefused {
         RowReader.Rows rows = last;
         if (rows == null) {
-            Optional<RowReader.Rows> held = reader.hold(work.request, work.before::areSeenBy);
+            Optional<RowReader.Rows> held = reader.hold(work.request, work.check);
             if (held.isEmpty()) {
-                return ReadRows.render(work.request, reader.read(work.request, work.before::areSeenBy), forms, limit);
+                return ReadRows.render(work.request, reader.read(work.request, work.check), forms, limit);
             }
             last = held.get();
             ChangeEvent truncate = new ChangeEvent.Builder(
@@ -155,8 +151,8 @@ final class KeylessRun {
                 .toList();
     }
 
-    /** Is called when the message of a chunk arrives. The result is empty if the pass has to begin again. */
-    TouchedKeys.Evaluated evaluate(ReadRows rows) {
+    /** Is called when the message of a chunk arrives. There is no result if the pass has to begin again. */
+    Optional<TouchedKeys.Evaluated> evaluate(ReadRows rows) {
         changes.removeIf(change -> rows.of().snapshot().sees(change.xid));
         if (changes.stream()
                 .anyMatch(change ->
@@ -169,8 +165,9 @@ final class KeylessRun {
         changes.stream().flatMap(change -> Stream.ofNullable(change.after)).forEach(this::offer);
         changes.clear();
         isPlaced = true;
-        List<ChangeEvent> events = isSpoiled ? List.of() : rows.events();
-        return new TouchedKeys.Evaluated(events.size(), events);
+        return isSpoiled
+                ? Optional.empty()
+                : Optional.of(new TouchedKeys.Evaluated(rows.events().size(), rows.events()));
     }
 
     private void offer(Tuple row) {

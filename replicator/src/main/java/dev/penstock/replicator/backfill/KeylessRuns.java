@@ -13,7 +13,7 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /** The passes over tables that may have no key, by the numbers of their backfills. Replicator thread only. */
-public final class KeylessRuns {
+final class KeylessRuns {
 
     private final ReplicatedLog log;
     private final Map<Long, KeylessRun> runs = new HashMap<>();
@@ -33,7 +33,7 @@ public final class KeylessRuns {
         }));
     }
 
-    public void changed(int xid, TableRenderer table, PgOutputMessage.RowChange change) {
+    void changed(int xid, TableRenderer table, PgOutputMessage.RowChange change) {
         if (!runs.isEmpty()) {
             of(table).forEach(run -> {
                 if (table.keyColumns().isEmpty()) {
@@ -45,7 +45,7 @@ public final class KeylessRuns {
         }
     }
 
-    public void truncated(TableRenderer table) {
+    void truncated(TableRenderer table) {
         of(table).forEach(KeylessRun::spoil);
     }
 

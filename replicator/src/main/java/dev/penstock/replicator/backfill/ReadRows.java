@@ -93,6 +93,11 @@ record ReadRows(RowReader.Rows of, List<ChangeEvent> events, String cursor, bool
                 : new ReadRows(of, events.subList(0, count), of.cursorAt(count - 1), false);
     }
 
+    List<String> keyColumns() {
+        return TableRenderer.keyColumns(
+                of.relation(), of.key().primaryKey(), of.key().deferrable());
+    }
+
     long bytes() {
         return events.stream().mapToLong(ChangeEvent::renderedBytes).sum();
     }

@@ -2,9 +2,9 @@ package dev.penstock.replicator.backfill;
 
 import dev.penstock.replicator.feed.RowReader;
 import dev.penstock.storage.model.BackfillState;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Decides how many rows each backfill reads at once, and for how many chunks. Pure; one thread. */
@@ -28,9 +28,10 @@ final class ReadSizes {
                 of.schema(),
                 of.table(),
                 of.where(),
-                new String(of.cursor(), StandardCharsets.UTF_8),
+                Checkpoint.of(of).rows(),
                 Math.min(allowedRows, chunks * size.rowsPerChunk),
-                chunks);
+                chunks,
+                List.of());
     }
 
     void adapt(BackfillState of, TableRead.Result read) {

@@ -2,6 +2,7 @@ package dev.penstock.replicator.backfill;
 
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.RowReader;
+import dev.penstock.replicator.feed.SnapshotGate;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.log.EventLimit;
 import dev.penstock.replicator.render.NumberForms;
@@ -9,20 +10,30 @@ import dev.penstock.storage.model.BackfillState;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What the chunks of one snapshot share: their request, and the changes of the stream since. Replicator thread only, but for {@link #run}. */
+/** What the chunks of one snapshot share: their request, and the changes of the stream since. Replicator thread only, but for {@link #fetch}. */
 final class TableRead {
 
+    /**
+     * @param moves those whose keys the request has
+     * @param earlierMoves searches the log, if the backfill comes from another connection
+     */
+    record Plan(RowReader.Request request, List<MovedRows.Move> moves, Supplier<Optional<MovedRows>> earlierMoves) {}
+
     /** @param chunksPerRead as {@link RowReader#chunksPerRead} */
-    record Result(List<ReadRows> chunks, int chunksPerRead) {}
+    record Result(List<ReadRows> chunks, int chunksPerRead, Optional<MovedRows> earlierMoves) {}
 
     final BackfillState of;
+    final BackfillRun run;
+    final Plan plan;
     final RowReader.Request request;
-    final TouchedKeys touched;
+    final TouchedKeys touched = new TouchedKeys();
+    final SnapshotGate.Check check;
 
-    /** Transactions that the stream delivered before it began to record changes. */
-    final DeliveredXids before;
+    /** The number of the stream's newest table version before the read. */
+    final int lastVersion;
 
     /** Present if the table may be one without a key. */
     final Optional<KeylessRun> keyless;
@@ -37,24 +48,27 @@ final class TableRead {
 
     TableRead(
             BackfillState of,
-            RowReader.Request request,
-            DeliveredXids before,
+            BackfillRun run,
+            RowReader.Request scan,
+            int lastVersion,
             Optional<KeylessRun> keyless,
             long begunNanos) {
         this.of = of;
-        this.request = request;
-        this.touched = new TouchedKeys(of.schema(), of.table());
-        this.before = before;
+        this.run = run;
+        this.plan = run.plan(of, scan);
+        this.request = plan.request;
+        this.check = run.gate.nextRead();
+        this.lastVersion = lastVersion;
         this.keyless = keyless;
         this.begunNanos = begunNanos;
     }
 
     /** Reads the rows, on the reading thread. */
-    Result run(RowReader reader, NumberForms forms, EventLimit limit) throws SourceFault, BackfillRefused {
+    Result fetch(RowReader reader, NumberForms forms, EventLimit limit) throws SourceFault, BackfillRefused {
         List<ReadRows> chunks = keyless.isPresent()
                 ? keyless.get().read(this, reader, forms, limit)
-                : ReadRows.render(request, reader.read(request, before::areSeenBy), forms, limit);
-        return new Result(chunks, reader.chunksPerRead());
+                : ReadRows.render(request, reader.read(request, check), forms, limit);
+        return new Result(chunks, reader.chunksPerRead(), plan.earlierMoves.get());
     }
 
     /** Returns whether the next read may begin before these rows are stored. */

@@ -12,112 +12,111 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows of a table that the stream changed since shortly before a chunk of it was read, and the transactions that did. A
- * row of the chunk is older than a change whose transaction the snapshot does not see. One thread.
+ * The rows of a table that the stream has changed since shortly before a chunk of it was read. A row of the chunk is older than a change whose
+ * transaction the snapshot does not see. It is then sent with the stream's values, because a reader's filter may pass over that change. One thread.
  */
 final class TouchedKeys {
 
     /**
-     * First rows of the chunk, up to one whose latest state is unknown and which must be read again. Empty if more
-     * changed than is recorded here.
+     * The first rows of the chunk, up to one that must be read again.
      *
-     * @param latest latest state of these rows, without those that the stream has as a whole
+     * @param latest the newest state of those of them that still exist
      */
     record Evaluated(int count, List<ChangeEvent> latest) {}
 
     /**
-     * @param xid last transaction: it could not begin before the previous one was visible
-     * @param whole true if the stream alone has all values of the row
-     * @param part values from the stream, if the row of the chunk has the rest; else null
+     * @param xid the last transaction, which could not change the row before the previous one was visible
+     * @param values null if the row is gone, or if its values are not known
      */
-    private record Touch(int xid, boolean whole, @Nullable Part part) {}
+    private record Touch(int xid, boolean isGone, @Nullable Values values) {
+        int bytes() {
+            return values == null ? 0 : values.row.bytes().length;
+        }
+    }
 
-    private record Part(TableRenderer table, Tuple row) {
+    /** A row as the stream has it. It can lack large values that are unchanged. */
+    private record Values(TableRenderer table, Tuple row) {
+        boolean hasColumnsOf(Relation other) {
+            return other.columns().equals(table.relation().columns());
+        }
 
-        /** Row of the chunk with the stream's values; null if they do not fit together. */
+        /** Returns the row of the chunk with these values, or null if they do not fit together. */
         @Nullable
         ChangeEvent completed(Relation relation, Tuple read) {
-            if (!relation.columns().equals(table.relation().columns())) {
-                return null;
-            }
             try {
-                return table.read(row.over(read));
+                return hasColumnsOf(relation) ? table.read(row.over(read)) : null;
             } catch (EventTooLargeException | MalformedMessageException e) {
                 return null; // reading it again gives a refusal with the reason
             }
         }
     }
 
-    /** Limit of the recorded keys: one transaction can change every row of a table. */
+    /** The limit of the keys, and that of the values, because one transaction can change every row of a table. */
     private static final int MAX_BYTES = 16 << 20;
 
     /** Size of an entry without its key. */
     private static final int ENTRY_BYTES = 200;
 
-    private final String schema;
-    private final String table;
+    /** The newest states may be larger than the rows that were read. */
+    private static final int MAX_CHUNK_BYTES = ReadRows.MAX_BYTES + (32 << 10);
+
     /** Changes by key, as their events have it. */
     private final Map<ByteBuffer, Touch> touches = new HashMap<>();
 
-    private int bytes;
+    private long keyBytes;
+    private long valueBytes;
     private @Nullable Integer truncatedBy;
-
-    TouchedKeys(String schema, String table) {
-        this.schema = schema;
-        this.table = table;
-    }
-
-    boolean isOf(String ofSchema, String ofTable) {
-        return table.equals(ofTable) && schema.equals(ofSchema);
-    }
 
     /**
      * @param keyBefore previous key of a key change, else absent
-     * @param updated row as an update sent it, else null
+     * @param row as an insert or an update has sent it, or null for a delete
      */
-    void changed(ChangeEvent event, byte[] keyBefore, TableRenderer table, @Nullable Tuple updated) {
+    void changed(ChangeEvent event, byte[] keyBefore, TableRenderer table, @Nullable Tuple row) {
         byte[] key = event.key();
         if (key.length == 0 || isTooMuch()) {
             return;
         }
-        // The stream has a large unchanged value only if an earlier event had it.
-        boolean moved = keyBefore.length > 0;
-        Touch before = touches.get(ByteBuffer.wrap(moved ? keyBefore : key));
-        boolean whole = event.unchanged().length == 0 || (before != null && before.whole());
-        Part part = null;
-        if (!whole && !moved && updated != null && isExact(key)) {
-            part = part(before, table, updated);
+        boolean isMoved = keyBefore.length > 0;
+        Touch before = touches.get(ByteBuffer.wrap(isMoved ? keyBefore : key));
+        if (isMoved) {
+            put(keyBefore, new Touch(event.xid(), true, null));
         }
-        if (moved) {
-            put(keyBefore, new Touch(event.xid(), isExact(keyBefore), null));
-        }
-        put(key, new Touch(event.xid(), whole && isExact(key), part));
+        put(key, new Touch(event.xid(), row == null, row == null ? null : values(before, isMoved, table, row)));
         if (isTooMuch()) {
             touches.clear();
         }
     }
 
-    private @Nullable Part part(@Nullable Touch before, TableRenderer table, Tuple updated) {
-        bytes += updated.bytes().length;
-        if (before == null) {
-            return new Part(table, updated);
+    /** The row of the chunk can supply large values only if it has had its key all the time. */
+    private static @Nullable Values values(@Nullable Touch before, boolean isMoved, TableRenderer table, Tuple row) {
+        Values earlier = before == null ? null : before.values;
+        Tuple merged = row;
+        boolean continuesChunk = before == null;
+        if (earlier != null && earlier.hasColumnsOf(table.relation())) {
+            merged = row.over(earlier.row);
+            continuesChunk = true;
         }
-        Part earlier = before.part();
-        // Without an earlier change, the row of the chunk with this key may be another one.
-        return earlier == null ? null : new Part(table, updated.over(earlier.row()));
+        boolean isWhole = IntStream.range(0, merged.size()).noneMatch(merged::isUnchanged);
+        return isWhole || (continuesChunk && !isMoved) ? new Values(table, merged) : null;
     }
 
     private void put(byte[] key, Touch touch) {
-        if (touches.put(ByteBuffer.wrap(key), touch) == null) {
-            bytes += key.length + ENTRY_BYTES;
-        }
+        Touch former = touches.get(ByteBuffer.wrap(key));
+        keyBytes += former == null ? key.length + ENTRY_BYTES : 0;
+        valueBytes -= former == null ? 0 : former.bytes();
+        Touch kept =
+                isExact(key) && valueBytes + touch.bytes() <= MAX_BYTES ? touch : new Touch(touch.xid, false, null);
+        valueBytes += kept.bytes();
+        touches.put(ByteBuffer.wrap(key), kept);
     }
 
     private boolean isTooMuch() {
-        return bytes > MAX_BYTES;
+        return keyBytes > MAX_BYTES;
     }
 
     /** False for keys with replaced bytes that are no UTF-8: other rows may have the same key. */
@@ -134,31 +133,33 @@ final class TouchedKeys {
         truncatedBy = xid;
     }
 
-    Evaluated evaluate(ReadRows rows) {
+    /** Returns nothing if all rows have to be read again. */
+    Optional<Evaluated> evaluate(ReadRows rows) {
         Snapshot snapshot = rows.of().snapshot();
-        if (truncatedBy != null && !snapshot.sees(truncatedBy)) {
-            return new Evaluated(rows.events().size(), List.of());
-        }
-        if (isTooMuch()) {
-            return new Evaluated(0, List.of());
+        if (rows.events().isEmpty() || (truncatedBy != null && !snapshot.sees(truncatedBy))) {
+            return Optional.of(new Evaluated(rows.events().size(), List.of()));
         }
         List<ChangeEvent> latest = new ArrayList<>();
+        long bytes = 0;
         int count = 0;
-        for (ChangeEvent row : rows.events()) {
+        for (; count < rows.events().size() && !isTooMuch(); count++) {
+            ChangeEvent row = rows.events().get(count);
             Touch touch = touches.get(ByteBuffer.wrap(row.key()));
-            if (touch == null || snapshot.sees(touch.xid())) {
-                latest.add(row);
-            } else if (!touch.whole()) {
-                Part part = touch.part();
-                Tuple read = rows.of().tuples().get(count);
-                ChangeEvent now = part == null ? null : part.completed(rows.of().relation(), read);
-                if (now == null) {
-                    break;
+            if (touch != null && !snapshot.sees(touch.xid)) {
+                if (touch.isGone) {
+                    continue;
                 }
-                latest.add(now);
+                row = touch.values == null
+                        ? null
+                        : touch.values.completed(
+                                rows.of().relation(), rows.of().tuples().get(count));
             }
-            count++;
+            if (row == null || (bytes > 0 && bytes + row.renderedBytes() > MAX_CHUNK_BYTES)) {
+                break;
+            }
+            bytes += row.renderedBytes();
+            latest.add(row);
         }
-        return new Evaluated(count, latest);
+        return count == 0 ? Optional.empty() : Optional.of(new Evaluated(count, latest));
     }
 }

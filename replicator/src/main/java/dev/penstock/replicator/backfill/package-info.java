@@ -5,7 +5,8 @@
  * {@code Backfills} ({@code replicator.backfill}) puts chunks of rows between live changes: {@code PgRowReader}
  * ({@code replicator.postgres}) takes the {@code Snapshot}, reads rows by COPY and commits the marker;
  * {@code ChangeAssembler} reports which rows change meanwhile ({@code TouchedKeys}). Rows and cursor are one
- * {@code BackfillChunk}, so the next leader continues from there. A paced backfill asks the log for the size of each chunk, which
+ * {@code BackfillChunk} ({@code ChunkWriter}), so the next leader continues from there. {@code BackfillRun} decides when it is done.
+ * A paced backfill asks the log for the size of each chunk, which
  * {@code PacedBackfills} of the broker decides.
  */
 @NullMarked

@@ -3,6 +3,7 @@ package dev.penstock.replicator.documents;
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.DocumentSource;
+import dev.penstock.replicator.feed.SnapshotGate;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentState;
@@ -22,9 +23,11 @@ final class Builder {
     /** The interval at which a position is stored that has only passed other tables, and at which requests are noticed. */
     private static final long REST_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
+    /** A wait for a transaction is shown as a problem after this time. */
+    private static final long LONG_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private final Ports ports;
     private final Progress progress;
-    private final Visibility visibility;
     private final DocumentWriter writer;
     private final Pace ofBuilds = new Pace();
     private final Pace ofChanges = new Pace();
@@ -38,13 +41,12 @@ final class Builder {
     Builder(DocumentState stored, Ports ports, ChunkSize chunkSize) {
         this.ports = ports;
         this.progress = new Progress(stored, ports);
-        this.visibility = new Visibility(ports.log().state().orElseThrow().epoch());
         this.writer = new DocumentWriter(ports, progress, chunkSize);
         this.linking = new LinkLane(ports.source(), progress);
-        ChangeLane changes = new ChangeLane(ports, progress, visibility, writer, ofChanges);
+        ChangeLane changes = new ChangeLane(ports, progress, writer, ofChanges);
         this.lanes = new ArrayDeque<>(List.of(
                 changes,
-                new OvertakingLane(ports, progress, visibility, writer, changes),
+                new OvertakingLane(ports, progress, writer, changes),
                 new ScanLane(ports.source(), progress, writer, ofBuilds, ofChanges),
                 stored.definition().isTimer()
                         ? new HorizonLane(ports.source(), progress, writer)
@@ -79,19 +81,30 @@ final class Builder {
             adopt(look.plan(), state.revision(), nowNanos);
         } else if (progress.mustTruncate()) {
             writer.truncate();
-        } else if (next.restNanos <= 0
-                && visibility.seesAllBefore(progress.uncheckedBuild(), ports.source(), look.snapshot(), nowNanos)) {
+        } else if (isTrusted(look, nowNanos) && next.restNanos <= 0) {
             next.lane.work(look, nowNanos);
         }
         return 0;
+    }
+
+    private boolean isTrusted(DocumentSource.Look look, long nowNanos) throws SourceFault, BackfillRefused {
+        SnapshotGate.Check check = progress.gate().nextRead();
+        if (check.needsWriters()) {
+            check.found(ports.source().writers(), nowNanos);
+        }
+        return check.judge(look.snapshot(), nowNanos).isEmpty();
     }
 
     private record Next(Lane lane, long restNanos) {}
 
     /** No document is built before all links are stored, because a row could otherwise leave it unnoticed. */
     private Next next(DocumentPlan known, long nowNanos) {
-        if (visibility.restNanos(nowNanos) > 0) {
-            return new Next(linking, visibility.restNanos(nowNanos));
+        long waitNanos = progress.gate()
+                .waiting()
+                .map(wait -> wait.lastNanos() + wait.restNanos() - nowNanos)
+                .orElse(0L);
+        if (waitNanos > 0) {
+            return new Next(linking, waitNanos);
         }
         // Only a schema event tells of a rewrite, and a table's first version has none.
         hasVersions = hasVersions || known.hasVersionsIn(ports.log().tables());
@@ -125,7 +138,10 @@ final class Builder {
     }
 
     private void saveNowAndThen(long nowNanos) throws SourceFault, BackfillRefused {
-        visibility.longWait(nowNanos).ifPresentOrElse(text -> progress.report(false, text), progress::recovered);
+        progress.gate()
+                .waiting()
+                .filter(wait -> wait.waitedNanos() > LONG_WAIT_NANOS)
+                .ifPresentOrElse(wait -> progress.report(false, "the next read " + wait.reason()), progress::recovered);
         if (nowNanos - savedNanos >= REST_NANOS && progress.isUnsaved()) {
             savedNanos = nowNanos;
             progress.save();

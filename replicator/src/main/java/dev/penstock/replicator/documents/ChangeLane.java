@@ -34,10 +34,10 @@ final class ChangeLane implements Lane {
 
     private OptionalLong caughtUpNanos = OptionalLong.empty();
 
-    ChangeLane(Ports ports, Progress progress, Visibility visibility, DocumentWriter writer, Pace ofLargeChanges) {
+    ChangeLane(Ports ports, Progress progress, DocumentWriter writer, Pace ofLargeChanges) {
         this.ports = ports;
         this.progress = progress;
-        this.follower = new LogFollower(ports, visibility, false);
+        this.follower = new LogFollower(ports, progress.gate(), false);
         this.writer = writer;
         this.ofLargeChanges = ofLargeChanges;
     }
@@ -81,8 +81,8 @@ final class ChangeLane implements Lane {
 
     private Round begin(DocumentSource.Look look, long nowNanos) throws SourceFault, BackfillRefused {
         Touched touched = new Touched(progress.links(), true);
-        Round begun = new Round(
-                touched, follower.read(look, progress.position(), logEnd, touched, nowNanos), progress.restarts());
+        Round begun =
+                new Round(touched, follower.read(look, progress.position(), logEnd, touched), progress.restarts());
         caughtUpNanos = begun.end == logEnd ? OptionalLong.of(nowNanos) : OptionalLong.empty();
         progress.truncateIf(touched.truncates());
         switch (touched.reach()) {

@@ -3,6 +3,7 @@ package dev.penstock.replicator.documents;
 import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.DocumentSource;
 import dev.penstock.replicator.feed.JoinedTable;
+import dev.penstock.replicator.feed.SnapshotGate;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BatchHeader;
@@ -28,12 +29,17 @@ final class LogFollower {
     private static final int MAX_EVENTS = 20_000;
 
     private final Ports ports;
-    private final Visibility visibility;
+    private final SnapshotGate gate;
+
+    /** The transactions before a gap may be those of another server. */
+    private final int epoch;
+
     private final boolean skipsLargeTransactions;
 
-    LogFollower(Ports ports, Visibility visibility, boolean skipsLargeTransactions) {
+    LogFollower(Ports ports, SnapshotGate gate, boolean skipsLargeTransactions) {
         this.ports = ports;
-        this.visibility = visibility;
+        this.gate = gate;
+        this.epoch = ports.log().state().orElseThrow().epoch();
         this.skipsLargeTransactions = skipsLargeTransactions;
     }
 
@@ -55,7 +61,7 @@ final class LogFollower {
     }
 
     /** Reads until there is enough to do or a transaction is not visible, and returns the offset of the next event. */
-    long read(DocumentSource.Look look, long from, long end, Touched into, long nowNanos) {
+    long read(DocumentSource.Look look, long from, long end, Touched into) {
         long offset = from;
         for (int i = 0; i < MAX_BATCHES && offset < Math.min(end, from + MAX_EVENTS); i++) {
             ReplicatedLog.Batch batch = ports.log().batchAt(offset).orElse(null);
@@ -63,7 +69,7 @@ final class LogFollower {
                 into.widen(Touched.Reach.RESTART);
                 return end;
             }
-            offset = concerns(look.plan(), batch) ? read(look, batch, offset, into, nowNanos) : batch.endOffset();
+            offset = concerns(look.plan(), batch) ? read(look, batch, offset, into) : batch.endOffset();
             if (offset < batch.endOffset()) {
                 break;
             }
@@ -71,7 +77,7 @@ final class LogFollower {
         return offset;
     }
 
-    private long read(DocumentSource.Look look, ReplicatedLog.Batch batch, long from, Touched into, long nowNanos) {
+    private long read(DocumentSource.Look look, ReplicatedLog.Batch batch, long from, Touched into) {
         EventBatch events = batch.events().apply(ports.largeTurn()::awaitFor);
         EventBatch.Columns columns = events.columns();
         List<List<JoinedTable>> bySubject = batch.header().subjects().stream()
@@ -81,6 +87,7 @@ final class LogFollower {
         for (; i < events.size() && !into.isFull(); i++) {
             List<JoinedTable> tables = bySubject.get(columns.subject(i));
             if (columns.action(i) == Action.GAP) {
+                gate.restart();
                 into.widen(Touched.Reach.REBUILD);
             } else if (!tables.isEmpty() && columns.action(i) != Action.READ && !skips(columns.position(i))) {
                 ChangeEvent event = events.event(i);
@@ -88,8 +95,8 @@ final class LogFollower {
                     // The next transaction must not share the limited rate.
                     break;
                 }
-                if (!visibility.sees(look.snapshot(), event)) {
-                    visibility.waitFor(event.xid(), nowNanos);
+                if (event.position().epoch() >= epoch && !look.snapshot().sees(event.xid())) {
+                    gate.delivered(event.xid());
                     break;
                 }
                 // An event has no version if it was on its way while the upgrade to versions was finished.

@@ -27,10 +27,10 @@ final class OvertakingLane implements Lane {
     private long position;
     private long logEnd;
 
-    OvertakingLane(Ports ports, Progress progress, Visibility visibility, DocumentWriter writer, ChangeLane slowed) {
+    OvertakingLane(Ports ports, Progress progress, DocumentWriter writer, ChangeLane slowed) {
         this.ports = ports;
         this.progress = progress;
-        this.follower = new LogFollower(ports, visibility, true);
+        this.follower = new LogFollower(ports, progress.gate(), true);
         this.writer = writer;
         this.slowed = slowed;
     }
@@ -52,7 +52,7 @@ final class OvertakingLane implements Lane {
     public void work(DocumentSource.Look look, long nowNanos) throws SourceFault, BackfillRefused {
         if (due.isEmpty()) {
             Touched touched = new Touched(progress.links(), false);
-            position = follower.read(look, position, logEnd, touched, nowNanos);
+            position = follower.read(look, position, logEnd, touched);
             touched.findFewKeys(ports.source());
             due = touched.keys();
         }

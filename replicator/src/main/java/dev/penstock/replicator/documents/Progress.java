@@ -5,6 +5,7 @@ import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.DocumentSource;
 import dev.penstock.replicator.feed.EpochMicros;
 import dev.penstock.replicator.feed.JoinedTable;
+import dev.penstock.replicator.feed.SnapshotGate;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.log.DocumentLog;
 import dev.penstock.storage.model.ChangeEvent;
@@ -38,6 +39,7 @@ final class Progress {
     private final Ports ports;
     private final Scans scans;
     private final Links links;
+    private final SnapshotGate gate;
     private final Set<String> oversized;
     private SentDocuments sent;
     private DocumentProgress.Sent known;
@@ -49,7 +51,6 @@ final class Progress {
     private boolean hasMoreOversized;
     private Optional<DocumentProgress.Problem> problem;
     private Optional<TimerProgress> timer;
-    private int uncheckedBuild;
     private int restarts;
 
     Progress(DocumentState stored, Ports ports) {
@@ -71,10 +72,9 @@ final class Progress {
         this.shape = saved.shape();
         this.mustTruncate = saved.mustTruncate();
         this.problem = saved.problem();
-        this.uncheckedBuild =
-                saved.scans().stream().anyMatch(scan -> scan.kind() == DocumentScan.Kind.BUILD && !scan.hasBegun())
-                        ? 1
-                        : 0;
+        this.gate = saved.scans().stream().anyMatch(scan -> scan.kind() == DocumentScan.Kind.BUILD && !scan.hasBegun())
+                ? new SnapshotGate()
+                : SnapshotGate.resumed();
     }
 
     long revision() {
@@ -132,9 +132,8 @@ final class Progress {
         known = set == 0 ? known : new DocumentProgress.Sent(set, known.key(), isComplete, resends, known.leftOut());
     }
 
-    /** Changes whenever a build begins that {@link Visibility} has to check. */
-    int uncheckedBuild() {
-        return uncheckedBuild;
+    SnapshotGate gate() {
+        return gate;
     }
 
     /** Changes whenever the keys that were found for earlier events have become void. */
@@ -159,6 +158,9 @@ final class Progress {
                 isNew ? newId() : known.set(),
                 isNew ? !mayHaveSent() : known.isComplete(),
                 known.resends() || newRevision != revision);
+        if (now.content() != shape.content()) {
+            gate.restart();
+        }
         if (now.root() != shape.root()) {
             restart(plan);
         } else if (isNew
@@ -203,13 +205,11 @@ final class Progress {
         truncateIf(!known.isComplete() && mayHaveSent());
         position = ports.log().endOffset();
         restarts++;
-        uncheckedBuild++;
+        gate.restart();
         rebuild(plan);
     }
 
     void rebuild(DocumentPlan plan) throws SourceFault, BackfillRefused {
-        // A timer does not wait for open transactions as long as it gets their events.
-        uncheckedBuild += isTimer ? 0 : 1;
         scans.replaceByBuild(
                 ports.source().estimate(DocumentSource.Roots.ALL), !isTimer && known.set() != 0 && revision > 0);
         relink(plan);

@@ -6,7 +6,7 @@
  * is right for three reasons:
  *
  * <ol>
- *   <li>The position passes an event only when queries see its transaction ({@code Visibility}), and in the same command as the documents
+ *   <li>The position passes an event only when queries see its transaction ({@code SnapshotGate}), and in the same command as the documents
  *       or the scan that the event calls for ({@code Progress}).
  *   <li>A changed row leads to its documents by both the old and the new values of its join columns. If a row further up has changed
  *       since, that row's own event covers the documents. Old values that the replica identity lacks come from {@code Links}. If they are

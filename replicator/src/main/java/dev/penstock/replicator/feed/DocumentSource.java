@@ -72,8 +72,8 @@ public interface DocumentSource extends AutoCloseable {
 
     void end() throws SourceFault, BackfillRefused;
 
-    /** Returns an id above those of all transactions that have begun, or 0 if no commit waits for a standby. */
-    long nextXid() throws SourceFault, BackfillRefused;
+    /** Lists the writers of the tables whose events count. Later reads see all others that have written. */
+    Writers writers() throws SourceFault, BackfillRefused;
 
     /** Returns the keys after a cursor, in their order. An empty cursor is the start. */
     List<List<String>> keysAfter(Roots roots, List<String> cursor, int limit) throws SourceFault, BackfillRefused;

@@ -8,7 +8,6 @@ import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** Reads existing rows of tables, on a connection beside the stream's. One thread; calls block. */
 public interface RowReader extends AutoCloseable {
@@ -29,11 +28,22 @@ public interface RowReader extends AutoCloseable {
      * @param cursor position from {@link Rows#cursorAt}; empty = the first row
      * @param maxRows limit
      * @param chunks how many chunks the rows may fill
+     * @param keys if there are any, only their rows are read, and only up to the cursor unless that is empty. Each has the text of its columns.
      */
-    record Request(String schema, String table, String where, String cursor, int maxRows, int chunks) {
-
+    record Request(
+            String schema,
+            String table,
+            String where,
+            String cursor,
+            int maxRows,
+            int chunks,
+            List<Map<String, String>> keys) {
         public Request(String schema, String table, String where, String cursor, int maxRows) {
-            this(schema, table, where, cursor, maxRows, 1);
+            this(schema, table, where, cursor, maxRows, 1, List.of());
+        }
+
+        public Request forKeys(List<Map<String, String>> only, String upTo) {
+            return new Request(schema, table, where, upTo, only.size(), 1, only);
         }
 
         public TableName name() {
@@ -43,8 +53,7 @@ public interface RowReader extends AutoCloseable {
 
     /**
      * @param snapshot transactions that the rows show
-     * @param nextXid above all started transactions, where commits wait for standbys, so that a change can be sent long
-     *     before it is visible; else 0
+     * @param membership a digest of the entries that publish the table
      * @param shape shape of table, key and publication; after a change the rows are read again
      * @param estimate estimated number of all rows, 0 if unknown
      * @param keyColumns places of the key's columns in the relation, in key order
@@ -53,7 +62,7 @@ public interface RowReader extends AutoCloseable {
      */
     record Rows(
             Snapshot snapshot,
-            long nextXid,
+            long membership,
             Relation relation,
             KeyFacts key,
             Map<Integer, TypeDefinition> types,
@@ -70,7 +79,8 @@ public interface RowReader extends AutoCloseable {
         }
 
         public Rows with(List<Tuple> others, boolean areLast) {
-            return new Rows(snapshot, nextXid, relation, key, types, shape, estimate, keyColumns, others, end, areLast);
+            return new Rows(
+                    snapshot, membership, relation, key, types, shape, estimate, keyColumns, others, end, areLast);
         }
 
         /** Cursor behind a row. */
@@ -82,15 +92,15 @@ public interface RowReader extends AutoCloseable {
     /**
      * Reads rows. Throws {@link BackfillRefused} if a retry makes no sense.
      *
-     * @param isNewEnough accepts a snapshot; otherwise newer ones are taken for a moment
+     * @param check if it refuses the snapshots of a moment, the read fails with {@link SnapshotGate#CLOSED}
      */
-    Rows read(Request request, Predicate<Snapshot> isNewEnough) throws SourceFault, BackfillRefused;
+    Rows read(Request request, SnapshotGate.Check check) throws SourceFault, BackfillRefused;
 
     /**
      * Makes the server keep all rows of a table without a key as one snapshot has them, until they are fetched or the reader is closed. The
      * result has no rows yet. It is empty for a table with a key.
      */
-    default Optional<Rows> hold(Request request, Predicate<Snapshot> isNewEnough) throws SourceFault, BackfillRefused {
+    default Optional<Rows> hold(Request request, SnapshotGate.Check check) throws SourceFault, BackfillRefused {
         return Optional.empty();
     }
 

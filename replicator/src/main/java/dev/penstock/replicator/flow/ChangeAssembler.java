@@ -153,11 +153,7 @@ final class ChangeAssembler {
             partitions.truncated();
             for (int oid : truncate.relations()) {
                 TableRenderer table = relations.table(oid);
-                backfills.keyless().truncated(table);
-                if (backfills.watches(
-                        table.relation().schema(), table.relation().name())) {
-                    backfills.truncated(table, xid);
-                }
+                backfills.truncated(table, xid);
                 if (advance(nowNanos)) {
                     versions.truncated(table, xid);
                     versions.before(table, at, commitMicros, xid, nowNanos);
@@ -187,14 +183,7 @@ final class ChangeAssembler {
             }
             limit.report(event);
             batches.add(context.addTo(event), nowNanos);
-            if (backfills.watches(table.relation().schema(), table.relation().name())) {
-                backfills.keyless().changed(xid, table, change);
-                if (change instanceof PgOutputMessage.Update update) {
-                    backfills.changed(event, table.keyBefore(update), table, update.row());
-                } else {
-                    backfills.changed(event, ChangeEvent.ABSENT, table, null);
-                }
-            }
+            backfills.changed(event, table, change);
         } catch (EventTooLargeException e) {
             String name =
                     announced.relation().schema() + "." + announced.relation().name();
@@ -225,7 +214,6 @@ final class ChangeAssembler {
         ordinal = -1;
         marker = null;
         large.begin(nowNanos);
-        backfills.delivered(xid);
     }
 
     private void commit(PgOutputMessage.Commit commit, long nowNanos) throws MalformedMessageException, SourceFault {

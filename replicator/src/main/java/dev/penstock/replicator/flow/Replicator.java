@@ -4,6 +4,7 @@ import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.replicator.postgres.PgServer;
 import dev.penstock.replicator.postgres.connection.PgSettings;
+import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.ClusterHistory;
 import java.time.Clock;
 import java.util.Map;
@@ -108,7 +109,7 @@ public final class Replicator implements AutoCloseable {
     }
 
     /** Causes of unusually long waits, by number of the backfill. From any thread. */
-    public Map<Long, String> backfillWaits() {
+    public Map<Long, BackfillWait> backfillWaits() {
         return loop.backfillWaits();
     }
 

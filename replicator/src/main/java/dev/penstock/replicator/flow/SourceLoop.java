@@ -11,6 +11,7 @@ import dev.penstock.replicator.log.Outcomes;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.json.EventTooLargeException;
 import dev.penstock.storage.json.JsonBytes;
+import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.ForeignText;
 import dev.penstock.storage.model.SourceState;
@@ -154,7 +155,7 @@ final class SourceLoop {
         board.yielded(nanos);
     }
 
-    Map<Long, String> backfillWaits() {
+    Map<Long, BackfillWait> backfillWaits() {
         return board.backfillWaits();
     }
 

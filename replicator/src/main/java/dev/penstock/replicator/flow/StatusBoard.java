@@ -2,6 +2,7 @@ package dev.penstock.replicator.flow;
 
 import dev.penstock.replicator.feed.SourceProbe.Health;
 import dev.penstock.replicator.feed.SourceSession.Coverage;
+import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.Lsn;
 import java.util.Map;
 
@@ -16,7 +17,7 @@ final class StatusBoard {
     private volatile SourceStatus status;
 
     /** Waits by number of the backfill. */
-    private volatile Map<Long, String> backfillWaits = Map.of();
+    private volatile Map<Long, BackfillWait> backfillWaits = Map.of();
 
     private double yieldedSeconds;
 
@@ -44,11 +45,11 @@ final class StatusBoard {
         return status;
     }
 
-    Map<Long, String> backfillWaits() {
+    Map<Long, BackfillWait> backfillWaits() {
         return backfillWaits;
     }
 
-    void backfillWaits(Map<Long, String> now) {
+    void backfillWaits(Map<Long, BackfillWait> now) {
         backfillWaits = now;
     }
 

@@ -2,6 +2,7 @@ package dev.penstock.replicator.flow;
 
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.backfill.Backfills;
+import dev.penstock.replicator.backfill.ChunkWriter;
 import dev.penstock.replicator.documents.DocumentBuilders;
 import dev.penstock.replicator.feed.ChangeFeed;
 import dev.penstock.replicator.feed.SourceFault;
@@ -102,9 +103,7 @@ final class StreamingRun {
                 log,
                 rows.server(),
                 rows.executor(),
-                batches,
-                pendingAppends,
-                versions,
+                new ChunkWriter(log, batches, pendingAppends, versions),
                 config.numbers(),
                 eventLimit,
                 wake,

@@ -23,7 +23,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -116,13 +115,13 @@ public final class TableVersions {
     }
 
     /**
-     * Returns the number of the version for rows of a backfill at their marker. Returns nothing if the table has needed a new one: the rows
-     * have to wait until that is stored.
+     * Returns the version for rows of a backfill at their marker, if versions are stored. Returns nothing if the table has needed a new one: the
+     * rows have to wait until that is stored.
      */
-    public OptionalInt ofBackfill(Relation relation, List<String> key, Marker marker, long nowNanos)
+    public Optional<TableVersion> ofBackfill(Relation relation, List<String> key, Marker marker, long nowNanos)
             throws SourceFault {
         if (!areStored()) {
-            return OptionalInt.of(TableVersion.NONE);
+            return Optional.empty();
         }
         CatalogView view = session.describeAfter(marker.xid, relation);
         if (!view.snapshot().sees(marker.xid)) {
@@ -132,11 +131,11 @@ public final class TableVersions {
         Migration migration = known.compare(
                 new Sighting(relation, key, view, marker.at.commitLsn(), marker.commitMicros, marker.xid));
         if (!migration.needsVersion()) {
-            return OptionalInt.of(known.keep(migration).number());
+            return Optional.of(known.keep(migration));
         }
         apply(migration, Optional.of(marker), nowNanos);
         batches.closeVersions(nowNanos);
-        return OptionalInt.empty();
+        return Optional.empty();
     }
 
     /** Returns the most that any reader of the slot can have added to the log for this announcement, whenever it asked the catalog. */

@@ -2,6 +2,7 @@ package dev.penstock.replicator.backfill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.storage.model.BackfillWait;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -14,13 +15,15 @@ class BackfillWaitsTest {
 
     @Test
     void shouldReportLongWaits() {
-        waits.begin(7, "waits for a lock", 0);
-        waits.begin(8, "waits for a lock", SECOND);
+        waits.begin(7, BackfillWait.usual("waits for a lock"), 0);
+        waits.begin(8, BackfillWait.usual("waits for a lock"), SECOND);
         assertThat(waits.shown(SECOND - 1)).isEmpty();
 
         // Each retry may have another cause.
-        waits.begin(7, "waits for a transaction", SECOND / 2);
-        assertThat(waits.shown(SECOND)).containsOnlyKeys(7L).containsValue("waits for a transaction");
+        waits.begin(7, BackfillWait.usual("waits for a transaction"), SECOND / 2);
+        assertThat(waits.shown(SECOND))
+                .containsOnlyKeys(7L)
+                .containsValue(BackfillWait.usual("waits for a transaction"));
 
         waits.end(7);
         assertThat(waits.shown(2 * SECOND)).containsOnlyKeys(8L);
@@ -33,7 +36,7 @@ class BackfillWaitsTest {
         waits.failed(7, "read-only", 0);
         waits.end(7);
         waits.failed(7, "read-only", SECOND);
-        assertThat(waits.shown(SECOND)).containsValue("is tried again: read-only");
+        assertThat(waits.shown(SECOND).get(7L).reason()).isEqualTo("is tried again: read-only");
 
         waits.stored(7);
         assertThat(waits.shown(2 * SECOND)).isEmpty();

@@ -11,6 +11,7 @@ import dev.penstock.replicator.render.NumberForms;
 import dev.penstock.replicator.render.TableRenderer;
 import dev.penstock.storage.json.EventTooLargeException;
 import dev.penstock.storage.json.JsonBytes;
+import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventSubject;
@@ -41,7 +42,7 @@ class TouchedKeysTest {
                     new Relation.Column("v", false, 25),
                     new Relation.Column("big", false, 25)));
 
-    private final TouchedKeys touched = new TouchedKeys("x", "t");
+    private final TouchedKeys touched = new TouchedKeys();
     private TableRenderer table;
 
     @BeforeEach
@@ -88,7 +89,17 @@ class TouchedKeysTest {
     }
 
     private void changed(ChangeEvent event, byte[] keyBefore) {
-        touched.changed(event, keyBefore, table, null);
+        String id = JsonSlice.of(event.key()).member("id").text();
+        touched.changed(
+                event,
+                keyBefore,
+                table,
+                event.action() == Action.DELETE ? null : row(id, "new", event.unchanged().length == 0 ? "sent" : null));
+    }
+
+    private String latest(int id) {
+        return new String(
+                touched.evaluate(rows(id)).orElseThrow().latest().get(0).record(), StandardCharsets.UTF_8);
     }
 
     private void updatedInPart(int id, String v, int xid) {
@@ -96,14 +107,14 @@ class TouchedKeysTest {
     }
 
     private void evaluated(int count, Object... latest) {
-        TouchedKeys.Evaluated evaluated = touched.evaluate(rows(1, 2, 3, 4));
+        TouchedKeys.Evaluated evaluated = touched.evaluate(rows(1, 2, 3, 4)).orElseThrow();
         assertThat(evaluated.count()).isEqualTo(count);
         assertThat(evaluated.latest().stream().map(ChangeEvent::key))
                 .containsExactly(Arrays.stream(latest).map(TouchedKeysTest::key).toArray(byte[][]::new));
     }
 
     @Test
-    void shouldOmitRowsWithALaterEvent() {
+    void shouldOmitRowsThatAreGone() {
         changed(event(Action.UPDATE, key(1), NONE, SEEN), NONE);
         changed(event(Action.DELETE, key(2), NONE, UNSEEN), NONE);
         changed(event(Action.UPDATE, key(9), NONE, UNSEEN), key(3));
@@ -118,17 +129,36 @@ class TouchedKeysTest {
         updatedInPart(3, "last", UNSEEN + 1);
 
         evaluated(4, 1, 2, 3, 4);
-        assertThat(new String(touched.evaluate(rows(1, 2, 3)).latest().get(2).record(), StandardCharsets.UTF_8))
-                .isEqualTo("{\"id\":3,\"v\":\"last\",\"big\":\"large 3\"}");
+        assertThat(latest(3)).isEqualTo("{\"id\":3,\"v\":\"last\",\"big\":\"large 3\"}");
     }
 
     @Test
-    void shouldOmitARowWhoseEventsTogetherHaveAllOfIt() {
+    void shouldSendARowAsItsEventsTogetherHaveIt() {
         changed(event(Action.INSERT, key(3), NONE, UNSEEN), NONE);
         changed(event(Action.UPDATE, key(3), BIG, UNSEEN + 1), NONE);
         changed(event(Action.UPDATE, key(2), BIG, UNSEEN + 1), key(3));
 
-        evaluated(4, 1, 4);
+        evaluated(4, 1, 2, 4);
+        assertThat(latest(2)).isEqualTo("{\"id\":2,\"v\":\"new\",\"big\":\"sent\"}");
+    }
+
+    @Test
+    void shouldEndAChunkWhoseRowsHaveGrownTooLarge() {
+        for (int id = 2; id <= 3; id++) {
+            updatedInPart(id, "x".repeat(300_000), UNSEEN);
+        }
+
+        evaluated(2, 1, 2);
+    }
+
+    @Test
+    void shouldReadOnlyThoseRowsAgainForWhoseValuesItHadNoRoom() {
+        for (int id = 20; id >= 3; id--) {
+            updatedInPart(id, "x".repeat(1 << 20), UNSEEN);
+        }
+
+        evaluated(2, 1, 2);
+        assertThat(touched.evaluate(rows(3))).isEmpty();
     }
 
     @Test
@@ -145,7 +175,8 @@ class TouchedKeysTest {
     void shouldReadRowsAgainWhoseKeyIsNotExact() {
         changed(event(Action.UPDATE, key("\"\ufffd\""), NONE, UNSEEN), NONE);
 
-        assertThat(touched.evaluate(rows(1, "\"\ufffd\"", 3)).count()).isEqualTo(1);
+        assertThat(touched.evaluate(rows(1, "\"\ufffd\"", 3)).orElseThrow().count())
+                .isEqualTo(1);
     }
 
     /** A transaction may update a whole table. */
@@ -155,7 +186,7 @@ class TouchedKeysTest {
             changed(event(Action.UPDATE, key(1_000 + i), NONE, UNSEEN), NONE);
         }
 
-        evaluated(0);
+        assertThat(touched.evaluate(rows(1))).isEmpty();
     }
 
     @Test

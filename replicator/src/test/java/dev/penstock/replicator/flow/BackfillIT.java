@@ -30,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -191,9 +192,15 @@ class BackfillIT extends PostgresTestBase {
         await().atMost(Duration.ofSeconds(60)).until(() -> folded("u").containsKey(1_000_000));
         assertThat(folded("t")).isEqualTo(rows("t"));
         assertThat(folded("u")).isEqualTo(rows("u"));
+        // A row that takes the key of one that was read is read too.
+        Set<String> taken = source.log.events().stream()
+                .filter(event -> event.changes().length > 0)
+                .map(update -> text(update.key()))
+                .collect(Collectors.toSet());
         assertThat(reads().stream()
                         .filter(read -> read.subject().name().equals("t"))
-                        .map(read -> text(read.key())))
+                        .map(read -> text(read.key()))
+                        .filter(key -> !taken.contains(key)))
                 .hasSizeGreaterThan(2_000)
                 .doesNotHaveDuplicates();
     }

@@ -1,10 +1,15 @@
 package dev.penstock.replicator.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.penstock.replicator.feed.RowReader;
+import dev.penstock.replicator.feed.SnapshotGate;
 import dev.penstock.replicator.postgres.PgServer;
+import dev.penstock.replicator.postgres.connection.Queries;
+import dev.penstock.storage.command.CommandCodec;
+import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BackfillState.Phase;
 import dev.penstock.storage.model.ChangeEvent;
@@ -21,15 +26,18 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rows that change while they are read, where the change alone lacks some of their values. */
 @Tag("slow")
 class BackfillRacesIT extends PostgresTestBase {
+
+    private static final RowReader.Request REQUEST = new RowReader.Request("x", "t", "", "", 10);
 
     private final ExecutorService writers = Executors.newCachedThreadPool();
 
@@ -78,7 +86,8 @@ class BackfillRacesIT extends PostgresTestBase {
                     .until(() -> !source.ask("select pid from pg_locks where not granted and relation = 't'::regclass")
                             .isEmpty());
             await().atMost(Duration.ofSeconds(20))
-                    .until(() -> replicator.backfillWaits().getOrDefault(1L, "").contains("lock"));
+                    .until(() ->
+                            String.valueOf(replicator.backfillWaits().get(1L)).contains("lock"));
             altering.commit();
         }
         awaitDone();
@@ -95,22 +104,96 @@ class BackfillRacesIT extends PostgresTestBase {
     /** The stream has a commit a moment before other sessions see it. */
     @Test
     void shouldReadNoRowsInASnapshotThatIsTooOld() throws Exception {
-        // given
-        source.sql(
-                "create table t(id int primary key)",
-                "insert into t values (1)",
-                "create publication penstock for table t");
-        AtomicInteger snapshots = new AtomicInteger();
+        source.sql("create table t(id int primary key)", "create publication penstock for table t");
+        SnapshotGate gate = SnapshotGate.resumed();
+        try (RowReader reader = new PgServer(Replicator.settings(source.config(), 1)).rows();
+                Connection writer = source.connect()) {
+            String xid = Queries.script(writer, "begin; insert into t values (1); select pg_current_xact_id()")
+                    .get(0);
 
-        // when
-        try (RowReader reader = new PgServer(Replicator.settings(source.config(), 1)).rows()) {
-            RowReader.Rows read = reader.read(
-                    new RowReader.Request("x", "t", "", "", 10), snapshot -> snapshots.incrementAndGet() == 3);
+            gate.delivered(Integer.parseInt(xid));
 
-            // then
-            assertThat(read.tuples()).hasSize(1);
+            assertThatThrownBy(() -> reader.read(REQUEST, gate.nextRead())).hasMessageContaining("transaction " + xid);
+            Queries.script(writer, "commit");
+            assertThat(reader.read(REQUEST, gate.nextRead()).tuples()).hasSize(1);
         }
-        assertThat(snapshots).hasValue(3);
+    }
+
+    @Test
+    void shouldWaitForAnEarlierWriterOfAPartitionAndHoldUpNobody() throws Exception {
+        source.sql(
+                "create table other(id int primary key)",
+                "create table t(id int primary key) partition by range (id)",
+                "create table part partition of t default");
+        Replicator replicator = source.stream("x.other");
+        source.sql("begin; insert into part values (1); prepare transaction '" + source.database + "'");
+        try {
+            source.sql(
+                    "alter publication penstock set (publish_via_partition_root)",
+                    "alter publication penstock add table t");
+
+            source.log.backfill("x", "t", "", 0);
+            source.log.backfill("x", "other", "", 0);
+
+            await().until(() -> source.log.backfills().get(1).phase() == Phase.DONE
+                    && replicator.backfillWaits().containsKey(1L));
+            assertThat(replicator.backfillWaits().get(1L).reason())
+                    .contains("transaction "
+                            + source.ask(
+                                    "select transaction from pg_prepared_xacts where database = current_database()"));
+        } finally {
+            source.sql("commit prepared '" + source.database + "'");
+        }
+        awaitDone();
+        assertThat(valuesRead("id")).containsExactly("1");
+    }
+
+    /** Stops a backfill of three rows after its first one, moves the last row to the front, and lets another leader go on. */
+    private void moveARowBehindTheCursor(String key, boolean isTrimmed) throws Exception {
+        source.log.featureLevel = CommandCodec.FEATURE_LEVEL;
+        source.sql(
+                "create table t as select %s as k, n from generate_series(1, 3) n".formatted(key.replace("?", "n")),
+                "alter table t add primary key (k)");
+        Replicator first = source.stream("x.t");
+        source.log.pausesAtChunk = 1;
+        source.log.backfill("x", "t", "", 1);
+        source.events(1);
+        source.sql("update t set k = %s where n = 3".formatted(key.replace("?", "0")));
+        source.events(2);
+        first.close();
+        source.log.isTrimmed = isTrimmed;
+        source.log.pausesAtChunk = -1;
+        source.start(source.config(), source.log, 2);
+        await().until(() -> phase().isOver());
+    }
+
+    private List<String> valuesRead(String column) {
+        return source.log.events().stream()
+                .filter(event -> event.action() == Action.READ)
+                .map(read -> JsonSlice.of(read.record()).member(column).text())
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"? || chr(39) || chr(92) || chr(34)", "int4send(?)", "to_timestamp(? + 0.000001)"})
+    void shouldSendARowThatHasMovedBehindTheCursor(String key) throws Exception {
+        moveARowBehindTheCursor(key, false);
+
+        assertThat(valuesRead("n")).containsExactly("1", "2", "3");
+    }
+
+    @Test
+    void shouldBeginAgainIfRetentionHasDeletedWhatMayHaveMoved() throws Exception {
+        moveARowBehindTheCursor("?", true);
+
+        assertThat(valuesRead("n")).containsExactly("1", "3", "1", "2");
+    }
+
+    @Test
+    void shouldFailIfAMovedRowCannotBeFound() throws Exception {
+        moveARowBehindTheCursor("array[?]", false);
+
+        assertThat(source.log.backfills().get(0).reason()).contains("a new key by which it cannot be found");
     }
 
     /** An update lacks unchanged large values, and the event of its row needs them. */

@@ -8,6 +8,7 @@ import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.emit.EmitServer;
 import dev.penstock.replicator.feed.DocumentSource;
 import dev.penstock.replicator.feed.RowReader;
+import dev.penstock.replicator.feed.SnapshotGate;
 import dev.penstock.replicator.feed.SourceSession;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.postgres.PgEmitServer;
@@ -79,7 +80,9 @@ class DistanceIT extends PostgresTestBase {
         RowReader reader = server.rows();
 
         int count = roundTrips(() -> assertThat(reader.mark(
-                        REQUEST, reader.read(REQUEST, any -> true).shape(), Collections.nCopies(8, "marker")))
+                        REQUEST,
+                        reader.read(REQUEST, new SnapshotGate().nextRead()).shape(),
+                        Collections.nCopies(8, "marker")))
                 .isTrue());
 
         assertThat(count).isEqualTo(4);
@@ -90,7 +93,8 @@ class DistanceIT extends PostgresTestBase {
     void shouldFetchAndMarkRowsWithoutAKeyInTwoRoundTrips() throws Throwable {
         source.sql("alter table t drop constraint t_pkey", "insert into t select generate_series(1, 30)");
         RowReader reader = server.rows();
-        RowReader.Rows held = reader.hold(REQUEST, any -> true).orElseThrow();
+        RowReader.Rows held =
+                reader.hold(REQUEST, new SnapshotGate().nextRead()).orElseThrow();
 
         assertThat(roundTrips(
                         () -> reader.mark(REQUEST, reader.fetch(REQUEST, held).shape(), MARKERS)))
@@ -167,7 +171,7 @@ class DistanceIT extends PostgresTestBase {
                 "alter type mood rename to temper",
                 "alter publication penstock set table t where (id > 0)",
                 "alter publication penstock set table t (id, m, p)")) {
-            String shape = reader.read(REQUEST, any -> true).shape();
+            String shape = reader.read(REQUEST, new SnapshotGate().nextRead()).shape();
             source.sql("grant insert on t to public", "revoke insert on t from public");
             assertThat(reader.mark(REQUEST, shape, MARKERS)).isTrue();
 
@@ -175,9 +179,9 @@ class DistanceIT extends PostgresTestBase {
 
             assertThat(reader.mark(REQUEST, shape, MARKERS)).as(alteration).isFalse();
         }
-        var types = reader.read(REQUEST, any -> true).types();
+        var types = reader.read(REQUEST, new SnapshotGate().nextRead()).types();
         source.sql("alter type pair add attribute b int");
-        assertThat(reader.read(REQUEST, any -> true).types()).isNotEqualTo(types);
+        assertThat(reader.read(REQUEST, new SnapshotGate().nextRead()).types()).isNotEqualTo(types);
     }
 
     @Test

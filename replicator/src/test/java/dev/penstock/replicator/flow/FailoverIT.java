@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.RowReader;
+import dev.penstock.replicator.feed.SnapshotGate;
 import dev.penstock.replicator.feed.SourceProbe;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.replicator.postgres.PgServer;
@@ -312,18 +313,47 @@ class FailoverIT {
         }
     }
 
-    @Test
-    void shouldRefuseABackfillOnAStandby() throws Exception {
-        startAll(false).close();
+    private RowReader rowsOfStandby() {
         SourceConfig ofStandby = config().withAccount(
                         "jdbc:postgresql://localhost:" + standby.port() + "/postgres?targetServerType=any",
                         TestPostgres.READER,
                         () -> TestPostgres.PASSWORD);
+        return new PgServer(Replicator.settings(ofStandby, 1)).rows();
+    }
+
+    @Test
+    void shouldWaitOnAStandbyForAWriterFromBeforeThePublication() throws Exception {
+        startAll(false).close();
+        primary.execute(
+                "create table late(id int primary key)",
+                "begin; insert into late values (1); prepare transaction 'early'");
+        primary.execute("alter publication penstock add table late");
+        await().until(() ->
+                standby.query("select tablename from pg_publication_tables").contains("late"));
+        RowReader.Request request = new RowReader.Request("public", "late", "", "", 10);
+        SnapshotGate gate = new SnapshotGate();
+
+        try (RowReader rows = rowsOfStandby()) {
+            assertThatThrownBy(() -> rows.read(request, gate.nextRead()))
+                    .hasMessageContaining("transaction "
+                            + primary.query("select transaction from pg_prepared_xacts")
+                                    .get(0));
+            primary.execute("commit prepared 'early'");
+            await().until(() -> !standby.query("table late").isEmpty());
+            assertThat(rows.read(request, gate.nextRead()).tuples()).hasSize(1);
+        }
+    }
+
+    @Test
+    void shouldRefuseABackfillOnAStandby() throws Exception {
+        startAll(false).close();
         RowReader.Request request = new RowReader.Request("public", "t", "", "", 10);
 
-        try (RowReader rows = new PgServer(Replicator.settings(ofStandby, 1)).rows()) {
+        try (RowReader rows = rowsOfStandby()) {
             assertThatThrownBy(() -> rows.mark(
-                            request, rows.read(request, snapshot -> true).shape(), List.of("marker")))
+                            request,
+                            rows.read(request, new SnapshotGate().nextRead()).shape(),
+                            List.of("marker")))
                     .isInstanceOf(BackfillRefused.class)
                     .hasMessageContaining("standby");
         }

@@ -130,6 +130,14 @@ class FakeReplicatedLog implements ReplicatedLog {
 
     volatile int featureLevel = TransactionContext.FEATURE_LEVEL;
 
+    /** No backfill gets a chunk with this number. */
+    volatile long pausesAtChunk = -1;
+
+    @Override
+    public int rowsAllowed(BackfillState backfill) {
+        return backfill.chunks() == pausesAtChunk ? 0 : Integer.MAX_VALUE;
+    }
+
     /** The group that takes backfills of tables without a key. */
     volatile OptionalInt copy = OptionalInt.empty();
 

@@ -3,8 +3,10 @@ package dev.penstock.replicator.flow;
 import dev.penstock.replicator.feed.RowCursor;
 import dev.penstock.replicator.feed.RowReader;
 import dev.penstock.replicator.feed.Snapshot;
+import dev.penstock.replicator.feed.SnapshotGate;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession.KeyFacts;
+import dev.penstock.replicator.feed.Writers;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.pgoutput.Tuple;
 import dev.penstock.storage.model.Lsn;
@@ -17,9 +19,9 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -76,8 +78,8 @@ final class FakeRows {
     RowReader reader(IntSupplier nextXid, Consumer<String> committing) {
         return new RowReader() {
             @Override
-            public Rows read(Request request, Predicate<Snapshot> isNewEnough) throws SourceFault {
-                return FakeRows.this.read(request, nextXid.getAsInt());
+            public Rows read(Request request, SnapshotGate.Check check) throws SourceFault {
+                return FakeRows.this.read(request, check, nextXid.getAsInt());
             }
 
             @Override
@@ -114,7 +116,7 @@ final class FakeRows {
         };
     }
 
-    private RowReader.Rows read(RowReader.Request request, int nextXid) throws SourceFault {
+    private RowReader.Rows read(RowReader.Request request, SnapshotGate.Check check, int nextXid) throws SourceFault {
         if (random.nextInt(20) == 0) {
             throw new SourceFault.Retry("unreachable", "the fake server is away");
         }
@@ -123,18 +125,24 @@ final class FakeRows {
         Set<Long> running = new HashSet<>();
         versions.subList(last + 1, versions.size()).forEach(version -> running.add((long) version.xid));
         long xmin = running.stream().mapToLong(Long::longValue).min().orElse(nextXid);
-        int from = request.cursor().isEmpty()
-                ? 0
-                : Integer.parseInt(RowCursor.parse(request.cursor()).values().get(0)) + 1;
+        Snapshot snapshot = lies ? new Snapshot(nextXid, nextXid, Set.of()) : new Snapshot(xmin, nextXid, running);
+        if (check.needsWriters()) {
+            check.found(
+                    new Writers(snapshot.running().stream().map(Long::intValue).toList(), false, "catalog"), 0);
+        }
+        if (check.judge(snapshot, 0).isPresent()) {
+            throw new SourceFault.Retry(SnapshotGate.CLOSED, "waits for a transaction");
+        }
         NavigableMap<Integer, String> rows =
-                versions.get(last).tables.rows(numberOf(request.table())).tailMap(from, true);
+                new TreeMap<>(versions.get(last).tables.rows(numberOf(request.table())));
+        rows.keySet().removeIf(id -> !isRequested(id, request));
         List<Tuple> tuples = rows.values().stream()
                 .limit(Math.min(request.maxRows(), 1 + random.nextInt(6)))
                 .map(FakeRows::tuple)
                 .toList();
         return new RowReader.Rows(
-                lies ? new Snapshot(nextXid, nextXid, Set.of()) : new Snapshot(xmin, nextXid, running),
-                nextXid,
+                snapshot,
+                1,
                 new Relation(
                         FakeWal.FIRST_OID + Integer.parseInt(request.table().substring(1)),
                         request.schema(),
@@ -149,6 +157,19 @@ final class FakeRows {
                 tuples,
                 "",
                 tuples.size() == rows.size());
+    }
+
+    private static boolean isRequested(int id, RowReader.Request request) {
+        boolean isLookup = !request.keys().isEmpty();
+        if (isLookup && !request.keys().contains(Map.of("id", String.valueOf(id)))) {
+            return false;
+        }
+        return request.cursor().isEmpty()
+                || isLookup
+                        == (id
+                                <= Integer.parseInt(RowCursor.parse(request.cursor())
+                                        .values()
+                                        .get(0)));
     }
 
     private static int numberOf(String table) {

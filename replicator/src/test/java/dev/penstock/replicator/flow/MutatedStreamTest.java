@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.ThreadMXBean;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.backfill.Backfills;
+import dev.penstock.replicator.backfill.ChunkWriter;
 import dev.penstock.replicator.documents.DocumentBuilders;
 import dev.penstock.replicator.feed.ChangeFeed;
 import dev.penstock.replicator.feed.SourceFault;
@@ -158,7 +159,14 @@ class MutatedStreamTest {
                 () -> {});
         EventLimit limit = new EventLimit(1 << 20, Optional.empty(), log);
         Backfills none = new Backfills(
-                log, server, Runnable::run, batches, pending, versions, NumberForms.USUAL, limit, () -> {}, 0);
+                log,
+                server,
+                Runnable::run,
+                new ChunkWriter(log, batches, pending, versions),
+                NumberForms.USUAL,
+                limit,
+                () -> {},
+                0);
         RelationCache relations = new RelationCache(new CapturedSession(), NumberForms.USUAL, out, limit);
         return new ChangeAssembler(
                 "penstock",

@@ -21,7 +21,7 @@ public final class CommandCodec {
      * Feature level of this program; {@link Command.RaiseFeatureLevel} makes it the cluster's. It rises with the first
      * new command, or new form of a row, after a release: docs/internals/stored-format.md has the recipe.
      */
-    public static final int FEATURE_LEVEL = 8;
+    public static final int FEATURE_LEVEL = 9;
 
     private static final int MAGIC = 0x5045;
     private static final int VERSION = 1;

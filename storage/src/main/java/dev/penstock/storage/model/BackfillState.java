@@ -37,9 +37,6 @@ public record BackfillState(
         int groupId,
         boolean paced) {
 
-    /** Precedes the error in the reason that is shown for a running backfill whose last attempt has failed. */
-    public static final String RETRYING = "is tried again: ";
-
     /** Backfill for all groups. */
     public BackfillState(
             int streamId,

@@ -51,6 +51,7 @@ public enum AlertCode {
     VALUES_OMITTED(WARNING, Delay.NONE),
     BACKFILL_FAILED(WARNING, Delay.NONE),
     BACKFILL_FAILING(WARNING, Delay.RETRY),
+    BACKFILL_WAITING(WARNING, Delay.TRANSACTION),
     TIMER_BROKEN(CRITICAL, Delay.NONE),
     TIMER_LATE(WARNING, Delay.RETRY),
     DOCUMENTS_BROKEN(CRITICAL, Delay.NONE),
@@ -90,6 +91,8 @@ public enum AlertCode {
         FAIL_OVER(5_000),
         /** Longer than the wait before the first retry. */
         RETRY(8_000),
+        /** Longer than the usual transactions of an application. */
+        TRANSACTION(30_000),
         WEEK(TimeUnit.DAYS.toMillis(7));
 
         private final long millis;

@@ -2,6 +2,7 @@ package dev.penstock.broker.base.alerts;
 
 import dev.penstock.broker.base.status.BackupStatus;
 import dev.penstock.broker.base.status.DocumentStatus;
+import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.LargeValues;
 import java.util.List;
 import java.util.Map;
@@ -69,9 +70,9 @@ public record StateSurvey(
                 unlimitedStreams, failedBackfills, groups, backups, paused, documents, omitted, bySource);
     }
 
-    /** @param isRetried true if it still runs, and only its last attempt has failed */
+    /** @param waiting is present if it still runs, and only makes no progress */
     public record FailedBackfill(
-            String source, String table, String reason, long failedWallMillis, boolean isRetried) {}
+            String source, String table, String reason, long failedWallMillis, Optional<BackfillWait.Kind> waiting) {}
 
     /**
      * What a group reads and Postgres sends only with REPLICA IDENTITY FULL.

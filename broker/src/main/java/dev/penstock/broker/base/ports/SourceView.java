@@ -1,5 +1,6 @@
 package dev.penstock.broker.base.ports;
 
+import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.PublicationFacts;
@@ -25,7 +26,7 @@ public interface SourceView {
     }
 
     /** The reason why a running backfill waits; empty if it makes progress. */
-    default Optional<String> backfillWait(String source, long backfill) {
+    default Optional<BackfillWait> backfillWait(String source, long backfill) {
         return Optional.empty();
     }
 

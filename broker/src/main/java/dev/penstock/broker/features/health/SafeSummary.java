@@ -34,6 +34,7 @@ public final class SafeSummary {
                 withKnownWordsOfCause(summary);
             case SINK_HELD -> withKnownWordsOfCause(summary.split(SinkRules.BEFORE_KEY, 2)[0]);
             case NO_LEADER,
+                    BACKFILL_WAITING,
                     NO_MAJORITY,
                     LOGS_DIFFER,
                     CLUSTER_PAUSED,

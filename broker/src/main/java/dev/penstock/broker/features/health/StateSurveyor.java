@@ -16,6 +16,7 @@ import dev.penstock.broker.features.sources.warnings.GroupNeeds;
 import dev.penstock.broker.features.verification.VerificationRules;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillState;
+import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.LargeValues;
 import dev.penstock.storage.model.SourceState;
@@ -60,7 +61,7 @@ public final class StateSurveyor {
             FilterFailures filterFailures,
             BiPredicate<String, String> lacksFullIdentity,
             Function<StoredSink, SinkStatus> sinks,
-            BiFunction<String, BackfillState, Optional<String>> backfillWaits,
+            BiFunction<String, BackfillState, Optional<BackfillWait>> backfillWaits,
             Function<String, Map<String, List<String>>> laterColumns,
             BiFunction<MachineView, List<GroupState>, Map<Integer, Stall>> stalls) {}
 
@@ -118,18 +119,19 @@ public final class StateSurveyor {
         List<StateSurvey.FailedBackfill> failed = new ArrayList<>();
         for (StreamState stream : view.streams()) {
             Map<String, BackfillState> newest = new TreeMap<>();
-            view.backfills(stream.id())
-                    .forEach(one -> newest.put(new TableName(one.schema(), one.table()).text(), one));
+            for (BackfillState one : view.backfills(stream.id())) {
+                String table = TableName.text(one.schema(), one.table());
+                newest.put(table, one);
+                leader.backfillWaits()
+                        .apply(stream.name(), one)
+                        .ifPresent(wait -> failed.add(new StateSurvey.FailedBackfill(
+                                stream.name(), table, wait.cause(), 0, Optional.of(wait.kind()))));
+            }
             newest.forEach((table, one) -> {
                 if (one.phase() == BackfillState.Phase.FAILED && !CopyRecords.answersFor(view, one)) {
                     failed.add(new StateSurvey.FailedBackfill(
-                            stream.name(), table, one.reason(), one.changedWallMillis(), false));
+                            stream.name(), table, one.reason(), one.changedWallMillis(), Optional.empty()));
                 }
-                leader.backfillWaits()
-                        .apply(stream.name(), one)
-                        .filter(wait -> wait.startsWith(BackfillState.RETRYING))
-                        .ifPresent(wait -> failed.add(new StateSurvey.FailedBackfill(
-                                stream.name(), table, wait.substring(BackfillState.RETRYING.length()), 0, true)));
             });
         }
         return failed;

@@ -16,6 +16,7 @@ import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BackfillState.Phase;
+import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
@@ -224,13 +225,13 @@ public final class BackfillService {
     }
 
     /** The reason why a running backfill waits; empty if it makes progress, or does not run. */
-    public Optional<String> wait(String source, BackfillState backfill) {
+    public Optional<BackfillWait> wait(String source, BackfillState backfill) {
         if (backfill.phase() != Phase.RUNNING) {
             return Optional.empty();
         }
         return sources.backfillWait(source, backfill.id())
                 .or(() -> backfill.paced()
-                        ? Optional.of("waits for the consumers of its group before each chunk")
+                        ? Optional.of(BackfillWait.usual("waits for the consumers of its group before each chunk"))
                         : Optional.empty());
     }
 

@@ -12,6 +12,7 @@ import dev.penstock.replicator.flow.Replicator;
 import dev.penstock.replicator.flow.SourceEmitter;
 import dev.penstock.replicator.flow.SourceStatus;
 import dev.penstock.storage.model.BackfillState;
+import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.Takeover;
 import java.util.ArrayList;
@@ -113,13 +114,13 @@ public final class SourceReaders implements SourceView {
     }
 
     @Override
-    public Optional<String> backfillWait(String source, long backfill) {
+    public Optional<BackfillWait> backfillWait(String source, long backfill) {
         return reading(source).flatMap(one -> {
             SourceStatus status = one.status();
             return status.state() == SourceStatus.State.STREAMING
                     ? one.replicator()
                             .map(replicator -> replicator.backfillWaits().get(backfill))
-                    : Optional.of("waits for the source to be read: " + status.detail());
+                    : Optional.of(BackfillWait.usual("waits for the source to be read: " + status.detail()));
         });
     }
 

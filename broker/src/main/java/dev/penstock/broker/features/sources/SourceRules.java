@@ -10,6 +10,7 @@ import dev.penstock.broker.base.status.SourceMeasures;
 import dev.penstock.broker.base.status.SourceProgress;
 import dev.penstock.broker.base.status.SourceReport;
 import dev.penstock.replicator.log.EventLimit;
+import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.LargeValues;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -272,37 +273,50 @@ public final class SourceRules {
                                         + " the column, leave it out with `penstock sources exclude-column SOURCE --table SCHEMA.TABLE --column NAME`."));
     }
 
-    /** One finding for each source, which names its first table. */
+    /** One finding of each code for each source, which names its first table. */
     private static Collection<Finding> failedBackfills(ClusterView view, StateSurvey state) {
-        Map<String, Finding> bySource = new TreeMap<>();
-        Map<String, Finding> failing = new TreeMap<>();
+        Map<String, Finding> first = new TreeMap<>();
         for (StateSurvey.FailedBackfill one : state.failedBackfills()) {
-            if (one.isRetried()) {
-                failing.putIfAbsent(
-                        one.source(),
-                        new Finding(
-                                AlertCode.BACKFILL_FAILING,
-                                Subject.source(one.source()),
-                                "The backfill of " + one.table()
-                                        + " makes no progress, because its last attempt has failed: "
-                                        + Words.ending(one.reason()),
-                                "Fix the cause, and it continues by itself. `penstock backfill ls --source "
-                                        + one.source() + "` shows it."));
-            } else if (view.wallMillis() - one.failedWallMillis() < SHOWN_MILLIS) {
-                bySource.putIfAbsent(
-                        one.source(),
-                        new Finding(
-                                AlertCode.BACKFILL_FAILED,
-                                Subject.source(one.source()),
-                                "Rows are missing, because the backfill of " + one.table() + " has failed: "
-                                        + Words.ending(one.reason()),
-                                "Fix the cause, then run `penstock backfill start " + Words.tableArgument(one.table())
-                                        + " --source " + one.source() + "`.",
-                                one.failedWallMillis()));
-            }
+            one.waiting()
+                    .map(kind -> waitingBackfill(one, kind))
+                    .orElseGet(() -> failedBackfill(one, view))
+                    .ifPresent(finding -> first.putIfAbsent(finding.code() + " " + one.source(), finding));
         }
-        return Stream.concat(bySource.values().stream(), failing.values().stream())
-                .toList();
+        return first.values();
+    }
+
+    private static Optional<Finding> failedBackfill(StateSurvey.FailedBackfill one, ClusterView view) {
+        if (view.wallMillis() - one.failedWallMillis() >= SHOWN_MILLIS) {
+            return Optional.empty();
+        }
+        return Optional.of(new Finding(
+                AlertCode.BACKFILL_FAILED,
+                Subject.source(one.source()),
+                "Rows are missing, because the backfill of " + one.table() + " has failed: "
+                        + Words.ending(one.reason()),
+                "Fix the cause, then run `penstock backfill start " + Words.tableArgument(one.table()) + " --source "
+                        + one.source() + "`.",
+                one.failedWallMillis()));
+    }
+
+    private static Optional<Finding> waitingBackfill(StateSurvey.FailedBackfill one, BackfillWait.Kind kind) {
+        String continues = " continues by itself. `penstock backfill ls --source " + one.source() + "` shows it.";
+        return switch (kind) {
+            case USUAL -> Optional.empty();
+            case TRANSACTION ->
+                Optional.of(new Finding(
+                        AlertCode.BACKFILL_WAITING,
+                        Subject.source(one.source()),
+                        "The backfill of " + one.table() + " " + Words.ending(one.reason()),
+                        "When that transaction has ended, the backfill" + continues));
+            case FAILURE ->
+                Optional.of(new Finding(
+                        AlertCode.BACKFILL_FAILING,
+                        Subject.source(one.source()),
+                        "The backfill of " + one.table() + " makes no progress, because its last attempt has failed: "
+                                + Words.ending(one.reason()),
+                        "Fix the cause, and it" + continues));
+        };
     }
 
     private static Finding clusterPaused(ClusterView view) {

@@ -21,6 +21,7 @@ import dev.penstock.broker.base.status.SourceMeasures;
 import dev.penstock.broker.base.status.SourceProgress;
 import dev.penstock.broker.base.status.SourceReport;
 import dev.penstock.broker.base.status.Statuses;
+import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentProgress;
 import dev.penstock.storage.model.DocumentShape;
@@ -93,11 +94,19 @@ public final class Scenes {
                 well.state(StateSurvey.EMPTY.withLaterColumns(
                         Map.of("shop", Map.of("public.users", List.of("opted_out")))));
             case TABLES_UNPUBLISHED -> uncovered("public.items");
-            case BACKFILL_FAILED, BACKFILL_FAILING ->
+            case BACKFILL_FAILED, BACKFILL_FAILING, BACKFILL_WAITING ->
                 well.state(new StateSurvey(
                         List.of(),
                         List.of(new StateSurvey.FailedBackfill(
-                                "shop", "public.a", "denied", NOW_MILLIS, code == AlertCode.BACKFILL_FAILING)),
+                                "shop",
+                                "public.a",
+                                "denied",
+                                NOW_MILLIS,
+                                Optional.of(
+                                                code == AlertCode.BACKFILL_FAILING
+                                                        ? BackfillWait.Kind.FAILURE
+                                                        : BackfillWait.Kind.TRANSACTION)
+                                        .filter(kind -> code != AlertCode.BACKFILL_FAILED))),
                         List.of()));
             case DOCUMENTS_BROKEN, DOCUMENTS_STALLED ->
                 well.state(StateSurvey.EMPTY.withDocuments(List.of(documents(

@@ -7,6 +7,7 @@ import dev.penstock.replicator.feed.EpochMicros;
 import dev.penstock.replicator.feed.JoinedTable;
 import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.feed.Writers;
 import dev.penstock.replicator.postgres.connection.PendingFrame;
 import dev.penstock.replicator.postgres.connection.PgConnections;
 import dev.penstock.replicator.postgres.connection.PgSettings;
@@ -15,6 +16,7 @@ import dev.penstock.replicator.postgres.connection.SqlFaults;
 import dev.penstock.replicator.postgres.rows.CopyText;
 import dev.penstock.replicator.postgres.rows.PgRowReader;
 import dev.penstock.replicator.postgres.rows.ReadingSql;
+import dev.penstock.replicator.postgres.rows.WritersSql;
 import dev.penstock.replicator.render.NumberForms;
 import dev.penstock.storage.json.EventTooLargeException;
 import dev.penstock.storage.model.DocumentDefinition;
@@ -171,8 +173,10 @@ public final class PgDocuments implements DocumentSource {
     }
 
     @Override
-    public long nextXid() throws SourceFault, BackfillRefused {
-        return Long.parseLong(valuesOf(ReadingSql.NEXT_XID).get(0));
+    public Writers writers() throws SourceFault, BackfillRefused {
+        return WritersSql.parse(valuesOf(WritersSql.of(plan().followed().stream()
+                .map(table -> table.tree().table().sql())
+                .toList())));
     }
 
     @Override
@@ -380,7 +384,7 @@ public final class PgDocuments implements DocumentSource {
         if (connection == null) {
             connection = opening.connect();
             open = connection;
-            Queries.script(connection, SETTINGS + "; " + ReadingSql.preparation(connection));
+            Queries.script(connection, SETTINGS + "; " + ReadingSql.preparation(settings, connection));
         }
         if (closed) {
             throw new SourceFault.Retry("closed", "the source is being closed");

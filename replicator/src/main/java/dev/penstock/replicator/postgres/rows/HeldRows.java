@@ -2,7 +2,7 @@ package dev.penstock.replicator.postgres.rows;
 
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.RowReader;
-import dev.penstock.replicator.feed.Snapshot;
+import dev.penstock.replicator.feed.SnapshotGate;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.pgoutput.BoundedTuple;
 import dev.penstock.replicator.pgoutput.Tuple;
@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.UUID;
-import java.util.function.Predicate;
 
 /**
  * Keeps the rows of tables without a key in cursors {@code WITH HOLD}. The server copies such rows to a temporary file at the commit, and
@@ -44,14 +43,14 @@ final class HeldRows {
     }
 
     /** The name of the cursor is the {@code end} of the result. */
-    Optional<RowReader.Rows> hold(RowReader.Request request, Predicate<Snapshot> isNewEnough)
+    Optional<RowReader.Rows> hold(RowReader.Request request, SnapshotGate.Check check)
             throws SQLException, SourceFault, BackfillRefused {
         String name = new TableName(request.schema(), request.table()).sql();
         Connection connection = reader.connection();
         int usualMillis = connection.getNetworkTimeout();
         try (Statement statement = connection.createStatement()) {
             try {
-                TableTransactions.Seen seen = reader.transactions().begin(request.name(), isNewEnough);
+                TableTransactions.Seen seen = reader.transactions().begin(request.name(), check);
                 TableLookup.DatabaseState table = seen.table();
                 if (!table.keyColumns().isEmpty()) {
                     return Optional.empty();
@@ -64,7 +63,7 @@ final class HeldRows {
                                 + (table.rowFilter().isEmpty() ? "" : " and (" + table.rowFilter() + ")"));
                 return Optional.of(new RowReader.Rows(
                         seen.snapshot(),
-                        seen.nextXid(),
+                        table.found().membership().terms(),
                         table.relation(),
                         table.key(),
                         table.types(),

@@ -1,9 +1,12 @@
 package dev.penstock.replicator.postgres.rows;
 
+import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.RowCursor;
 import dev.penstock.replicator.postgres.connection.Queries;
 import dev.penstock.replicator.postgres.connection.SqlFaults;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -60,6 +63,17 @@ public record KeyOrderSql(List<Column> columns) {
                 .map(first -> compared("=", first, values))
                 .distinct()
                 .collect(Collectors.joining(" and "));
+    }
+
+    /** Condition for the rows with these keys, whose values are given by column. */
+    String atAny(List<Map<String, String>> keys) throws BackfillRefused {
+        if (!keys.stream().allMatch(key -> key.keySet().equals(Set.copyOf(names())))) {
+            throw new BackfillRefused(
+                    "an update has given a row a new key by which it cannot be found, such as an array: start another backfill");
+        }
+        return keys.stream()
+                .map(key -> at(names().stream().map(key::get).toList()))
+                .collect(Collectors.joining(" or ", "(", ")"));
     }
 
     /** Condition for the rows up to these key values. */

@@ -31,7 +31,7 @@ final class LockWatch implements AutoCloseable {
         this.asking = asking;
     }
 
-    /** Watches a connection until the result is cancelled. Call it before the transaction begins, because it may run a query there. */
+    /** Watches a connection until the result is cancelled. It may run a query on that connection. */
     Future<?> watch(Connection reading) throws SQLException {
         int pid = pidOf(reading);
         hasGivenWay = false;

@@ -3,7 +3,7 @@ package dev.penstock.replicator.postgres.rows;
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.RowCursor;
 import dev.penstock.replicator.feed.RowReader;
-import dev.penstock.replicator.feed.Snapshot;
+import dev.penstock.replicator.feed.SnapshotGate;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.pgoutput.Tuple;
 import dev.penstock.replicator.postgres.connection.Distance;
@@ -12,6 +12,7 @@ import dev.penstock.replicator.postgres.connection.PgConnections;
 import dev.penstock.replicator.postgres.connection.PgSettings;
 import dev.penstock.replicator.postgres.connection.Queries;
 import dev.penstock.replicator.postgres.connection.SqlFaults;
+import dev.penstock.storage.model.TableName;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -19,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
@@ -101,6 +101,19 @@ public final class PgRowReader implements RowReader {
         return transactions;
     }
 
+    /** Begins a read, which {@link #endReading} ends. A read that only has to wait keeps its connection. */
+    TableTransactions.Seen begin(TableName name, SnapshotGate.Check check)
+            throws SQLException, SourceFault, BackfillRefused {
+        try {
+            return transactions().begin(name, check);
+        } catch (SQLException | SourceFault | BackfillRefused e) {
+            if (!SnapshotGate.hasRefused(e)) {
+                cut();
+            }
+            throw e;
+        }
+    }
+
     @Override
     public int chunksPerRead() {
         return (int) Math.min(MOST_CHUNKS, 1 + distance.roundTripMillis() / ROUND_TRIP_MILLIS_PER_CHUNK);
@@ -115,23 +128,24 @@ public final class PgRowReader implements RowReader {
     }
 
     @Override
-    public Rows read(Request request, Predicate<Snapshot> isNewEnough) throws SourceFault, BackfillRefused {
+    public Rows read(Request request, SnapshotGate.Check check) throws SourceFault, BackfillRefused {
         String name = SqlFaults.quoted(request.schema()) + "." + SqlFaults.quoted(request.table());
         Connection connection = connection();
         boolean whole = false;
         try {
+            TableTransactions.Seen seen = begin(request.name(), check);
             try {
-                TableTransactions.Seen seen = transactions().begin(request.name(), isNewEnough);
                 TableLookup.DatabaseState table = seen.table();
                 TableLookup.requireMatchable(table.found());
                 String end = end(connection, name, table, request);
                 List<Tuple> tuples = new ArrayList<>();
                 whole = copy(
                         connection, select(name, table, request, end), request.maxRows(), request.chunks(), tuples);
-                boolean all = whole && tuples.size() < request.maxRows();
+                boolean all = whole
+                        && (tuples.size() < request.maxRows() || !request.keys().isEmpty());
                 return new Rows(
                         seen.snapshot(),
-                        seen.nextXid(),
+                        table.found().membership().terms(),
                         table.relation(),
                         table.key(),
                         table.types(),
@@ -150,9 +164,9 @@ public final class PgRowReader implements RowReader {
     }
 
     @Override
-    public Optional<Rows> hold(Request request, Predicate<Snapshot> isNewEnough) throws SourceFault, BackfillRefused {
+    public Optional<Rows> hold(Request request, SnapshotGate.Check check) throws SourceFault, BackfillRefused {
         try {
-            return held().hold(request, isNewEnough);
+            return held().hold(request, check);
         } catch (SQLException e) {
             throw refusedOrFault(e, request, "reading rows of table " + request.table());
         }
@@ -195,7 +209,8 @@ public final class PgRowReader implements RowReader {
     /** Cursor at the last row to examine; empty if it is the table's last. */
     private static String end(Connection connection, String name, TableLookup.DatabaseState table, Request request)
             throws SQLException, BackfillRefused {
-        if (table.rowFilter().isEmpty() && request.where().isEmpty()) {
+        if ((table.rowFilter().isEmpty() && request.where().isEmpty())
+                || !request.keys().isEmpty()) {
             return "";
         }
         String sql = rest(name, table, request) + " order by " + table.order().sql() + " offset "
@@ -236,13 +251,17 @@ public final class PgRowReader implements RowReader {
         return "(" + where + "\n) and (true or cast(array[" + where + "\n] as boolean[]) is null)";
     }
 
-    /** Query for all rows behind the cursor. */
+    /** Query for all rows behind the cursor, or for those with the requested keys. */
     static String rest(String name, TableLookup.DatabaseState table, Request request) throws BackfillRefused {
         String columns = table.relation().columns().stream()
                 .map(column -> SqlFaults.quoted(column.name()))
                 .collect(Collectors.joining(", "));
         // Rows of inheriting tables are published as theirs.
         String all = "select " + columns + " from " + (table.partitioned() ? "" : "only ") + name + " where true";
+        if (!request.keys().isEmpty()) {
+            return all + " and " + table.order().atAny(request.keys())
+                    + (request.cursor().isEmpty() ? "" : " and " + table.order().upTo(values(table, request.cursor())));
+        }
         return request.cursor().isEmpty() ? all : all + " and " + table.order().behind(values(table, request.cursor()));
     }
 

@@ -2,6 +2,7 @@ package dev.penstock.replicator.postgres.rows;
 
 import dev.penstock.replicator.feed.RowReader;
 import dev.penstock.replicator.postgres.catalog.TableShapeSql;
+import dev.penstock.replicator.postgres.connection.PgSettings;
 import dev.penstock.replicator.postgres.connection.Queries;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -45,24 +46,26 @@ public final class ReadingSql {
 
     private static final String SCHEMAS = "union all select xmin from pg_publication_namespace";
 
-    /** The end of a snapshot is behind the last finished transaction; one that waits for a standby may lie in between. */
-    public static final String NEXT_XID =
-            "select case when current_setting('synchronous_standby_names') = '' then '0' else cast(pg_current_xact_id() as text) end";
-
     private ReadingSql() {}
 
     /** Returns what a connection has to run before the other statements. */
-    public static String preparation(Connection connection) throws SQLException {
+    public static String preparation(PgSettings settings, Connection connection) throws SQLException {
         boolean hasSchemas = connection.getMetaData().getDatabaseMajorVersion() >= TableShapeSql.PUBLISHES_SCHEMAS;
         String digest = "(" + DIGEST.formatted(hasSchemas ? SCHEMAS : "") + ")";
         return "prepare look(text[]) as select cast(pg_current_snapshot() as text), " + digest
                 + ", cast(cast($1[1] as regclass) as oid); prepare mark(text[], text, text) as " + emit("$3")
-                + " where $2 = " + digest;
+                + " where $2 = " + digest + "; " + WritersSql.preparation(settings, hasSchemas, digest);
     }
 
     /** Selects the snapshot, the digest of the tables, and the oid of the first one. */
     public static String look(List<String> tables) {
-        return tables.stream().map(Queries::literal).collect(Collectors.joining(", ", "execute look(array[", "])"));
+        return execute("look", tables);
+    }
+
+    static String execute(String statement, List<String> tables) {
+        return tables.stream()
+                .map(Queries::literal)
+                .collect(Collectors.joining(", ", "execute " + statement + "(array[", "])"));
     }
 
     public static String mark(String content) {

@@ -167,7 +167,8 @@ public final class TableLookup {
                         .toList(),
                 order,
                 rowFilter,
-                relation + " " + table.key() + " " + order + " " + rowFilter,
+                relation + " " + table.key() + " " + order + " " + rowFilter + " "
+                        + table.membership().terms(),
                 Math.max(0, table.estimatedRows()),
                 table.key().partitioned());
     }

@@ -2,7 +2,7 @@ package dev.penstock.replicator.postgres.rows;
 
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.RowReader;
-import dev.penstock.replicator.feed.Snapshot;
+import dev.penstock.replicator.feed.SnapshotGate;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.TableShape;
 import dev.penstock.replicator.postgres.catalog.PgTableShapes;
@@ -22,7 +22,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Future;
@@ -87,8 +86,8 @@ public final class TableScan implements AutoCloseable {
     /** Takes the rows of a table. */
     public interface Chunks {
 
-        /** Is called before each snapshot is taken. */
-        void beforeRead();
+        /** Is called before each snapshot is taken, and again if the check has refused it. */
+        SnapshotGate.Check beforeRead();
 
         int maxRows();
 
@@ -116,16 +115,6 @@ public final class TableScan implements AutoCloseable {
         this.connection = PgConnections.rows(settings);
         this.reader = new PgRowReader(settings, () -> PgConnections.rows(settings), closed -> {});
         this.locks = new LockWatch(connection);
-    }
-
-    public Snapshot snapshot() throws SourceFault {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("select cast(pg_catalog.pg_current_snapshot() as text)")) {
-            row.next();
-            return Snapshot.parse(row.getString(1));
-        } catch (SQLException e) {
-            throw SqlFaults.of(e, settings, "taking a snapshot");
-        }
     }
 
     /** Returns how many rows the statistics give to the tables with these oids together. */
@@ -157,14 +146,15 @@ public final class TableScan implements AutoCloseable {
     public void read(TableVersion table, Part part, Chunks chunks) throws SourceFault, BackfillRefused {
         Part rest = part;
         for (long rowBytes = 0; ; ) {
-            chunks.beforeRead();
+            SnapshotGate.Check check = chunks.beforeRead();
             long room = room(chunks);
             int limit = (int) Math.min(chunks.maxRows(), rowBytes == 0 ? FIRST_ROWS : 1 + room / rowBytes);
             ScannedRows rows;
             try {
-                rows = readInOneSnapshot(table, rest, limit, room, chunks);
+                rows = readInOneSnapshot(table, rest, limit, room, check, chunks);
             } catch (SourceFault fault) {
-                if (fault.code().equals(RowReader.TABLE_LOCKED) && chunks.awaitLock()) {
+                if (SnapshotGate.hasRefused(fault)
+                        || (fault.code().equals(RowReader.TABLE_LOCKED) && chunks.awaitLock())) {
                     continue;
                 }
                 throw fault;
@@ -197,16 +187,17 @@ public final class TableScan implements AutoCloseable {
     }
 
     /** Returns the last rows. Only a table without a key has earlier ones, which it passes on. */
-    private ScannedRows readInOneSnapshot(TableVersion table, Part part, int limit, long room, Chunks chunks)
+    private ScannedRows readInOneSnapshot(
+            TableVersion table, Part part, int limit, long room, SnapshotGate.Check check, Chunks chunks)
             throws SourceFault, BackfillRefused {
         RowReader.Request request =
                 new RowReader.Request(table.name().schema(), table.name().table(), "", "", limit);
         Connection own = reader.connection();
         boolean isAtEnd = false;
         try {
+            TableTransactions.Seen seen = reader.begin(table.name(), check);
             Future<?> watch = locks.watch(own);
             try {
-                TableTransactions.Seen seen = reader.transactions().begin(table.name(), snapshot -> true);
                 TableRenderer renderer = renderer(table, seen.table());
                 if (table.key().isEmpty() || !seen.table().rowFilter().isEmpty()) {
                     Queries.script(own, "set local statement_timeout = 0");

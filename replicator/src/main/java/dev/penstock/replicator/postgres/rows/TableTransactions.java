@@ -2,6 +2,7 @@ package dev.penstock.replicator.postgres.rows;
 
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.Snapshot;
+import dev.penstock.replicator.feed.SnapshotGate;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.postgres.connection.PgSettings;
 import dev.penstock.replicator.postgres.connection.Queries;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -28,13 +28,8 @@ final class TableTransactions {
     private static final String BEGIN_MARKING = "begin isolation level read committed";
     private static final String BEGIN_READING = "begin isolation level repeatable read read only";
 
-    /**
-     * Limit of snapshots taken for one that is new enough: a commit is sent once it is on disk, a moment before
-     * sessions see it.
-     */
-    private static final int MOST_SNAPSHOTS = 10;
-
-    private static final long BETWEEN_SNAPSHOTS_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+    /** Most transactions end in a moment. If one takes longer, the caller gets the connection back, so that other tables are read meanwhile. */
+    private static final long SHORT_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     /**
      * The table's file in the snapshot, and the current one. They differ if the table was rewritten between snapshot
@@ -51,7 +46,7 @@ final class TableTransactions {
     /** As many as can have a backfill at a time. */
     private static final int MOST_KNOWN = 1_000;
 
-    record Seen(Snapshot snapshot, long nextXid, TableLookup.DatabaseState table) {}
+    record Seen(Snapshot snapshot, TableLookup.DatabaseState table) {}
 
     private record Known(String digest, TableLookup.DatabaseState table) {}
 
@@ -65,20 +60,41 @@ final class TableTransactions {
     TableTransactions(PgSettings settings, Connection connection) throws SQLException {
         this.connection = connection;
         this.lookup = new TableLookup(settings, connection);
-        Queries.script(connection, ReadingSql.preparation(connection));
+        Queries.script(connection, ReadingSql.preparation(settings, connection));
     }
 
-    /** Begins a read-only transaction of one snapshot, which the caller ends. */
-    Seen begin(TableName name, Predicate<Snapshot> isNewEnough) throws SQLException, SourceFault, BackfillRefused {
-        for (int i = 1; ; i++) {
-            List<String> look = lockAndRun(
-                    BEGIN_READING, "", name, ReadingSql.look(List.of(name.sql())) + "; " + ReadingSql.NEXT_XID);
+    /** Begins a read-only transaction of one trusted snapshot, which the caller ends. Else it fails with {@link SnapshotGate#CLOSED}. */
+    Seen begin(TableName name, SnapshotGate.Check check) throws SQLException, SourceFault, BackfillRefused {
+        while (true) {
+            List<String> look = look(name, check);
             Snapshot snapshot = Snapshot.parse(look.get(0));
-            if (i == MOST_SNAPSHOTS || isNewEnough.test(snapshot)) {
-                return new Seen(snapshot, Long.parseLong(look.get(3)), table(name, look));
+            TableLookup.DatabaseState table = table(name, look);
+            SnapshotGate.Wait wait = check.judge(snapshot, System.nanoTime()).orElse(null);
+            if (wait == null) {
+                return new Seen(snapshot, table);
             }
             Queries.script(connection, "rollback");
-            LockSupport.parkNanos(BETWEEN_SNAPSHOTS_NANOS);
+            if (wait.waitedNanos() > SHORT_WAIT_NANOS) {
+                throw new SourceFault.Retry(SnapshotGate.CLOSED, wait.reason());
+            }
+            LockSupport.parkNanos(wait.restNanos());
+        }
+    }
+
+    /** The writers are listed in the same round trip, but before the snapshot, so that it sees those that are not listed. */
+    private List<String> look(TableName name, SnapshotGate.Check check) throws SQLException {
+        List<String> tables = List.of(name.sql());
+        while (true) {
+            String listing = check.needsWriters() ? "begin; " + WritersSql.of(tables) + "; commit; " : "";
+            List<String> values = lockAndRun(listing + BEGIN_READING, "", name, ReadingSql.look(tables));
+            if (!listing.isEmpty()) {
+                check.found(WritersSql.parse(values), System.nanoTime());
+                values = values.subList(WritersSql.VALUES, values.size());
+            }
+            if (check.keepsWritersFor(values.get(1))) {
+                return values;
+            }
+            Queries.script(connection, "rollback");
         }
     }
 

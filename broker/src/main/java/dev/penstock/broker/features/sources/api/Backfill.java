@@ -12,6 +12,7 @@ import dev.penstock.broker.http.bind.Redact;
 import dev.penstock.broker.http.bind.Safe;
 import dev.penstock.broker.http.view.Withheld;
 import dev.penstock.storage.model.BackfillState;
+import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.TableName;
 import java.time.Instant;
 import java.util.List;
@@ -91,7 +92,9 @@ record Backfill(
                 Instant.ofEpochMilli(state.startedWallMillis()),
                 Instant.ofEpochMilli(state.changedWallMillis()),
                 millis <= 0 ? 0 : state.rows() * 1_000 / millis,
-                state.reason().isEmpty() ? service.wait(source, state).orElse(null) : state.reason(),
+                state.reason().isEmpty()
+                        ? service.wait(source, state).map(BackfillWait::reason).orElse(null)
+                        : state.reason(),
                 begun);
     }
 }

@@ -7,6 +7,7 @@ import dev.penstock.broker.features.destinations.copies.CopyStatus;
 import dev.penstock.broker.features.destinations.copies.Ownership;
 import dev.penstock.broker.features.destinations.types.Copy;
 import dev.penstock.broker.features.destinations.types.StoredSink;
+import dev.penstock.replicator.feed.SnapshotGate;
 import dev.penstock.replicator.postgres.rows.TableScan;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.storage.machine.MachineView;
@@ -110,7 +111,7 @@ public final class Census {
             ExpectedRows.Refusals refusals = (reason, row) -> findings.problem(Optional.empty(), reason, row);
             for (TableVersion table :
                     unit.members().stream().filter(sides.tables::contains).toList()) {
-                sides.source.scan(table, TableScan.Part.ALL, () -> {}, refusals, chunk -> {
+                sides.source.scan(table, TableScan.Part.ALL, SnapshotGate.resumed()::nextRead, refusals, chunk -> {
                     Stream.concat(
                                     sides.expected.of(chunk.rows(), refusals).stream()
                                             .flatMap(Optional::stream)

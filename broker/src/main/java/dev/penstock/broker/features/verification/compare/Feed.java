@@ -1,6 +1,7 @@
 package dev.penstock.broker.features.verification.compare;
 
 import dev.penstock.broker.features.destinations.types.Copy;
+import dev.penstock.replicator.feed.SnapshotGate;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.TableName;
@@ -10,14 +11,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the events that go into the targets of a pass through one sink, and tells the ledger and the suspects. For one thread. */
 final class Feed {
 
-    private static final long VISIBLE_WITHIN_MILLIS = 60_000;
-    private static final long POLL_MILLIS = 20;
+    /** After this time a pass gives its turn up, and its tables show the transaction that it has waited for. */
+    private static final long LONGEST_WAIT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     /** The unchanged values of suspects can make their states far larger than their events. */
     private static final long MAX_STEP_BYTES = 512 << 10;
@@ -39,6 +41,7 @@ final class Feed {
     private final Map<Integer, TableVersion> tables = new HashMap<>();
     private final Map<TableName, TableVersion> byName = new HashMap<>();
     private final Map<List<Object>, Suspect> watched = new HashMap<>();
+    private final Map<Integer, SnapshotGate> gates = new HashMap<>();
 
     Feed(Sides sides, List<TableVersion> read, Predicate<String> isTarget, Ledger ledger, Listener listener) {
         this.sides = sides;
@@ -61,16 +64,24 @@ final class Feed {
                         && sides.expected.home(table).map(isTarget::test).orElse(true));
     }
 
-    /** The next snapshot of the source is at least as new as the events that have been followed. */
-    void prepareRead() {
-        follow();
-        for (long waited = 0; !log.isSeenBy(sides.source.snapshot()); waited += POLL_MILLIS) {
-            if (waited > VISIBLE_WITHIN_MILLIS) {
-                throw NotCompared.because(
-                        "a commit is not visible at the source, as when it waits for a synchronous standby");
-            }
-            sides.pace.pause(POLL_MILLIS);
+    /** Returns the check for the next snapshot of a table. After a refusal no further events are followed, so that the wait has an end. */
+    SnapshotGate.Check prepareRead(TableVersion table, Findings findings) {
+        gate(table).waiting().ifPresentOrElse(wait -> await(wait, table, findings), this::follow);
+        return gate(table).nextRead();
+    }
+
+    private void await(SnapshotGate.Wait wait, TableVersion table, Findings findings) {
+        if (wait.waitedNanos() > LONGEST_WAIT_NANOS) {
+            throw NotCompared.because("the read of " + table.name().text() + " " + wait.reason());
         }
+        String activity = findings.activity();
+        findings.doing(wait.reason());
+        sides.pace.pause(TimeUnit.NANOSECONDS.toMillis(wait.restNanos()));
+        findings.doing(activity);
+    }
+
+    private SnapshotGate gate(TableVersion table) {
+        return gates.computeIfAbsent(table.tableId(), id -> new SnapshotGate());
     }
 
     /** Tells the suspect, whose table has a key, of each further event of its row. */
@@ -93,6 +104,7 @@ final class Feed {
             List<Step> steps = new ArrayList<>();
             long bytes = 0;
             for (ChangeEvent event : events) {
+                gate(table(event)).delivered(event.xid());
                 for (Step step : steps(event)) {
                     steps.add(step);
                     bytes += step.state.renderedBytes();

@@ -4,34 +4,23 @@ import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
 import dev.penstock.broker.engine.planning.LogBatch;
 import dev.penstock.broker.features.destinations.copies.CopyPlan;
-import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.GroupState;
-import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TableVersion;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 
 /** Reads the events of some tables that are appended to the log during a pass. For one thread. */
 final class LogTail {
 
-    /** A commit that waits for a standby is in the log before queries see it. Such commits are among the newest batches. */
-    private static final int RECENT_BATCHES = 500;
-
-    private static final int MAX_UNSEEN = 1 << 15;
-
     private final Comparison.Ports ports;
     private final GroupState sink;
     private final BiPredicate<TableVersion, Boolean> isCompared;
-    private final ArrayDeque<Integer> unseenXids = new ArrayDeque<>();
     private final GroupFilter filter;
 
     /** Whether a migration or a gap ends the pass. */
@@ -54,7 +43,6 @@ final class LogTail {
                     .map(stored -> Math.min(next, stored.offset()))
                     .orElse(next);
         }
-        ports.turn().run(() -> {}, this::noteRecentTransactions);
     }
 
     /** Begins at a stored offset. */
@@ -65,44 +53,6 @@ final class LogTail {
         this.isCompared = isCompared;
         this.next = from;
         this.isStrict = false;
-    }
-
-    private void noteRecentTransactions() {
-        try (MachineView view = ports.state().openView()) {
-            int epoch = view.source(sink.streamId()).map(SourceState::epoch).orElse(0);
-            long sinceMillis = view.clockMillis() - TimeUnit.HOURS.toMillis(1);
-            long offset = next - 1;
-            for (int i = 0; i < RECENT_BATCHES && offset >= 0 && unseenXids.size() < MAX_UNSEEN / 4; i++) {
-                LogBatch batch = LogBatch.read(view, sink.streamId(), offset).orElse(null);
-                if (batch == null
-                        || batch.stampMillis() < sinceMillis
-                        || batch.columns().position(0).epoch() != epoch) {
-                    return;
-                }
-                noteTransactions(batch);
-                offset = batch.baseOffset() - 1;
-            }
-        }
-    }
-
-    private void noteTransactions(LogBatch batch) {
-        for (int i = 0; i < batch.size(); i++) {
-            int xid = batch.columns().xid(i);
-            if (xid != 0
-                    && batch.columns().action(i) != Action.MESSAGE
-                    && !Objects.equals(unseenXids.peekLast(), xid)) {
-                unseenXids.add(xid);
-            }
-            if (unseenXids.size() > MAX_UNSEEN) {
-                unseenXids.remove();
-            }
-        }
-    }
-
-    /** Returns whether the snapshot sees all events that have been read, and those before them. */
-    boolean isSeenBy(Snapshot snapshot) {
-        unseenXids.removeIf(snapshot::sees);
-        return unseenXids.isEmpty();
     }
 
     /** Returns the offset of the next event, as clients know it. */
@@ -130,7 +80,6 @@ final class LogTail {
                 LogBatch batch = LogBatch.read(view, sink.streamId(), next)
                         .orElseThrow(
                                 () -> NotCompared.forNow("the retention has deleted events that the comparison needs"));
-                noteTransactions(batch);
                 if (batch.header().groupId() == 0 || batch.header().groupId() == sink.id()) {
                     collect(batch, Math.min(end, batch.endOffset()), events);
                 }

@@ -86,7 +86,7 @@ final class OtherWriters {
 
     private void scan(Feed feed, TableVersion table, Targets targets, ExpectedRows.Refusals refusals) {
         Set<String> written = new HashSet<>();
-        feed.sides.source.scan(table, TableScan.Part.ALL, feed::prepareRead, refusals, chunk -> {
+        feed.sides.source.scan(table, TableScan.Part.ALL, () -> feed.prepareRead(table, findings), refusals, chunk -> {
             pace.took(chunk.rows().size());
             feed.sides.expected.of(chunk.rows(), refusals).stream()
                     .flatMap(Optional::stream)

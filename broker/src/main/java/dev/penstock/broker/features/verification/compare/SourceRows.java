@@ -7,6 +7,7 @@ import dev.penstock.broker.features.destinations.types.StoredSink;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.Snapshot;
+import dev.penstock.replicator.feed.SnapshotGate;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.flow.DocumentPages;
 import dev.penstock.replicator.flow.Replicator;
@@ -24,6 +25,7 @@ import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -61,14 +63,6 @@ final class SourceRows implements AutoCloseable {
         this.pace = pace;
     }
 
-    Snapshot snapshot() {
-        try {
-            return connected().snapshot();
-        } catch (SourceFault fault) {
-            throw unavailable(fault);
-        }
-    }
-
     long estimate(List<TableVersion> tables) {
         try {
             return connected()
@@ -85,7 +79,7 @@ final class SourceRows implements AutoCloseable {
     void scan(
             TableVersion table,
             TableScan.Part part,
-            Runnable beforeRead,
+            Supplier<SnapshotGate.Check> beforeRead,
             ExpectedRows.Refusals refusals,
             Reader reader) {
         Versioned chunks = new Versioned(table, beforeRead, reader);
@@ -120,7 +114,7 @@ final class SourceRows implements AutoCloseable {
         }
     }
 
-    /** It reads on to the end, whatever the upper limit is. */
+    /** It reads on to the end, whatever the upper limit is. It needs no check, because the events of documents come from earlier queries. */
     private void scanDocuments(TableName name, TableScan.Part part, Versioned chunks, ExpectedRows.Refusals refusals)
             throws SourceFault, BackfillRefused {
         DocumentDefinition definition;
@@ -154,19 +148,19 @@ final class SourceRows implements AutoCloseable {
     /** Gives rows the version of their table, by which the transform knows their columns. */
     private final class Versioned implements TableScan.Chunks {
         private final TableVersion table;
-        private final Runnable beforeRead;
+        private final Supplier<SnapshotGate.Check> beforeRead;
         private final Reader next;
         private int lockPauses;
 
-        Versioned(TableVersion table, Runnable beforeRead, Reader next) {
+        Versioned(TableVersion table, Supplier<SnapshotGate.Check> beforeRead, Reader next) {
             this.table = table;
             this.beforeRead = beforeRead;
             this.next = next;
         }
 
         @Override
-        public void beforeRead() {
-            beforeRead.run();
+        public SnapshotGate.Check beforeRead() {
+            return beforeRead.get();
         }
 
         @Override

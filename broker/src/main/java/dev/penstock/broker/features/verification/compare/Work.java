@@ -1,6 +1,7 @@
 package dev.penstock.broker.features.verification.compare;
 
 import dev.penstock.broker.features.destinations.types.Copy;
+import dev.penstock.replicator.feed.SnapshotGate;
 import dev.penstock.replicator.postgres.rows.TableScan;
 import dev.penstock.storage.model.TableVersion;
 import java.util.Optional;
@@ -52,9 +53,10 @@ record Work(
                         table,
                         part,
                         () -> {
-                            own.prepareRead();
+                            SnapshotGate.Check check = own.prepareRead(table, findings);
                             beforeRead.run();
                             journal.storeResultsIfDue();
+                            return check;
                         },
                         refusals(table),
                         reader);
