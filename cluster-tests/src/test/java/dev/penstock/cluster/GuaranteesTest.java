@@ -18,7 +18,7 @@ class GuaranteesTest {
     private static final Path PAGE = Path.of("../docs/reference/guarantees.md");
     private static final Pattern SENTENCE = Pattern.compile("^([0-9]+)\\. \\*\\*(.+)\\*\\*$");
     private static final Pattern TEST = Pattern.compile("^ {3,4}- \\[`(\\w+)\\.(\\w+)`]\\((.+)\\)$");
-    private static final int PROMISES = 10;
+    private static final int PROMISES = 11;
 
     private record Link(String type, String method, Path file) {}
 
@@ -45,7 +45,7 @@ class GuaranteesTest {
     }
 
     @Test
-    void shouldNumberTheTenPromises() throws IOException {
+    void shouldNumberThePromises() throws IOException {
         List<Promise> promises = promises();
 
         assertThat(promises).hasSize(PROMISES);
