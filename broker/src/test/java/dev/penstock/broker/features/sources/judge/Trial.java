@@ -39,10 +39,20 @@ final class Trial implements AutoCloseable {
 
     void run() throws Exception {
         prepareSource();
+        publishAndAsk();
+        finish();
+    }
+
+    private void publishAndAsk() throws Exception {
         if (story.way() == Way.RESYNC) {
             createReaders();
             loseSlot();
             publishBesideTransactions();
+            for (Reader reader : readers) {
+                if (reader.wish.kind() == Wish.Kind.DOCUMENTS) {
+                    reader.askForExistingRows();
+                }
+            }
         } else if (story.way().widens() && story.has(Twist.PUBLISHED_HALFWAY)) {
             createReaders();
             askForExistingRows();
@@ -53,6 +63,9 @@ final class Trial implements AutoCloseable {
             createReaders();
             askForExistingRows();
         }
+    }
+
+    private void finish() throws Exception {
         while (!pending.isEmpty()) {
             awaitReaders();
             if (story.has(Twist.LEADER_MOVES_DURING_WAIT) && pending.size() == 1) {

@@ -53,13 +53,17 @@ final class Verdict {
     private void replay() throws Exception {
         Set<JsonNode> ids = new HashSet<>();
         List<JsonNode> events = reader.events();
-        events.removeIf(event ->
-                !ids.add(event.get("id")) || !wish.takes(event.get("action").asText()));
+        events.removeIf(event -> !ids.add(event.get("id")));
         if (!wish.isOrdered()) {
             events.sort(Comparator.comparing(event -> event.get("offset").asText()));
         }
         Map<Integer, Integer> versions = new HashMap<>();
         for (JsonNode event : events) {
+            if (event.get("action").asText().equals("gap")) {
+                // A resync sends all rows of a table and no deletes, whereas documents get their deletes.
+                byKey.keySet().removeIf(any -> wish.kind() != Kind.DOCUMENTS);
+                continue;
+            }
             ObjectNode row = (ObjectNode) event.get("record");
             int key = row.get("id").asInt();
             byKey.remove(event.path("changes").path("id").asInt(key));
