@@ -110,7 +110,7 @@ class BackfillCasesIT extends PostgresTestBase {
         source.sql(
                 "create table large(id int primary key, a text)",
                 "create table small(id int primary key)",
-                "insert into large select n, repeat('x', 30000) from generate_series(1, 60) n",
+                "insert into large select n, repeat('x', 30000) from generate_series(1, 70) n",
                 "insert into small select n from generate_series(1, 3000) n");
         source.stream("x.large", "x.small");
 
