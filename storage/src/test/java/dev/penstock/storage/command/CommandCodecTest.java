@@ -145,7 +145,7 @@ class CommandCodecTest {
         byte[] newer = envelope(List.of());
         newer[2] = 2;
         byte[] level = envelope(List.of());
-        level[9] = 9;
+        level[9] = CommandCodec.FEATURE_LEVEL + 1;
 
         assertThatThrownBy(() -> CommandCodec.decode(newer)).isInstanceOf(UnknownFormatException.class);
         assertThatThrownBy(() -> CommandCodec.decode(resealed(level))).isInstanceOf(UnknownFormatException.class);
