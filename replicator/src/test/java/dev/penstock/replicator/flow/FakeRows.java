@@ -44,6 +44,9 @@ final class FakeRows {
     /** Tables at the commit of each mark, by its position. */
     private final Map<Lsn, FakeTables> marks = new HashMap<>();
 
+    /** As in Postgres, a snapshot sees all that an earlier one has seen. */
+    private int lastSeen;
+
     /** Sabotage: the snapshot claims to see all transactions. */
     boolean lies;
 
@@ -121,7 +124,8 @@ final class FakeRows {
             throw new SourceFault.Retry("unreachable", "the fake server is away");
         }
         int unseen = random.nextInt(3) == 0 ? random.nextInt(Math.min(MOST_UNSEEN, versions.size())) : 0;
-        int last = versions.size() - 1 - unseen;
+        int last = Math.max(lastSeen, versions.size() - 1 - unseen);
+        lastSeen = last;
         Set<Long> running = new HashSet<>();
         versions.subList(last + 1, versions.size()).forEach(version -> running.add((long) version.xid));
         long xmin = running.stream().mapToLong(Long::longValue).min().orElse(nextXid);
