@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 @Order(0)
 class BrokerSimulationTest {
 
-    private static final long DEFAULT_SEEDS = 68;
+    private static final long DEFAULT_SEEDS = 86;
     private static final int DEFAULT_STEPS = 14_000;
     private static final int STEPS = Integer.getInteger("penstock.sim.steps", DEFAULT_STEPS);
 
