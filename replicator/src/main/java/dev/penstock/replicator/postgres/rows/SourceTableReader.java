@@ -207,7 +207,9 @@ public final class SourceTableReader implements AutoCloseable {
         for (int i = 0; seen == null || !seen.sees(xid); i++) {
             if (i == MOST_SNAPSHOTS) {
                 throw new SourceFault.Retry(
-                        "not_visible", "a commit is not visible yet, as when it waits for a standby");
+                        "not_visible",
+                        "a commit is not visible yet, as when it waits for a standby (transaction "
+                                + Integer.toUnsignedString(xid) + ")");
             }
             LockSupport.parkNanos(i == 0 ? 0 : BETWEEN_SNAPSHOTS_NANOS);
             try (Statement statement = connection.createStatement();

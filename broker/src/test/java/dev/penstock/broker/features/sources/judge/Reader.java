@@ -129,7 +129,11 @@ final class Reader implements AutoCloseable {
     /** Returns what an operator can see of its read. A mirror also waits for the backfills of all groups. */
     String status() throws IOException {
         String backfills = "sources/" + stream + "/backfills";
+        String failure = wish.kind() == Kind.MIRROR
+                ? api.get("sinks/" + name).path("failure").toString()
+                : "";
         return lastWait
+                + failure
                 + api.get(
                         switch (wish.kind()) {
                             case GROUP, WEBHOOK -> backfills;
