@@ -193,6 +193,9 @@ final class Trial implements AutoCloseable {
     }
 
     private void compareBesideWaitingCommit(Reader mirror) throws Exception {
+        // A batch with a changed key would make the sink itself wait for the commit.
+        shop.stopWriting();
+        awaitReaders();
         Pending commit = shop.writeBeforeComparison();
         awaitReaders();
         api.post("sinks/" + mirror.name + "/verify", "{'repair':true}");
