@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Servers whose catalog does not tell how a connection is encrypted, or what a role may do. */
-@OnOwnServer
 @Tag("slow")
 class HostedServerIT extends PostgresTestBase {
 

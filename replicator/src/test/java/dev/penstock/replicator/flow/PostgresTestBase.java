@@ -5,7 +5,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Base of tests that share one Postgres; each method creates a source of its own. */
+/** Base of a class whose tests share one Postgres; each method creates a source of its own. */
 @ExtendWith(SharedPostgres.class)
 abstract class PostgresTestBase {
 

@@ -23,9 +23,8 @@ import org.testcontainers.postgresql.PostgreSQLContainer;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * One Postgres for all integration tests of the module, stopped after the last of them: embedded, or in a container of
- * the image in {@code penstock.postgres.image}. Without a Docker engine the tests are skipped then. A class with
- * {@link OnOwnServer} has its own.
+ * One Postgres for the tests of a class. Classes share none, because the creation of a slot waits for the open transactions of all databases.
+ * It is embedded, or in a container of the image in {@code penstock.postgres.image}, for which the tests are skipped without a Docker engine.
  */
 public final class SharedPostgres implements BeforeAllCallback, ParameterResolver {
 
@@ -51,11 +50,8 @@ public final class SharedPostgres implements BeforeAllCallback, ParameterResolve
     }
 
     private static Running of(ExtensionContext context) {
-        boolean own = context.getRequiredTestClass().isAnnotationPresent(OnOwnServer.class);
-        return (own ? context : context.getRoot())
-                .getStore(PLACE)
-                .getOrComputeIfAbsent(
-                        own ? "own" : "shared", key -> IMAGE.isEmpty() ? embedded() : contained(), Running.class);
+        return context.getStore(PLACE)
+                .getOrComputeIfAbsent(Running.class, key -> IMAGE.isEmpty() ? embedded() : contained(), Running.class);
     }
 
     private static Running embedded() {

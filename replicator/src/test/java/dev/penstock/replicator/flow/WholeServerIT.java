@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Cases that need a setting, a role or the slots of the whole server. */
-@OnOwnServer
 @Tag("slow")
 class WholeServerIT extends PostgresTestBase {
 
