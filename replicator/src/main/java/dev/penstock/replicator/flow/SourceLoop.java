@@ -9,10 +9,8 @@ import dev.penstock.replicator.flow.SourceStatus.State;
 import dev.penstock.replicator.log.EventLimit;
 import dev.penstock.replicator.log.Outcomes;
 import dev.penstock.replicator.log.ReplicatedLog;
-import dev.penstock.storage.json.EventTooLargeException;
 import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.BackfillWait;
-import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.ForeignText;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.TableVersion;
@@ -22,7 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -61,7 +58,7 @@ final class SourceLoop {
     private final JsonBytes out;
     private final Backoff retries;
     private final Backoff takeovers;
-    private final AtomicReference<@Nullable CompletableFuture<AcceptedGap>> gapRequest = new AtomicReference<>();
+    private final GapRequest gapRequest = new GapRequest();
     private @Nullable GapAcceptance acceptance;
     private volatile boolean closing;
     private Phase phase = Phase.CONNECT;
@@ -70,8 +67,7 @@ final class SourceLoop {
     private @Nullable SourceSession session;
     private @Nullable SourceOpener opener;
     private @Nullable StreamingRun run;
-    private @Nullable CompletableFuture<ReplicatedLog.AppendOutcome> stopping;
-    private String stoppingFor = "";
+    private @Nullable GapRecording stopping;
     private final GapProof proof = new GapProof();
 
     /** A gap that no later connection would show, until the log has it. */
@@ -161,11 +157,7 @@ final class SourceLoop {
 
     /** See {@link Replicator#acceptGap}. From any thread. */
     CompletableFuture<AcceptedGap> acceptGap() {
-        CompletableFuture<AcceptedGap> response = new CompletableFuture<>();
-        CompletableFuture<AcceptedGap> earlier = gapRequest.getAndSet(response);
-        if (earlier != null) {
-            earlier.completeExceptionally(new NotAccepted("another request came"));
-        }
+        CompletableFuture<AcceptedGap> response = gapRequest.ask();
         wake.run();
         return response;
     }
@@ -237,7 +229,7 @@ final class SourceLoop {
         Optional<ReplicatedLog.RetryLater> refusal = hasSlot ? log.refusal() : Optional.empty();
         if (refusal.isPresent()) {
             String reason = "the log takes no events: " + refusal.get().getMessage();
-            refuse("no gap can be accepted now: " + reason);
+            gapRequest.refuse("no gap can be accepted now: " + reason);
             return retry(new SourceFault.Retry(refusal.get().code(), reason), CHECK_NANOS, nowNanos);
         }
         if (board.status().state() == State.IDLE) {
@@ -270,7 +262,7 @@ final class SourceLoop {
     private long stream(long nowNanos) throws SourceFault {
         StreamingRun running = required(run);
         if (running.works(nowNanos)) {
-            refuse("the source is not stopped: there is no gap to accept");
+            gapRequest.refuse("the source is not stopped: there is no gap to accept");
         }
         try {
             return running.step(nowNanos);
@@ -283,23 +275,18 @@ final class SourceLoop {
     }
 
     private long awaitStop() throws SourceFault {
-        CompletableFuture<ReplicatedLog.AppendOutcome> outcome = required(stopping);
-        if (!outcome.isDone()) {
+        GapRecording gap = required(stopping);
+        if (!gap.isStored()) {
             return AWAIT_NANOS;
         }
         stopping = null;
         phase = Phase.CONNECT;
-        ReplicatedLog.AppendOutcome decided = Outcomes.of(outcome, "recording a gap");
-        if (!(decided instanceof ReplicatedLog.AppendOutcome.Stored)) {
-            // The log has moved, or the source is stopped already: start again.
-            throw new SourceFault.Retry("log_moved", "the log is not where the gap was to be recorded: " + decided);
-        }
-        LOG.error("source {}: GAP, {}", config.name(), ForeignText.beforeQuote(stoppingFor));
+        LOG.error("source {}: GAP, {}", config.name(), gap.cause());
         return 0;
     }
 
     private long checkResumption() throws SourceFault {
-        if (gapRequest.get() != null) {
+        if (gapRequest.open().isPresent()) {
             phase = Phase.ACCEPTING;
             return 0;
         }
@@ -317,7 +304,7 @@ final class SourceLoop {
      * decides the response.
      */
     private long checkRetry() {
-        if (closing || (gapRequest.get() == null && !mayOmitNow())) {
+        if (closing || (gapRequest.open().isEmpty() && !mayOmitNow())) {
             return CHECK_NANOS;
         }
         phase = Phase.CONNECT;
@@ -331,7 +318,7 @@ final class SourceLoop {
     }
 
     private long accept() throws SourceFault {
-        CompletableFuture<AcceptedGap> asked = gapRequest.get();
+        CompletableFuture<AcceptedGap> asked = gapRequest.open().orElse(null);
         if (asked == null) {
             phase = Phase.STOPPED;
             return 0;
@@ -345,7 +332,7 @@ final class SourceLoop {
             }
             done = acceptance.step();
         } catch (SourceFault | RuntimeException | VirtualMachineError fault) {
-            gapRequest.compareAndSet(asked, null);
+            gapRequest.close(asked);
             disconnect();
             phase = Phase.STOPPED;
             asked.completeExceptionally(
@@ -355,7 +342,7 @@ final class SourceLoop {
         if (done == null) {
             return AWAIT_NANOS;
         }
-        gapRequest.compareAndSet(asked, null);
+        gapRequest.close(asked);
         disconnect();
         phase = Phase.CONNECT;
         board.connecting();
@@ -367,14 +354,6 @@ final class SourceLoop {
                 done.slotCreated() ? " with a new slot" : "");
         asked.complete(done);
         return 0;
-    }
-
-    /** Refuses an operator's request: there is no gap, or it cannot be accepted now. */
-    private void refuse(String reason) {
-        CompletableFuture<AcceptedGap> asked = gapRequest.getAndSet(null);
-        if (asked != null) {
-            asked.completeExceptionally(new NotAccepted(reason));
-        }
     }
 
     private long afterFault(SourceFault fault, long nowNanos) {
@@ -395,7 +374,7 @@ final class SourceLoop {
                     fault.code(),
                     ForeignText.beforeQuote(fault.getMessage()));
             board.state(State.STOPPED, fault.code(), String.valueOf(fault.getMessage()));
-            refuse("there is no gap yet: the source was retried, and stopped: " + fault.getMessage());
+            gapRequest.refuse("there is no gap yet: the source was retried, and stopped: " + fault.getMessage());
             phase = Phase.HALTED;
             return CHECK_NANOS;
         }
@@ -404,13 +383,13 @@ final class SourceLoop {
             if (doubt.isEmpty() || unrecorded != null) {
                 return recordGap(gap);
             }
-            refuse("no gap can be accepted now: " + doubt.get().getMessage());
+            gapRequest.refuse("no gap can be accepted now: " + doubt.get().getMessage());
             return retry(doubt.get(), CHECK_NANOS, nowNanos);
         }
         if (fault instanceof SourceFault.SlotBusy) {
             return retry(fault, takeovers, nowNanos);
         }
-        refuse("no gap can be accepted now: " + fault.getMessage());
+        gapRequest.refuse("no gap can be accepted now: " + fault.getMessage());
         return fault.code().equals(SourceStatus.SLOT_WATCHED)
                 ? retry(fault, CHECK_NANOS, nowNanos)
                 : retry(fault, retries, nowNanos);
@@ -422,7 +401,7 @@ final class SourceLoop {
                 opener == null ? null : opener.server(),
                 log.state().map(SourceState::timeline).orElse(0),
                 run != null,
-                gapRequest.get() != null);
+                gapRequest.open().isPresent());
     }
 
     private long retry(SourceFault fault, Backoff backoff, long nowNanos) {
@@ -444,37 +423,18 @@ final class SourceLoop {
         return wait;
     }
 
-    /**
-     * Records a gap. Until the log accepts it, it may be the work of a successor, seen by a deposed leader that has not
-     * learned of it yet: that leader compares old state, and the log refuses its command.
-     */
     private long recordGap(SourceFault.Gap gap) {
-        stoppingFor = gap.code() + ": " + gap.getMessage();
-        LOG.warn(
-                "source {}: apparent gap, being recorded in the log, {}",
-                config.name(),
-                ForeignText.beforeQuote(stoppingFor));
+        LOG.warn("source {}: apparent gap, being recorded in the log, {}", config.name(), GapRecording.causeOf(gap));
         board.state(State.RETRYING, gap.code(), String.valueOf(gap.getMessage()));
         phase = Phase.CONNECT;
         Optional<SourceState> state = log.state();
         if (state.isEmpty()) {
             return 0;
         }
-        try {
-            EventBatch batch = GapEvent.batch(
-                    state.get(),
-                    gap,
-                    state.get().endsTransaction() ? Optional.empty() : log.lastTransaction(),
-                    clock.millis() * 1000,
-                    out);
-            CompletableFuture<ReplicatedLog.AppendOutcome> outcome = log.stop(GapEvent.reason(state.get(), gap), batch);
-            Outcomes.wake(outcome, wake);
-            stopping = outcome;
-            phase = Phase.STOPPING;
-            return AWAIT_NANOS;
-        } catch (EventTooLargeException e) {
-            throw new IllegalStateException("expected a gap event to be small", e);
-        }
+        stopping = GapRecording.propose(gap, state.get(), log, clock.millis(), out);
+        Outcomes.wake(stopping.outcome(), wake);
+        phase = Phase.STOPPING;
+        return AWAIT_NANOS;
     }
 
     /** Also ends the builders of documents. */

@@ -23,7 +23,6 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * In-memory log of one source with the rules of the real one: compare-and-append, bound, intent, ready, stop. Every
@@ -52,18 +51,16 @@ class FakeReplicatedLog implements ReplicatedLog {
         }
     };
 
-    private final String source;
+    private final FakeSource source;
     private final Transport transport;
     private final boolean compares;
     private final boolean keeps;
     private final List<EventBatch> batches = new ArrayList<>();
     private final FakeBackfills backfills = new FakeBackfills();
     private List<String> tables = List.of();
-    private @Nullable SourceState state;
     private long endOffset;
     private volatile StreamTables versions = StreamTables.EMPTY;
     private long schemaEvents;
-    private int bounds;
 
     FakeReplicatedLog(String source, Transport transport) {
         this(source, transport, true, true);
@@ -81,9 +78,17 @@ class FakeReplicatedLog implements ReplicatedLog {
 
     private FakeReplicatedLog(String source, Transport transport, boolean compares, boolean keeps) {
         this.keeps = keeps;
-        this.source = source;
+        this.source = new FakeSource(source);
         this.transport = transport;
         this.compares = compares;
+    }
+
+    private CompletableFuture<Outcome> applying(Supplier<Outcome> command) {
+        return transport.carry(() -> {
+            synchronized (this) {
+                return command.get();
+            }
+        });
     }
 
     synchronized List<EventBatch> batches() {
@@ -216,16 +221,16 @@ class FakeReplicatedLog implements ReplicatedLog {
     }
 
     synchronized int bounds() {
-        return bounds;
+        return source.bounds;
     }
 
     @Override
     public synchronized Optional<SourceState> state() {
-        return Optional.ofNullable(state);
+        return Optional.ofNullable(source.state);
     }
 
     synchronized void put(SourceState forced) {
-        state = forced;
+        source.state = forced;
     }
 
     @Override
@@ -235,42 +240,12 @@ class FakeReplicatedLog implements ReplicatedLog {
 
     @Override
     public CompletableFuture<Outcome> recordIntent(String database, String slot, String publication) {
-        return transport.carry(() -> applyIntent(database, slot, publication));
-    }
-
-    private synchronized Outcome applyIntent(String database, String slot, String publication) {
-        if (state == null) {
-            state = SourceState.intended(source, 1, database, slot, publication);
-            return new Outcome.Accepted();
-        }
-        return state.database().equals(database)
-                        && state.slot().equals(slot)
-                        && state.publication().equals(publication)
-                ? new Outcome.Accepted()
-                : new Outcome.Refused("the source exists with other facts");
+        return applying(() -> source.applyIntent(database, slot, publication));
     }
 
     @Override
     public CompletableFuture<Outcome> recordReady(String systemId, int timeline, Lsn consistentPoint) {
-        return transport.carry(() -> applyReady(systemId, timeline, consistentPoint));
-    }
-
-    private synchronized Outcome applyReady(String systemId, int timeline, Lsn consistentPoint) {
-        SourceState was = state;
-        if (was == null) {
-            return new Outcome.Refused("no intent");
-        }
-        if (was.phase() == SourceState.Phase.STOPPED) {
-            return new Outcome.Refused("the source is stopped");
-        }
-        if (was.phase() == SourceState.Phase.READY) {
-            boolean same = was.systemId().equals(systemId)
-                    && was.timeline() == timeline
-                    && was.consistentPoint().equals(consistentPoint);
-            return same ? new Outcome.Accepted() : new Outcome.Refused("ready with other facts");
-        }
-        state = was.ready(was.epoch(), was.slot(), systemId, timeline, consistentPoint);
-        return new Outcome.Accepted();
+        return applying(() -> source.applyReady(systemId, timeline, consistentPoint));
     }
 
     @Override
@@ -314,7 +289,7 @@ class FakeReplicatedLog implements ReplicatedLog {
     private synchronized AppendOutcome applyStop(String reason, EventBatch gap) {
         AppendOutcome outcome = applyAppend(gap);
         if (outcome instanceof AppendOutcome.Stored) {
-            state = state().orElseThrow().stopped(reason);
+            source.state = state().orElseThrow().stopped(reason);
         }
         return outcome;
     }
@@ -322,20 +297,7 @@ class FakeReplicatedLog implements ReplicatedLog {
     @Override
     public CompletableFuture<Outcome> resume(
             SourcePosition previous, int epoch, String systemId, int timeline, Lsn consistentPoint) {
-        return transport.carry(() -> applyResume(previous, epoch, systemId, timeline, consistentPoint));
-    }
-
-    private synchronized Outcome applyResume(
-            SourcePosition previous, int epoch, String systemId, int timeline, Lsn consistentPoint) {
-        SourceState was = state;
-        if (was == null
-                || was.phase() != SourceState.Phase.STOPPED
-                || !was.last().equals(previous)
-                || epoch != was.epoch() + 1) {
-            return new Outcome.Refused("the source is not stopped at " + previous);
-        }
-        state = was.ready(epoch, was.slot(), systemId, timeline, consistentPoint);
-        return new Outcome.Accepted();
+        return applying(() -> source.applyResume(previous, epoch, systemId, timeline, consistentPoint));
     }
 
     synchronized void backfillForGroup(String schema, String table, int groupId) {
@@ -412,11 +374,9 @@ class FakeReplicatedLog implements ReplicatedLog {
 
     @Override
     public CompletableFuture<Outcome> failBackfill(long backfill, String reason) {
-        return transport.carry(() -> {
-            synchronized (this) {
-                backfills.update(backfill, was -> was.with(Phase.FAILED, reason, 0));
-                return new Outcome.Accepted();
-            }
+        return applying(() -> {
+            backfills.update(backfill, was -> was.with(Phase.FAILED, reason, 0));
+            return new Outcome.Accepted();
         });
     }
 
@@ -431,7 +391,7 @@ class FakeReplicatedLog implements ReplicatedLog {
     }
 
     private synchronized AppendOutcome applyAppend(EventBatch batch) {
-        SourceState was = state;
+        SourceState was = source.state;
         if (was == null || was.phase() != SourceState.Phase.READY) {
             return new AppendOutcome.Refused("the source is not ready");
         }
@@ -445,7 +405,7 @@ class FakeReplicatedLog implements ReplicatedLog {
         }
         long base = endOffset;
         endOffset += batch.size();
-        state = was.movedTo(
+        source.state = was.movedTo(
                 batch.header().last(),
                 batch.header().endsTransaction(),
                 was.bound().max(batch.header().endLsn()));
@@ -454,40 +414,12 @@ class FakeReplicatedLog implements ReplicatedLog {
 
     @Override
     public CompletableFuture<Outcome> recordTimeline(SourcePosition previous, int timeline) {
-        return transport.carry(() -> applyTimeline(previous, timeline));
-    }
-
-    private synchronized Outcome applyTimeline(SourcePosition previous, int timeline) {
-        SourceState was = state;
-        if (was == null
-                || was.phase() != SourceState.Phase.READY
-                || was.timeline() > timeline
-                || (was.timeline() < timeline && !was.last().equals(previous))) {
-            return new Outcome.Refused("the source is not ready, or not at " + previous + ", or on a later timeline");
-        }
-        state = was.onTimeline(timeline);
-        return new Outcome.Accepted();
+        return applying(() -> source.applyTimeline(previous, timeline));
     }
 
     @Override
     public CompletableFuture<Outcome> raiseBound(SourcePosition previous, Lsn bound) {
-        return transport.carry(() -> applyBound(previous, bound));
-    }
-
-    private synchronized Outcome applyBound(SourcePosition previous, Lsn bound) {
-        SourceState was = state;
-        if (was == null || was.phase() != SourceState.Phase.READY) {
-            return new Outcome.Refused("the source is not ready");
-        }
-        if (!was.last().equals(previous)) {
-            return new Outcome.Refused("the source is at " + was.last());
-        }
-        if (!was.endsTransaction()) {
-            return new Outcome.Refused("in the middle of a transaction at " + was.last());
-        }
-        bounds++;
-        state = was.movedTo(was.last(), true, was.bound().max(bound));
-        return new Outcome.Accepted();
+        return applying(() -> source.applyBound(previous, bound));
     }
 
     @Override
