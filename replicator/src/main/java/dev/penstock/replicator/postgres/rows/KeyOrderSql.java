@@ -65,15 +65,18 @@ public record KeyOrderSql(List<Column> columns) {
                 .collect(Collectors.joining(" and "));
     }
 
-    /** Condition for the rows with these keys, whose values are given by column. */
-    String atAny(List<Map<String, String>> keys) throws BackfillRefused {
+    /** Condition for the rows with any of these keys. */
+    String atAny(List<List<String>> keys) {
+        return keys.stream().map(this::at).collect(Collectors.joining(" or ", "(", ")"));
+    }
+
+    /** Puts the values of these keys, which are given by column, in the order of the key. */
+    List<List<String>> ordered(List<Map<String, String>> keys) throws BackfillRefused {
         if (!keys.stream().allMatch(key -> key.keySet().equals(Set.copyOf(names())))) {
             throw new BackfillRefused(
                     "an update has given a row a new key by which it cannot be found, such as an array: start another backfill");
         }
-        return keys.stream()
-                .map(key -> at(names().stream().map(key::get).toList()))
-                .collect(Collectors.joining(" or ", "(", ")"));
+        return keys.stream().map(key -> names().stream().map(key::get).toList()).toList();
     }
 
     /** Condition for the rows up to these key values. */

@@ -259,7 +259,7 @@ public final class PgRowReader implements RowReader {
         // Rows of inheriting tables are published as theirs.
         String all = "select " + columns + " from " + (table.partitioned() ? "" : "only ") + name + " where true";
         if (!request.keys().isEmpty()) {
-            return all + " and " + table.order().atAny(request.keys())
+            return all + " and " + table.order().atAny(table.order().ordered(request.keys()))
                     + (request.cursor().isEmpty() ? "" : " and " + table.order().upTo(values(table, request.cursor())));
         }
         return request.cursor().isEmpty() ? all : all + " and " + table.order().behind(values(table, request.cursor()));

@@ -246,7 +246,7 @@ public final class TableScan implements AutoCloseable {
                                 found.rowFilter(),
                                 part.after.isEmpty() ? "" : order.behind(part.after),
                                 part.upTo.isEmpty() ? "" : order.upTo(part.upTo),
-                                part.keys.stream().map(order::at).collect(Collectors.joining(" or ")))
+                                part.keys.isEmpty() ? "" : order.atAny(part.keys))
                         .filter(condition -> !condition.isEmpty())
                         .map(condition -> " and (" + condition + ")")
                         .collect(Collectors.joining())
