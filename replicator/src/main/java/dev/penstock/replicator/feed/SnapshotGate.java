@@ -45,6 +45,14 @@ public final class SnapshotGate {
             return Math.min(LONGEST_REST_NANOS, SHORTEST_REST_NANOS + waitedNanos() / 2);
         }
 
+        /** Returns that pause, or fails with {@link #CLOSED} if the read has waited longer than this. */
+        public long restNanosWithin(long limitNanos) throws SourceFault {
+            if (waitedNanos() > limitNanos) {
+                throw new SourceFault.Retry(CLOSED, reason());
+            }
+            return restNanos();
+        }
+
         public String reason() {
             return """
                     waits for transaction %1$s, which is not visible yet because it is open, prepared or waiting for a synchronous standby; \

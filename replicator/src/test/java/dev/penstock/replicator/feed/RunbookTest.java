@@ -17,8 +17,8 @@ class RunbookTest {
     private static final Pattern FAULT = Pattern.compile("(?:SourceFault\\.\\w+|[^\\w.]retry)\\(\\s*\"(\\w+)\"");
 
     /** Codes that are no state of a source: of its own end, of a response to a request, of the doctor, and of a sink's query. */
-    private static final Set<String> NO_STATE = Set.of(
-            "closed", "not_stopped", "too_large", "no_round_trip", "standby_detached", "not_visible", "table_altered");
+    private static final Set<String> NO_STATE =
+            Set.of("closed", "not_stopped", "too_large", "no_round_trip", "standby_detached", "table_altered");
 
     @Test
     void shouldHaveEachCodeOfASource() throws IOException {

@@ -2,18 +2,19 @@ package dev.penstock.replicator.postgres.rows;
 
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.Snapshot;
+import dev.penstock.replicator.feed.SnapshotGate;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.TableShape;
 import dev.penstock.replicator.postgres.catalog.PgTableShapes;
 import dev.penstock.replicator.postgres.connection.PgConnections;
 import dev.penstock.replicator.postgres.connection.PgSettings;
+import dev.penstock.replicator.postgres.connection.Queries;
 import dev.penstock.replicator.postgres.connection.SqlFaults;
 import dev.penstock.storage.model.TableName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -83,9 +84,7 @@ public final class SourceTableReader implements AutoCloseable {
             """;
 
     /** A commit is sent a moment before other sessions see it. */
-    private static final int MOST_SNAPSHOTS = 50;
-
-    private static final long BETWEEN_SNAPSHOTS_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long SHORT_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final PgSettings settings;
     private final Connection connection;
@@ -204,21 +203,27 @@ public final class SourceTableReader implements AutoCloseable {
 
     /** Waits a moment until this connection sees what a transaction has committed. */
     public void awaitVisible(int xid) throws SourceFault {
-        for (int i = 0; seen == null || !seen.sees(xid); i++) {
-            if (i == MOST_SNAPSHOTS) {
-                throw new SourceFault.Retry(
-                        "not_visible",
-                        "a commit is not visible yet, as when it waits for a standby (transaction "
-                                + Integer.toUnsignedString(xid) + ")");
+        if (seen != null && seen.sees(xid)) {
+            return;
+        }
+        SnapshotGate gate = SnapshotGate.resumed();
+        gate.delivered(xid);
+        while (true) {
+            seen = snapshot();
+            Optional<SnapshotGate.Wait> wait = gate.nextRead().judge(seen, System.nanoTime());
+            if (wait.isEmpty()) {
+                return;
             }
-            LockSupport.parkNanos(i == 0 ? 0 : BETWEEN_SNAPSHOTS_NANOS);
-            try (Statement statement = connection.createStatement();
-                    ResultSet row = statement.executeQuery("select cast(pg_catalog.pg_current_snapshot() as text)")) {
-                row.next();
-                seen = Snapshot.parse(row.getString(1));
-            } catch (SQLException e) {
-                throw SqlFaults.of(e, settings, "taking a snapshot");
-            }
+            LockSupport.parkNanos(wait.get().restNanosWithin(SHORT_WAIT_NANOS));
+        }
+    }
+
+    private Snapshot snapshot() throws SourceFault {
+        try {
+            return Snapshot.parse(Queries.script(connection, "select cast(pg_catalog.pg_current_snapshot() as text)")
+                    .get(0));
+        } catch (SQLException e) {
+            throw SqlFaults.of(e, settings, "taking a snapshot");
         }
     }
 

@@ -74,10 +74,7 @@ final class TableTransactions {
                 return new Seen(snapshot, table);
             }
             Queries.script(connection, "rollback");
-            if (wait.waitedNanos() > SHORT_WAIT_NANOS) {
-                throw new SourceFault.Retry(SnapshotGate.CLOSED, wait.reason());
-            }
-            LockSupport.parkNanos(wait.restNanos());
+            LockSupport.parkNanos(wait.restNanosWithin(SHORT_WAIT_NANOS));
         }
     }
 
