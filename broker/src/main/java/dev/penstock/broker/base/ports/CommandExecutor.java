@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
- * Submits one command to Raft, and completes with its result once it is applied. Thread-safe, never blocks; futures
+ * Submits a command to Raft, and completes with its result once it is applied. Thread-safe, never blocks; futures
  * complete exceptionally with {@link Refused} only.
  */
 public final class CommandExecutor {
@@ -23,17 +24,23 @@ public final class CommandExecutor {
 
     /** @param result of the entry's Raft index and the reply; a {@link Refused} that it throws gets the index */
     public <T> CompletableFuture<T> execute(Command command, BiFunction<Long, Reply, T> result) {
+        return executeAfter(List.of(), command, result);
+    }
+
+    /** Applies other commands first, in the same entry, and ignores their replies. */
+    public <T> CompletableFuture<T> executeAfter(
+            List<Command> others, Command command, BiFunction<Long, Reply, T> result) {
         if (!leader.leadership().leads()) {
             return CompletableFuture.failedFuture(Refused.notLeading());
         }
         return submitter
-                .submit(List.of(command))
+                .submit(Stream.concat(others.stream(), Stream.of(command)).toList())
                 .handle((entry, failure) -> {
                     if (failure != null) {
                         throw refusalOf(failure);
                     }
                     try {
-                        return result.apply(entry.index(), entry.replies().get(0));
+                        return result.apply(entry.index(), entry.replies().get(others.size()));
                     } catch (Refused e) {
                         throw e.withLogIndex(entry.index());
                     }

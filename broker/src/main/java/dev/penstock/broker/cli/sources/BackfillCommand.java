@@ -102,7 +102,7 @@ public final class BackfillCommand extends ParentCommand {
                 paramLabel = "N",
                 description =
                         "Maximum number of rows a second. Default: no limit. If the backfill already runs, its limit is"
-                                + " changed.")
+                                + " changed. It begins again if a group may lack its first rows.")
         private @Nullable Integer rate;
 
         @Option(

@@ -12,6 +12,7 @@ import dev.penstock.broker.engine.planning.CompiledFilters;
 import dev.penstock.broker.expressions.ValueExpression;
 import dev.penstock.broker.features.sources.warnings.GroupNeeds;
 import dev.penstock.storage.command.BackfillCommand;
+import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillState;
@@ -37,7 +38,7 @@ import java.util.function.Function;
 
 /**
  * Starts, lists and cancels backfills. The leader's replicator does the work, by the state in the log. Thread-safe;
- * {@link #list}, {@link #recipients} and {@link #checkSource} block on the store, the rest never; futures complete
+ * {@link #list}, {@link #missed}, {@link #recipients} and {@link #checkSource} block on the store, the rest never; futures complete
  * exceptionally with {@link Refused} only.
  */
 public final class BackfillService {
@@ -83,6 +84,10 @@ public final class BackfillService {
     }
 
     public CompletableFuture<Started> start(BackfillRequest wanted) {
+        return start(wanted, List.of());
+    }
+
+    private CompletableFuture<Started> start(BackfillRequest wanted, List<Command> cancellations) {
         return ofTables(wanted.source(), List.of(wanted.table().text()), source -> {
             BackfillCommand.StartBackfill command = new BackfillCommand.StartBackfill(
                     source.streamId(),
@@ -90,7 +95,7 @@ public final class BackfillService {
                     wanted.table().table(),
                     wanted.where(),
                     wanted.rowsPerSecond());
-            return commands.execute(command, (index, reply) -> {
+            return commands.executeAfter(cancellations, command, (index, reply) -> {
                 Reply.BackfillStarted started = CommandExecutor.expect(Reply.BackfillStarted.class, reply);
                 return new Started(index, known(source, started.id()), started.existed());
             });
@@ -98,25 +103,27 @@ public final class BackfillService {
     }
 
     /**
-     * Starts a backfill of each table as {@link #start} does, so that one which runs goes on. Starts none, and throws
-     * {@link Refused}, if one of them would be refused.
+     * Starts a backfill of each table as {@link #start} does, so that one which runs goes on, unless it is {@linkplain MissedBackfills missed}.
+     * Starts none, and throws {@link Refused}, if one of them would be refused.
      *
      * @param tables not empty
      * @param known result of {@link #list}
      * @return in the order of the tables
      */
     public CompletableFuture<List<Started>> startEach(
-            String source, List<String> tables, String where, int rate, List<BackfillState> known) {
-        List<BackfillState> active =
-                known.stream().filter(one -> !one.phase().isOver()).toList();
+            String source,
+            List<String> tables,
+            String where,
+            int rate,
+            List<BackfillState> known,
+            MissedBackfills missed) {
+        List<BackfillState> active = known.stream()
+                .filter(one -> !one.phase().isOver() && !missed.has(one))
+                .toList();
         Set<String> fresh = withoutBackfill(tables, active, where);
         boolean together = where.isEmpty() && rate == 0;
-        if (!together && !fresh.isEmpty() && active.size() + fresh.size() > MAX_SINGLE) {
-            throw new Refused(
-                    ErrorCode.BACKFILL_EXISTS,
-                    "expected at most " + MAX_SINGLE + " backfills that are not over if they have a condition or a"
-                            + " rate, but there would be " + (active.size() + fresh.size())
-                            + ": use a narrower pattern");
+        if (!together && !fresh.isEmpty()) {
+            checkSingle(active.size() + fresh.size());
         }
         CompletableFuture<List<Started>> queued = together && !fresh.isEmpty()
                 ? queue(
@@ -133,11 +140,22 @@ public final class BackfillService {
             all.forEach(one -> started.put(tableOf(one.backfill()), one));
             return CompletableFuture.allOf(tables.stream()
                             .filter(table -> !started.containsKey(table))
-                            .map(table -> start(new BackfillRequest(source, TableName.parse(table), where, rate))
+                            .map(table -> start(
+                                            new BackfillRequest(source, TableName.parse(table), where, rate),
+                                            missed.cancellations(List.of(table)))
                                     .thenAccept(one -> started.put(table, one)))
                             .toArray(CompletableFuture<?>[]::new))
                     .thenApply(done -> tables.stream().map(started::get).toList());
         });
+    }
+
+    private static void checkSingle(int count) {
+        if (count > MAX_SINGLE) {
+            throw new Refused(
+                    ErrorCode.BACKFILL_EXISTS,
+                    "expected at most " + MAX_SINGLE + " backfills that are not over if they have a condition or a"
+                            + " rate, but there would be " + count + ": use a narrower pattern");
+        }
     }
 
     private static Set<String> withoutBackfill(List<String> tables, List<BackfillState> active, String where) {
@@ -167,6 +185,13 @@ public final class BackfillService {
             return view.source(source)
                     .map(known -> BackfillRecipients.of(view, known.streamId(), tables, except))
                     .orElse(BackfillRecipients.NONE);
+        }
+    }
+
+    /** Returns the backfills that a request for all groups has to replace. */
+    public MissedBackfills missed(String source, List<String> tables, String where) {
+        try (MachineView view = state.openView()) {
+            return MissedBackfills.of(view, named(source, view).streamId(), 0, tables, where);
         }
     }
 

@@ -28,7 +28,8 @@ public final class ExclusiveBackfills {
     private static final int PACED_FEATURE_LEVEL = 8;
 
     /** @param tables those of the request that the group's filter selects; not empty */
-    public record Target(GroupState group, List<String> tables, BackfillRecipients recipients) {}
+    public record Target(
+            GroupState group, List<String> tables, BackfillRecipients recipients, MissedBackfills missed) {}
 
     private final CommandExecutor commands;
     private final AppliedState state;
@@ -49,7 +50,7 @@ public final class ExclusiveBackfills {
     }
 
     /** Throws {@link Refused} unless the group reads the stream of this source and selects one of the tables. */
-    public Target target(String source, String name, List<String> tables, boolean paced) {
+    public Target target(String source, String name, List<String> tables, String where, boolean paced) {
         checkAvailable(paced);
         try (MachineView view = state.openView()) {
             GroupState group = named(view, name);
@@ -76,12 +77,13 @@ public final class ExclusiveBackfills {
                     selected,
                     view.webhook(group).isPresent()
                             ? new BackfillRecipients(List.of(), List.of(name))
-                            : new BackfillRecipients(List.of(name), List.of()));
+                            : new BackfillRecipients(List.of(name), List.of()),
+                    MissedBackfills.of(view, group.streamId(), group.id(), selected, where));
         }
     }
 
     /**
-     * Starts a backfill of each table, or returns the one that the group has and that is not over.
+     * Starts a backfill of each table, or returns the one that the group has and that is neither over nor {@linkplain MissedBackfills missed}.
      *
      * @param known backfills of the source before this call
      */
@@ -89,7 +91,8 @@ public final class ExclusiveBackfills {
             Target target, String where, int rate, boolean paced, List<BackfillState> known) {
         Set<Long> existed = known.stream().map(BackfillState::id).collect(Collectors.toSet());
         GroupState group = target.group();
-        return commands.execute(
+        return commands.executeAfter(
+                target.missed().cancellations(target.tables()),
                 command(
                         group,
                         paced,
@@ -137,16 +140,11 @@ public final class ExclusiveBackfills {
                     .findFirst();
         }
         int rate = unfinished.map(BackfillState::rowsPerSecond).orElse(0);
-        // The reply does not matter, because only a backfill that has ended meanwhile cannot be canceled.
-        return unfinished
-                .map(one -> commands.execute(
-                        new BackfillCommand.ChangeBackfill(
-                                group.streamId(), one.id(), BackfillState.Phase.CANCELED, ""),
-                        (index, reply) -> index))
-                .orElse(CompletableFuture.completedFuture(0L))
-                .thenCompose(canceled -> commands.execute(
-                        new BackfillCommand.BackfillForGroup(group.id(), List.of(table.text()), "", rate, false),
-                        (index, reply) -> ids(reply)));
+        List<String> tables = List.of(table.text());
+        return commands.executeAfter(
+                new MissedBackfills(unfinished.stream().toList()).cancellations(tables),
+                new BackfillCommand.BackfillForGroup(group.id(), tables, "", rate, false),
+                (index, reply) -> ids(reply));
     }
 
     /** Returns whether a group is a copy in Postgres that applies deletes, which alone can take the rows of a table without a key. */

@@ -28,13 +28,26 @@ final class AwaitedBackfills {
                 .orElse(0);
     }
 
-    static boolean hasOwnAfter(MachineView view, GroupState group, long id) {
-        return view.backfills(group.streamId()).stream().anyMatch(one -> one.id() > id && one.groupId() == group.id());
+    /** Returns whether a backfill after this one is the group's own, or has replaced a shared one up to this one. */
+    static boolean continueAfter(MachineView view, GroupState group, long id) {
+        List<BackfillState> all = view.backfills(group.streamId());
+        return all.stream()
+                .filter(later -> later.id() > id)
+                .anyMatch(later -> later.groupId() == group.id()
+                        || all.stream().anyMatch(one -> one.id() <= id && replaces(later, one)));
+    }
+
+    private static boolean replaces(BackfillState later, BackfillState earlier) {
+        return earlier.phase() == BackfillState.Phase.CANCELED
+                && !earlier.isExclusive()
+                && !later.isExclusive()
+                && earlier.changedWallMillis() >= later.startedWallMillis()
+                && table(earlier).equals(table(later));
     }
 
     /**
      * Names a backfill up to {@code lastId} that still has rows for the group. Throws {@link Refused} if the newest backfill of a table has
-     * failed, unless that was before the group was created .
+     * failed, unless that was before the group was created.
      */
     static Optional<String> unfinished(
             MachineView view, GroupState group, GroupFilter filter, long lastId, boolean ignoresFailures) {

@@ -201,8 +201,8 @@ final class GroupWait {
 
     private WaitCursor afterGroup(MachineView view, GroupState group, StreamState stream) {
         WaitCursor at = cursor();
-        // A sink begins a backfill again when it comes to a rename, and its copy is right only after that.
-        if (AwaitedBackfills.hasOwnAfter(view, group, at.lastBackfill())) {
+        // The group has all rows only after a backfill that has replaced an awaited one.
+        if (AwaitedBackfills.continueAfter(view, group, at.lastBackfill())) {
             return at.forBackfillsUpTo(AwaitedBackfills.newest(view, group));
         }
         // The mode rows passes over a version of a row when the log has a newer one, which then takes its place.

@@ -6,6 +6,7 @@ import static dev.penstock.broker.features.sources.api.SourceRequests.ofSource;
 import dev.penstock.broker.base.ports.ErrorCode;
 import dev.penstock.broker.features.sources.BackfillRecipients;
 import dev.penstock.broker.features.sources.BackfillService;
+import dev.penstock.broker.features.sources.MissedBackfills;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.bind.As;
 import dev.penstock.broker.http.bind.Default;
@@ -119,18 +120,23 @@ public final class BackfillApi {
         }
         return readers.read(() -> {
                     List<String> tables = tables(backfills, source, table);
-                    return new Plan(tables, backfills.recipients(source, tables, ""), backfills.list(source));
+                    return new Plan(
+                            tables,
+                            backfills.recipients(source, tables, ""),
+                            backfills.list(source),
+                            backfills.missed(source, tables, where));
                 })
                 .thenCompose(plan -> backfills
-                        .startEach(source, plan.tables(), where, rate, plan.known())
+                        .startEach(source, plan.tables(), where, rate, plan.known(), plan.missed())
                         .thenApply(started -> started(source, started, isPattern(table), plan.recipients())));
     }
 
     private CompletableFuture<Reply<Backfill>> startForGroup(
             String source, String group, String table, String where, int rate, boolean paced) {
         return readers.read(() -> backfills.list(source))
-                .thenCompose(known -> readers.read(() ->
-                                backfills.exclusive().target(source, group, tables(backfills, source, table), paced))
+                .thenCompose(known -> readers.read(() -> backfills
+                                .exclusive()
+                                .target(source, group, tables(backfills, source, table), where, paced))
                         .thenCompose(target -> backfills
                                 .exclusive()
                                 .start(target, where, rate, paced, known)
@@ -138,7 +144,8 @@ public final class BackfillApi {
                                         started -> started(source, started, isPattern(table), target.recipients()))));
     }
 
-    private record Plan(List<String> tables, BackfillRecipients recipients, List<BackfillState> known) {}
+    private record Plan(
+            List<String> tables, BackfillRecipients recipients, List<BackfillState> known, MissedBackfills missed) {}
 
     /** The response is the first backfill, so that it has one form for names and patterns. */
     private Reply<Backfill> started(

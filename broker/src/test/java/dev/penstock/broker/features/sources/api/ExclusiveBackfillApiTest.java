@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Backfills for one group. The test stores their chunks as the replicator does. */
+/** Which groups get the rows of a backfill. The test stores their chunks as the replicator does. */
 class ExclusiveBackfillApiTest extends OnTestNode {
     private static final String BACKFILLS = "/v1/sources/main/backfills";
     private static final String FOR_MINE = "{'table':'orders','group':'mine'}";
@@ -33,7 +33,8 @@ class ExclusiveBackfillApiTest extends OnTestNode {
     private long lsn = 0x1000;
 
     private JsonNode call(int status, String method, String path, String body) throws IOException {
-        var response = client.call(method, path, TestNode.ADMIN, body.replace('\'', '"'));
+        var response = client.call(
+                method, path, TestNode.ADMIN, body.replace('\'', '"').replace('`', '\''));
         assertThat(response.status()).as(response.text()).isEqualTo(status);
         return Json.trustedObject(response.body());
     }
@@ -151,6 +152,66 @@ class ExclusiveBackfillApiTest extends OnTestNode {
         assertThat(post(200, "/v1/groups", group).get("backfills")).hasToString("[1]");
         assertThat(call(200, "GET", BACKFILLS, "").findValuesAsText("state"))
                 .containsExactly("done", "running", "running");
+    }
+
+    private List<String> states() throws IOException {
+        return call(200, "GET", BACKFILLS, "").findValuesAsText("state");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {FOR_MINE, "{'table':'orders'}", "{'table':'orders','rows_per_second':5}"})
+    void shouldBeginAgainForAFilterThatHasPassedOverRows(String request) throws IOException {
+        post(201, "/v1/groups", "{'name':'mine','filter':{'where':'record.note == `changed`'}}");
+        post(201, BACKFILLS, request);
+        copy(1, false);
+        change("changed");
+        assertThat(received("mine")).containsExactly("changed");
+        call(200, "PATCH", "/v1/groups/mine", "{'max_deliveries':7}");
+        post(200, BACKFILLS, request);
+
+        call(200, "PATCH", "/v1/groups/mine", "{'filter':{'where':'record.id > 0'}}");
+        post(409, BACKFILLS, request.replace("}", ",'where':'id > 5'}"));
+        assertThat(states()).containsExactly("running");
+        post(201, BACKFILLS, request);
+
+        assertThat(states()).containsExactly("canceled", "running");
+    }
+
+    @Test
+    void shouldBeginAgainOnlyForANewGroupThatLacksRowsAndKeepOthersWaiting() throws IOException {
+        String request = "{'table':'orders'}";
+        post(201, "/v1/groups", "{'name':'old','filter':{'where':'record.id > 1'}}");
+        post(201, BACKFILLS, request);
+        copy(1, false);
+        JsonNode cursor = post(409, "/v1/groups/old/wait", "{'timeout':0}").get("cursor");
+        post(201, "/v1/groups", "{'name':'early','start':'earliest'}");
+        post(201, "/v1/groups", "{'name':'audit','start':'latest','filter':{'tables':['audit.*']}}");
+        post(200, BACKFILLS, request);
+
+        post(201, "/v1/groups", "{'name':'late','start':'latest'}");
+        node.stored.advanceOnly(1);
+        post(201, BACKFILLS, request);
+        copy(2, false);
+        post(200, BACKFILLS, request);
+
+        assertThat(states()).containsExactly("canceled", "running");
+        assertThat(received("late")).containsExactly("copied");
+        assertThat(post(409, "/v1/groups/old/wait", "{'timeout':'1s','cursor':" + cursor + "}")
+                        .toString())
+                .contains("backfill 2 of public.orders is running");
+    }
+
+    @Test
+    void shouldGoOnForANewFilterThatStillGetsTheFirstRows() throws IOException {
+        post(201, "/v1/groups", "{'name':'mine','filter':{'where':'record.id > 1'}}");
+        post(201, BACKFILLS, FOR_MINE);
+        copy(1, false);
+        assertThat(received("mine")).isEmpty();
+
+        call(200, "PATCH", "/v1/groups/mine", "{'filter':{'where':'record.id > 0'}}");
+        post(200, BACKFILLS, FOR_MINE);
+
+        assertThat(received("mine")).containsExactly("copied");
     }
 
     @Test
