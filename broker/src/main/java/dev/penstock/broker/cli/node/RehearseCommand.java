@@ -38,6 +38,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.JarFile;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,7 +86,7 @@ public final class RehearseCommand implements Callable<Integer> {
         Path scratch = Files.createTempDirectory("penstock-rehearsal-");
         try {
             loadOwnClasses();
-            for (int attempt = 1; !rehearse(freePorts(), scratch.resolve("" + attempt)); attempt++) {
+            for (int attempt = 1; !rehearse(freePorts(random), scratch.resolve("" + attempt)); attempt++) {
                 if (attempt == MAX_ATTEMPTS) {
                     throw new CommandFailed(ExitCode.FAILURE, "the cluster did not run; the log says why", "");
                 }
@@ -220,18 +222,18 @@ public final class RehearseCommand implements Callable<Integer> {
 
     // ---- ports and files ----
 
-    List<Address> freePorts() {
-        List<Address> free = new ArrayList<>();
-        for (int tries = 0; free.size() < NODES && tries < TRIES; tries++) {
-            Address http = new Address("127.0.0.1", LOWEST_PORT + random.nextInt(PORT_RANGE));
-            if (isFree(http) && isFree(NodeAddresses.raftOf(http))) {
-                free.add(http);
+    /** Returns ports in a row, so that no two nodes share one for HTTP or Raft. */
+    static List<Address> freePorts(RandomGenerator random) {
+        for (int tries = 0; tries < TRIES; tries++) {
+            int first = LOWEST_PORT + random.nextInt(PORT_RANGE);
+            List<Address> row = IntStream.range(first, first + NODES)
+                    .mapToObj(port -> new Address("127.0.0.1", port))
+                    .toList();
+            if (row.stream().allMatch(http -> isFree(http) && isFree(NodeAddresses.raftOf(http)))) {
+                return row;
             }
         }
-        if (free.size() < NODES) {
-            throw new CommandFailed(ExitCode.FAILURE, "found no free ports on 127.0.0.1", "");
-        }
-        return free;
+        throw new CommandFailed(ExitCode.FAILURE, "found no free ports on 127.0.0.1", "");
     }
 
     private static boolean isFree(Address address) {

@@ -10,6 +10,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
@@ -29,7 +30,7 @@ class RehearseCommandTest {
     @Timeout(50)
     void shouldNotWaitForANodeWhosePortIsTaken() throws Exception {
         RehearseCommand command = new RehearseCommand();
-        List<Address> ports = command.freePorts();
+        List<Address> ports = RehearseCommand.freePorts(new Random());
         try (ServerSocket taken = new ServerSocket()) {
             taken.bind(new InetSocketAddress(ports.get(2).host(), ports.get(2).port()));
 
@@ -47,7 +48,13 @@ class RehearseCommandTest {
     void shouldDeliverMessagesWithoutAPostgres() throws Exception {
         RehearseCommand command = CommandLine.populateCommand(new RehearseCommand(), "--messages", "300");
 
-        assertThat(command.rehearse(command.freePorts(), directory)).isTrue();
+        assertThat(command.rehearse(RehearseCommand.freePorts(new Random()), directory))
+                .isTrue();
+    }
+
+    @Test
+    void shouldGiveEachNodeItsOwnPortIfTheSameNumberIsDrawn() {
+        assertThat(RehearseCommand.freePorts(() -> 0)).hasSize(3).doesNotHaveDuplicates();
     }
 
     private static List<Path> nodesIn(Path directory) throws IOException {
