@@ -44,10 +44,11 @@ public record MissedBackfills(List<BackfillState> all) {
         if (firstOffset == 0) {
             return one -> false;
         }
-        // If retention has deleted that event, the time of the group's last change stands for it.
-        long passedWallMillis = view.batchTimesAt(group.streamId(), firstOffset - 1)
+        // If retention has deleted that event, only the oldest retained one can show that it came before the backfill.
+        long earliest = view.stream(group.streamId()).orElseThrow().earliest();
+        long passedWallMillis = view.batchTimesAt(group.streamId(), Math.max(earliest, firstOffset - 1))
                 .map(BatchTimes::wallMillis)
-                .orElse(group.changedWallMillis());
+                .orElse(Long.MAX_VALUE);
         Predicate<TableName> selected =
                 BackfillRecipients.tablesOf(group, view.tables(group.streamId()), view.documents(group.streamId()));
         return one -> one.rows() > 0 && one.startedWallMillis() <= passedWallMillis && selected.test(table(one));

@@ -11,12 +11,14 @@ import dev.penstock.broker.http.TestNode;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.SourcePosition;
 import java.io.IOException;
 import java.util.List;
@@ -199,6 +201,24 @@ class ExclusiveBackfillApiTest extends OnTestNode {
         assertThat(post(409, "/v1/groups/old/wait", "{'timeout':'1s','cursor':" + cursor + "}")
                         .toString())
                 .contains("backfill 2 of public.orders is running");
+    }
+
+    @Test
+    void shouldBeginAgainAfterASeekPastRowsThatRetentionHasDeleted() throws IOException {
+        post(201, "/v1/groups", "{'name':'mine'}");
+        node.stored.advanceOnly(1);
+        post(201, BACKFILLS, FOR_MINE);
+        copy(1, false);
+        post(200, "/v1/groups/mine/seek", "{'to':'latest'}");
+        copy(1, false);
+        node.stored
+                .submit(List.of(
+                        new RetentionCommand.SetRetention(1, new Retention(0, 1, 0)), new RetentionCommand.Trim(1, 1)))
+                .join();
+
+        post(201, BACKFILLS, FOR_MINE);
+
+        assertThat(states()).containsExactly("canceled", "running");
     }
 
     @Test
