@@ -7748,6 +7748,11 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/SkippedEntry"
+        workers:
+          type: array
+          items:
+            $ref: "#/components/schemas/WorkerLag"
+          description: "At most 200 workers, the highest lag first. It is empty without a leader."
       required:
       - cluster_id
       - node
@@ -7758,6 +7763,7 @@ components:
       - nodes
       - sources
       - skipped_entries
+      - workers
     ClusterHistory:
       type: object
       description: The identity of the cluster's data.
@@ -13668,7 +13674,7 @@ components:
           type:
           - number
           - "null"
-          description: The age of the newest stored change while more are pending.
+          description: "The age of the oldest WAL whose changes are not stored, or 0."
         retained_wal_bytes:
           type:
           - integer
@@ -15448,3 +15454,26 @@ components:
             $ref: "#/components/schemas/Webhook"
       required:
       - webhooks
+    WorkerLag:
+      type: object
+      properties:
+        kind:
+          type: string
+          enum:
+          - source
+          - backfill
+          - group
+          - webhook
+          - sink
+          - documents
+          - timer
+        name:
+          type: string
+          description: "For a backfill its source and its number, such as `main/3`."
+        lag_seconds:
+          type: number
+          description: "The age of the oldest work that is due and not done, or 0."
+      required:
+      - kind
+      - name
+      - lag_seconds

@@ -18,14 +18,20 @@ const SEVERITIES = {
     info: {tone: 'info', word: 'Note'},
 };
 
+/** @param {Api.Alert['subject_kind']} kind @param {string} name */
+export function pageOf(kind, name) {
+    const segments = {
+        cluster: undefined, node: ['cluster'], source: ['sources', name], stream: ['sources'], documents: ['documents', name],
+        timer: ['timers', name],
+        group: ['consumers', name], webhook: ['destinations', name], sink: ['destinations', name],
+    }[kind];
+    return segments && href(segments);
+}
+
 /** @param {Api.Alert} alert */
 function subjectLink({subject, subject_kind: kind}) {
-    const segments = {
-        cluster: undefined, node: ['cluster'], source: ['sources', subject], stream: ['sources'], documents: ['documents', subject],
-        timer: ['timers', subject],
-        group: ['consumers', subject], webhook: ['destinations', subject], sink: ['destinations', subject],
-    }[kind];
-    return segments && [nameLink(href(segments), `${kind} ${subject}`), ' · '];
+    const address = pageOf(kind, subject);
+    return address && [nameLink(address, `${kind} ${subject}`), ' · '];
 }
 
 /** @param {Api.Alert[]} alerts */

@@ -19,7 +19,7 @@ import {rangeOf, rangeSwitch} from '../ui/range.js';
 import {table} from '../ui/table.js';
 import {isolated, mark, nameLink} from '../ui/text.js';
 import {STEPS} from '../walk/steps.js';
-import {Alerts} from './alerts.js';
+import {Alerts, pageOf} from './alerts.js';
 import {latencyChart, SAMPLES, throughputChart, useStats} from './charts.js';
 
 const LISTED = 5;
@@ -45,6 +45,19 @@ const sourcesCard = ({sources}, stats) => card({title: 'Sources', flush: true, a
         {title: 'State', cell: (source) => mark(sourceStatus(source))},
         {title: 'Events', kind: 'number', cell: ({name}) => rate(latest(stats.sources?.find((other) => other.name === name)?.events))},
         {title: 'Lag', kind: 'number', cell: (source) => bytes(source.code === 'ok' ? source.lag_bytes : null)},
+    ]));
+
+/** @param {Api.Cluster['workers'][number]} worker */
+function workerLink({kind, name}) {
+    const address = kind === 'backfill' ? pageOf('source', name.replace(/\/\d+$/, '')) : pageOf(kind, name);
+    return address && nameLink(address, `${kind} ${name}`);
+}
+
+/** During an upgrade an older node may answer, which sends no workers. @param {Partial<Api.Cluster>} cluster */
+const dueCard = ({workers = []}) => workers.length > 0 && card({title: 'Oldest due work', flush: true},
+    table('Oldest due work', workers.slice(0, LISTED), ({kind, name}) => `${kind} ${name}`, [
+        {title: 'Worker', cell: workerLink},
+        {title: 'Has waited', kind: 'number', cell: ({lag_seconds: lag}) => (lag === 0 ? 'nothing is due' : seconds(lag))},
     ]));
 
 /** @param {Api.Stats} stats */
@@ -95,6 +108,7 @@ const Overview = component(({route}) => {
         Alerts({about: ({severity}) => severity !== 'info'}),
         isNew ? [welcome(), nodes] : h('div.columns',
             throughputChart(stats, 'events'), latencyChart(stats), nodes, Backlogs({}), sourcesCard(cluster, stats), tablesCard(stats)),
+        dueCard(cluster),
         Alerts({title: 'Notes', about: ({severity, code}) => severity === 'info' && code !== 'no_source'}),
     ];
 });

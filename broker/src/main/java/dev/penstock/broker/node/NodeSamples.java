@@ -120,7 +120,6 @@ final class NodeSamples {
                 status.state() == SourceStatus.State.STREAMING,
                 status.state() == SourceStatus.State.STOPPED,
                 status.lagBytes(),
-                status.lagSeconds(nowMicros),
                 status.retainedWalBytes(),
                 status.isStalled(),
                 status.seenMillis() == 0 ? -1 : Math.max(0, nowMicros / 1_000 - status.seenMillis()) / 1e3,

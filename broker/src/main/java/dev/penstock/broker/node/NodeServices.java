@@ -12,17 +12,20 @@ import dev.penstock.broker.engine.delivery.DeliveryPolicies;
 import dev.penstock.broker.engine.delivery.ReceiptHandles;
 import dev.penstock.broker.engine.events.EventReader;
 import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.engine.planning.LargeEventTurn;
 import dev.penstock.broker.features.destinations.CopyRecords;
 import dev.penstock.broker.features.destinations.SinkTypes;
 import dev.penstock.broker.features.documents.DocumentService;
 import dev.penstock.broker.features.groups.GroupLimits;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.GroupStalls;
+import dev.penstock.broker.features.groups.GroupWork;
 import dev.penstock.broker.features.groups.PacedBackfills;
 import dev.penstock.broker.features.groups.stats.DeadLetterCounter;
 import dev.penstock.broker.features.groups.stats.Sampler;
 import dev.penstock.broker.features.groups.waits.GroupWaits;
 import dev.penstock.broker.features.health.StateSurveyor;
+import dev.penstock.broker.features.health.WorkSurveyor;
 import dev.penstock.broker.features.keys.KeyService;
 import dev.penstock.broker.features.members.MemberChanges;
 import dev.penstock.broker.features.members.UpgradeTask;
@@ -32,6 +35,7 @@ import dev.penstock.broker.features.sources.PostgresDatabases;
 import dev.penstock.broker.features.sources.ReplicatedCommits;
 import dev.penstock.broker.features.sources.SourceReaders;
 import dev.penstock.broker.features.sources.SourceService;
+import dev.penstock.broker.features.sources.SourceWork;
 import dev.penstock.broker.features.streams.FilterTrial;
 import dev.penstock.broker.features.streams.StreamRetention;
 import dev.penstock.broker.features.verification.Verifications;
@@ -214,6 +218,7 @@ final class NodeServices {
         metrics.watchDocuments(() -> ports.leadership().leads() ? documents.ofBothKinds() : List.of());
         samples.attach(groups, readers, backfills, upgrade);
         samples.attach(report.health());
+        metrics.watchWorkers(() -> ports.leadership().leads() ? report.lags() : List.of());
         report.start();
     }
 
@@ -222,6 +227,7 @@ final class NodeServices {
     }
 
     private OwnStatus openStatus(NodeConfig config, DiskGuard disk, NodeNetwork network) {
+        LargeEventTurn turn = network.counters().responseMemory().turn();
         StateSurveyor.LeaderKnowledge leader = new StateSurveyor.LeaderKnowledge(
                 backfills::missing,
                 backfills.filterCheck().migrations()::withheld,
@@ -230,7 +236,15 @@ final class NodeServices {
                 sinks.stored()::seen,
                 backfills::wait,
                 backfills.filterCheck()::laterColumns,
-                new GroupStalls(groups, network.counters().responseMemory().turn(), OwnStatus::nowMillis)::of);
+                new GroupStalls(groups, turn, OwnStatus::nowMillis)::of,
+                new WorkSurveyor(
+                        new SourceWork(
+                                () -> sources.toRead().stream()
+                                        .map(SourceConfig::name)
+                                        .collect(Collectors.toSet()),
+                                readers::status),
+                        new GroupWork(groups, turn, ports::logTimeMillis),
+                        backfills::wait));
 
         StateSurveyor surveyor = new StateSurveyor(ports, leader, Clock.systemUTC(), OwnStatus::nowMillis);
         return new OwnStatus(

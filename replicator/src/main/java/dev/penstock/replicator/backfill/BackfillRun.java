@@ -26,6 +26,10 @@ final class BackfillRun {
     private boolean isAtEnd;
     private long lastLookupChunk;
     private int mostKeys = MOST_KEYS;
+    private long progress;
+
+    /** The lowest number of moved rows since the scan has ended. A row that keeps moving does not lower it. */
+    private int fewestMoved;
 
     /** The changes that arrive from now on get this stored offset or a later one. */
     private long offset;
@@ -33,6 +37,7 @@ final class BackfillRun {
     BackfillRun(BackfillState of, ReplicatedLog log) {
         this.table = new TableName(of.schema(), of.table());
         this.log = log;
+        this.progress = Checkpoint.progressOf(of, log.featureLevel());
         this.offset = log.endOffset();
     }
 
@@ -79,6 +84,7 @@ final class BackfillRun {
 
     ReplicatedLog.Chunk beginAgain(BackfillState of) {
         isAtEnd = false;
+        progress = 0;
         return new ReplicatedLog.Chunk(of.id(), of.chunks(), new byte[0], 0, of.estimate(), false);
     }
 
@@ -88,14 +94,19 @@ final class BackfillRun {
         moved.remove(sent, rows.complete() ? lookedFor : List.of());
         if (lookedFor.isEmpty()) {
             isAtEnd = rows.complete();
+            boolean hasMoved = !rows.cursor().equals(Checkpoint.of(work.of).rows());
+            progress = rows.isTruncate() ? 0 : progress + Math.max(rows.events().size(), hasMoved ? 1 : 0);
+            fewestMoved = moved.size();
         } else {
+            progress += Math.max(0, fewestMoved - moved.size());
+            fewestMoved = Math.min(fewestMoved, moved.size());
             mostKeys = rows.complete() ? MOST_KEYS : rows.events().size();
         }
         terms = Optional.of(present);
         offset = log.endOffset();
         Checkpoint next = new Checkpoint(
                 lookedFor.isEmpty() ? rows.cursor() : Checkpoint.of(work.of).rows(),
-                Optional.of(new Checkpoint.Basis(present, moved.firstOffset().orElse(offset)))
+                Optional.of(new Checkpoint.Basis(present, moved.firstOffset().orElse(offset), progress))
                         .filter(basis -> log.featureLevel() >= Checkpoint.FEATURE_LEVEL));
         return new ReplicatedLog.Chunk(
                 work.of.id(),

@@ -11,19 +11,26 @@ import java.util.regex.Pattern;
  *
  * @param rows the text of a {@code RowCursor}, or empty before the first row
  */
-record Checkpoint(String rows, Optional<Basis> basis) {
+public record Checkpoint(String rows, Optional<Basis> basis) {
     /** Below this level only the rows are stored. */
     static final int FEATURE_LEVEL = 9;
 
-    private static final Pattern BASIS = Pattern.compile("#(\\S+) (\\d+)\n");
+    private static final Pattern BASIS = Pattern.compile("#(\\S+) (\\d+) (\\d+)\n");
 
     /**
      * What makes the rows up to the cursor complete.
      *
      * @param terms change whenever rows may have come or moved without events
      * @param offset no update before this stored offset has moved a row that is still to be sent
+     * @param progress as {@link #progressOf} returns it
      */
-    record Basis(String terms, long offset) {}
+    public record Basis(String terms, long offset, long progress) {}
+
+    /** Returns a number that rises only while a backfill comes nearer to its end, and that falls when it begins again. */
+    public static long progressOf(BackfillState state, int featureLevel) {
+        boolean isAtStart = featureLevel >= FEATURE_LEVEL && state.cursor().length == 0;
+        return of(state).basis().map(Basis::progress).orElse(isAtStart ? 0 : state.chunks());
+    }
 
     static Checkpoint of(BackfillState state) {
         String text = new String(state.cursor(), StandardCharsets.UTF_8);
@@ -31,13 +38,14 @@ record Checkpoint(String rows, Optional<Basis> basis) {
         return basis.lookingAt()
                 ? new Checkpoint(
                         text.substring(basis.end()),
-                        Optional.of(new Basis(basis.group(1), Long.parseLong(basis.group(2)))))
+                        Optional.of(new Basis(
+                                basis.group(1), Long.parseLong(basis.group(2)), Long.parseLong(basis.group(3)))))
                 : new Checkpoint(text, Optional.empty());
     }
 
     byte[] bytes() {
-        String first =
-                basis.map(one -> "#" + one.terms + " " + one.offset + "\n").orElse("");
-        return (rows.isEmpty() ? "" : first + rows).getBytes(StandardCharsets.UTF_8);
+        String first = basis.map(one -> "#" + one.terms + " " + one.offset + " " + one.progress + "\n")
+                .orElse("");
+        return (first + rows).getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -28,7 +28,8 @@ final class KeylessRuns {
             if (known != null && known.continues(of)) {
                 return known;
             }
-            OptionalInt copy = of.cursor().length == 0 && of.where().isEmpty() ? log.copyFor(of) : OptionalInt.empty();
+            OptionalInt copy =
+                    Checkpoint.of(of).rows().isEmpty() && of.where().isEmpty() ? log.copyFor(of) : OptionalInt.empty();
             return copy.isPresent() ? new KeylessRun(of, copy.getAsInt()) : null;
         }));
     }

@@ -100,6 +100,10 @@ final class MovedRows {
         return byKey.containsKey(text(key));
     }
 
+    int size() {
+        return byKey.size();
+    }
+
     boolean isEmpty() {
         return byKey.isEmpty();
     }

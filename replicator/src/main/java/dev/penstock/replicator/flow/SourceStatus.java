@@ -22,7 +22,7 @@ import java.util.OptionalLong;
  * @param safeWalBytes last known {@code safe_wal_size} of the slot; -1 without a limit, or if unknown
  * @param seenMillis time of that report, since 1970 UTC; 0 if there was none
  * @param lastCommitMicros commit time of the last stored event, microseconds since 1970 UTC, 0 if none
- * @param caughtUp true if nothing was pending at the server's last message
+ * @param reach how far the log has got in the WAL
  * @param coverage published tables, as last seen
  * @param valuesAsText number of values that did not parse as their type, or whose type was unknown, since this node
  *     began to lead
@@ -41,7 +41,7 @@ public record SourceStatus(
         long safeWalBytes,
         long seenMillis,
         long lastCommitMicros,
-        boolean caughtUp,
+        Reach reach,
         Coverage coverage,
         long valuesAsText,
         long largestEventBytes,
@@ -55,6 +55,23 @@ public record SourceStatus(
 
     /** Code of a restored source that waits to see whether another cluster comes back to its slot. */
     public static final String SLOT_WATCHED = "slot_watched";
+
+    /**
+     * Unlike the other positions, these can fall, because the next connection may lead to another server.
+     *
+     * @param walEnd where the WAL ended when Postgres last reported the slot
+     * @param stored the log has all changes that were committed before this position
+     */
+    public record Reach(Lsn walEnd, Lsn stored) {
+        public static final Reach UNKNOWN = new Reach(Lsn.ZERO, Lsn.ZERO);
+
+        /** Possible page header between the end of the last record and what Postgres reports as the end of its WAL. */
+        private static final long HEADER_BYTES = 64;
+
+        public static boolean isBehind(Lsn end, Lsn reached) {
+            return end.isAfter(reached) && end.minus(reached) > HEADER_BYTES;
+        }
+    }
 
     public enum State {
         IDLE,
@@ -108,7 +125,7 @@ public record SourceStatus(
                 seen.safeWalBytes(),
                 seenMillis,
                 0,
-                false,
+                Reach.UNKNOWN,
                 CoverageWatch.UNKNOWN,
                 0,
                 0,
@@ -117,17 +134,6 @@ public record SourceStatus(
 
     public boolean isStalled() {
         return code.equals(STALLED);
-    }
-
-    /** Returns a negative number if it is unknown: the source is behind, and this node has stored nothing of it. */
-    public double lagSeconds(long nowMicros) {
-        if (caughtUp) {
-            return 0;
-        }
-        if (lastCommitMicros > 0) {
-            return Math.max(0, nowMicros - lastCommitMicros) / 1e6;
-        }
-        return state == State.STREAMING ? 0 : -1;
     }
 
     public long lagBytes() {

@@ -1,5 +1,7 @@
 package dev.penstock.replicator.flow;
 
+import static dev.penstock.replicator.flow.SourceStatus.Reach.isBehind;
+
 import dev.penstock.replicator.feed.SourceProbe.WalSender;
 import dev.penstock.storage.model.Lsn;
 import java.util.concurrent.TimeUnit;
@@ -10,9 +12,6 @@ import java.util.concurrent.TimeUnit;
 final class StallWatch {
 
     static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(20);
-
-    /** Possible page header between the end of the last record and what Postgres reports as the end of its WAL. */
-    private static final long HEADER_BYTES = 64;
 
     /** Earlier end of the WAL, which the stream has to reach. */
     private Lsn awaited = Lsn.ZERO;
@@ -30,10 +29,6 @@ final class StallWatch {
             sinceNanos = nowNanos;
         }
         return isBehind(awaited, reached) && nowNanos - sinceNanos >= PATIENCE_NANOS;
-    }
-
-    private static boolean isBehind(Lsn end, Lsn reached) {
-        return end.isAfter(reached) && end.minus(reached) > HEADER_BYTES;
     }
 
     /** Cause and remedy in one sentence. */

@@ -175,7 +175,8 @@ final class StreamingRun {
         if (!readable) {
             lastMessageNanos = nowNanos; // while nothing is read, silence means nothing
         }
-        watches.commits().storedUpTo(nothingPending() ? written() : flushed.durable());
+        Lsn stored = nothingPending() ? written() : flushed.durable();
+        watches.commits().storedUpTo(stored);
         boolean wanted = watches.commits().takeAwaited() || replyRequested;
         flushed.withhold(order.awaitsProof());
         boolean answered = reporter.report(written(), wanted, lastMessageNanos, seen, nowNanos);
@@ -188,7 +189,7 @@ final class StreamingRun {
                 flushed,
                 keepaliveEnd,
                 lastCommitMicros,
-                caughtUp && stall.isEmpty(),
+                stored,
                 watches.coverage().coverage(),
                 changes.valuesAsText(),
                 changes.largestEventBytes());

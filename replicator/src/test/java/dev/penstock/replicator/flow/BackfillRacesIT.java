@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.penstock.replicator.backfill.Checkpoint;
 import dev.penstock.replicator.feed.RowReader;
 import dev.penstock.replicator.feed.SnapshotGate;
 import dev.penstock.replicator.postgres.PgServer;
@@ -187,6 +188,9 @@ class BackfillRacesIT extends PostgresTestBase {
         moveARowBehindTheCursor("?", true);
 
         assertThat(valuesRead("n")).containsExactly("1", "3", "1", "2");
+        assertThat(Checkpoint.progressOf(source.log.backfills().get(0), CommandCodec.FEATURE_LEVEL))
+                .as("the repeated row counts once")
+                .isEqualTo(3);
     }
 
     @Test

@@ -249,7 +249,7 @@ class RecoveryIT {
         Replicator replicator = source.stream("x.t");
         transport.mode = Switchable.Mode.STUCK;
         source.sql("insert into t select g, repeat('x', 1000) from generate_series(1, 20000) g");
-        await().atMost(Duration.ofSeconds(40)).until(() -> !replicator.status().caughtUp());
+        await().atMost(Duration.ofSeconds(40)).until(() -> replicator.status().largestEventBytes() > 1_000);
 
         // when
         long began = System.nanoTime();

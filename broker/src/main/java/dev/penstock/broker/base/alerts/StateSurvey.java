@@ -29,7 +29,8 @@ public record StateSurvey(
         boolean paused,
         List<DocumentStatus> documents,
         Map<String, List<LargeValues.Omitted>> omitted,
-        Map<String, Map<String, List<String>>> laterColumns) {
+        Map<String, Map<String, List<String>>> laterColumns,
+        DueWork.Survey work) {
 
     public static final StateSurvey EMPTY = new StateSurvey(List.of(), List.of(), List.of());
 
@@ -43,31 +44,46 @@ public record StateSurvey(
     }
 
     public StateSurvey(List<String> unlimitedStreams, List<FailedBackfill> failedBackfills, List<Group> groups) {
-        this(unlimitedStreams, failedBackfills, groups, Optional.empty(), false, List.of(), Map.of(), Map.of());
+        this(
+                unlimitedStreams,
+                failedBackfills,
+                groups,
+                Optional.empty(),
+                false,
+                List.of(),
+                Map.of(),
+                Map.of(),
+                DueWork.Survey.NONE);
     }
 
     public StateSurvey withBackups(Optional<BackupStatus> status) {
         return new StateSurvey(
-                unlimitedStreams, failedBackfills, groups, status, paused, documents, omitted, laterColumns);
+                unlimitedStreams, failedBackfills, groups, status, paused, documents, omitted, laterColumns, work);
     }
 
     public StateSurvey withPause(boolean isPaused) {
         return new StateSurvey(
-                unlimitedStreams, failedBackfills, groups, backups, isPaused, documents, omitted, laterColumns);
+                unlimitedStreams, failedBackfills, groups, backups, isPaused, documents, omitted, laterColumns, work);
     }
 
     public StateSurvey withDocuments(List<DocumentStatus> all) {
-        return new StateSurvey(unlimitedStreams, failedBackfills, groups, backups, paused, all, omitted, laterColumns);
+        return new StateSurvey(
+                unlimitedStreams, failedBackfills, groups, backups, paused, all, omitted, laterColumns, work);
     }
 
     public StateSurvey withOmitted(Map<String, List<LargeValues.Omitted>> bySource) {
         return new StateSurvey(
-                unlimitedStreams, failedBackfills, groups, backups, paused, documents, bySource, laterColumns);
+                unlimitedStreams, failedBackfills, groups, backups, paused, documents, bySource, laterColumns, work);
     }
 
     public StateSurvey withLaterColumns(Map<String, Map<String, List<String>>> bySource) {
         return new StateSurvey(
-                unlimitedStreams, failedBackfills, groups, backups, paused, documents, omitted, bySource);
+                unlimitedStreams, failedBackfills, groups, backups, paused, documents, omitted, bySource, work);
+    }
+
+    public StateSurvey withWork(DueWork.Survey due) {
+        return new StateSurvey(
+                unlimitedStreams, failedBackfills, groups, backups, paused, documents, omitted, laterColumns, due);
     }
 
     /** @param waiting is present if it still runs, and only makes no progress */

@@ -27,6 +27,7 @@ public interface ClusterReport {
             int mayFail,
             List<Node> nodes,
             List<Source> sources,
+            List<Worker.Lag> workers,
             List<SkippedEntry> skippedEntries,
             Optional<ClusterHistory> history) {
         public Cluster {

@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 public record DocumentStatus(String stream, DocumentState stored, long lagMillis) {
     /** An election or an ordinary migration takes less time. */
-    private static final long LATE_MILLIS = 30_000;
+    public static final long LATE_MILLIS = 30_000;
 
     /** Returns the definitions of all streams, by name. */
     public static List<DocumentStatus> all(MachineView view, long wallMillis) {

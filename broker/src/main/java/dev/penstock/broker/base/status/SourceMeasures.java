@@ -3,8 +3,7 @@ package dev.penstock.broker.base.status;
 /**
  * Figures of a source. Each is -1 if it is unknown.
  *
- * @param lagMillis age of the newest stored change, but at most the time for which the source has been read without
- *     catching up
+ * @param lagMillis only nodes of versions up to 0.5.0 send and use it
  * @param retainedWalBytes WAL that the slot retains
  * @param safeWalBytes WAL that Postgres can still write before it invalidates the slot; also -1 if there is no limit
  * @param unseenMillis time since Postgres last reported the state of the slot, or since this node began to ask

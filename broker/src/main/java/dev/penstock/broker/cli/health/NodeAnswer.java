@@ -55,6 +55,14 @@ record NodeAnswer(String url, String json, ClusterInfo cluster, List<Alert> aler
         }
     }
 
+    record WorkerLag(String kind, String name, double lagSeconds) {}
+
+    /** Returns the figures of the workers, the highest first. Versions up to 0.5.0 send none. */
+    List<WorkerLag> workers() throws JsonProcessingException {
+        JsonNode workers = JSON.readTree(json).path("workers");
+        return workers.isArray() ? JSON.treeToValue(workers, new TypeReference<List<WorkerLag>>() {}) : List.of();
+    }
+
     /** The id of the node, or its URL if it does not say. */
     String name() {
         return Objects.requireNonNullElse(cluster.node(), url);

@@ -45,8 +45,9 @@ public final class StatusCommand extends ClientCommand implements Callable<Integ
     private static final int MOST_GROUPS = 20;
 
     private static final int MOST_ALERTS = 20;
+    private static final int MOST_WORKERS = 20;
 
-    @Option(names = "--all", description = "Show all alerts and groups. Default: the 20 most urgent of each.")
+    @Option(names = "--all", description = "Show all alerts, groups and due work. Default: the 20 most urgent of each.")
     private boolean all;
 
     @Override
@@ -64,6 +65,8 @@ public final class StatusCommand extends ClientCommand implements Callable<Integ
         StatusText.alerts(preferred.alerts(), all ? Integer.MAX_VALUE : MOST_ALERTS)
                 .forEach(out::println);
         boolean served = printSourcesAndGroups(out, preferred);
+        StatusText.dueWork(preferred.workers(), all ? Integer.MAX_VALUE : MOST_WORKERS)
+                .forEach(out::println);
         if (answers.needsAction()) {
             session.err().println("next: docs/production/runbook.md says what to do");
         }

@@ -1,5 +1,6 @@
 package dev.penstock.broker.cli.health;
 
+import dev.penstock.broker.cli.common.Quantities;
 import dev.penstock.client.Alert;
 import dev.penstock.client.ClusterInfo;
 import java.util.ArrayList;
@@ -90,6 +91,17 @@ final class StatusText {
             lines.add("alerts   " + (alerts.size() - most) + " more, which are not more urgent: penstock status --all");
         }
         return lines;
+    }
+
+    /** @param most number of workers to show */
+    static List<String> dueWork(List<NodeAnswer.WorkerLag> workers, int most) {
+        List<String> lines = workers.stream()
+                .filter(worker -> worker.lagSeconds() >= 1)
+                .limit(most)
+                .map(worker -> "due      " + worker.kind() + " " + worker.name() + ": its oldest work has waited for "
+                        + Quantities.age(worker.lagSeconds()))
+                .toList();
+        return lines.isEmpty() && !workers.isEmpty() ? List.of("due      no work has waited for a second") : lines;
     }
 
     /** Alerts quote the names of tables and the messages of Postgres, which may have any character. */

@@ -18,18 +18,13 @@ public final class DocumentRules {
     /** An ordinary migration holds its locks for less time. */
     private static final long PROBLEM_MILLIS = TimeUnit.SECONDS.toMillis(30);
 
-    private static final long LAG_MILLIS = TimeUnit.MINUTES.toMillis(2);
-
     private DocumentRules() {}
 
     public static List<Finding> evaluate(ClusterView view, StateSurvey state) {
         return state.documents().stream()
                 .filter(one -> !state.paused() && !one.isTimer())
                 .flatMap(documents -> Stream.concat(
-                        broken(documents)
-                                .or(() -> waiting(documents, view.wallMillis()))
-                                .or(() -> behind(documents))
-                                .stream(),
+                        broken(documents).or(() -> waiting(documents, view.wallMillis())).stream(),
                         oversized(documents).stream()))
                 .toList();
     }
@@ -56,25 +51,21 @@ public final class DocumentRules {
                 .progress()
                 .problem()
                 .filter(problem -> wallMillis - problem.sinceWallMillis() > PROBLEM_MILLIS)
-                .map(problem -> stalled(documents, " are waiting: " + Words.ending(problem.text()))
+                .map(problem -> stalled(documents.name(), " are waiting: " + Words.ending(problem.text()))
                         .since(problem.sinceWallMillis()));
     }
 
-    /** At the start of a build, the builder can scan large tables before it reads the stream. */
-    private static Optional<Finding> behind(DocumentStatus documents) {
-        return documents.lagMillis() > LAG_MILLIS && !documents.stored().isBuilding()
-                ? Optional.of(stalled(
-                        documents, " lack the changes of the last " + Words.duration(documents.lagMillis()) + "."))
-                : Optional.empty();
+    public static Finding behind(String name, String age) {
+        return stalled(name, " lack work that has been due for " + age + ".");
     }
 
-    private static Finding stalled(DocumentStatus documents, String predicate) {
+    private static Finding stalled(String name, String predicate) {
         return new Finding(
                 AlertCode.DOCUMENTS_STALLED,
-                subject(documents),
-                "The documents " + documents.name() + predicate,
+                new Subject(Subject.Kind.DOCUMENTS, name),
+                "The documents " + name + predicate,
                 "See that the source is streaming and that no session keeps a table locked. `penstock documents preview "
-                        + documents.name() + "` names missing indexes.");
+                        + name + "` names missing indexes.");
     }
 
     /** The summary has no keys, because they are values of rows. */

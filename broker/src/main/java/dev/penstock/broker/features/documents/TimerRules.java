@@ -18,52 +18,51 @@ public final class TimerRules {
     public static List<Finding> evaluate(StateSurvey state) {
         return state.documents().stream()
                 .filter(one -> !state.paused() && one.isTimer())
-                .flatMap(timer -> Stream.concat(late(timer).stream(), oversized(timer).stream()))
+                .flatMap(timer -> Stream.concat(broken(timer).stream(), oversized(timer).stream()))
                 .toList();
     }
 
-    private static Optional<Finding> late(DocumentStatus timer) {
-        String name = timer.name();
-        String cause = timer.progress()
+    private static Optional<Finding> broken(DocumentStatus timer) {
+        return timer.progress()
                 .problem()
+                .filter(DocumentProgress.Problem::broken)
+                .map(problem -> finding(
+                        AlertCode.TIMER_BROKEN,
+                        timer.name(),
+                        "cannot fire: " + Words.ending(problem.text()),
+                        "Repair the database, or change the timer with `penstock timers update " + timer.name()
+                                + "`. The rows that have become due meanwhile then fire."));
+    }
+
+    public static Finding late(String name, String age, StateSurvey state) {
+        String cause = state.documents().stream()
+                .filter(one -> one.name().equals(name))
+                .flatMap(timer -> timer.progress().problem().stream())
+                .findFirst()
                 .map(problem -> ": " + Words.ending(problem.text()))
                 .orElse(".");
-        if (timer.progress().isBroken()) {
-            return finding(
-                    AlertCode.TIMER_BROKEN,
-                    timer,
-                    "cannot fire" + cause,
-                    "Repair the database, or change the timer with `penstock timers update " + name
-                            + "`. The rows that have become due meanwhile then fire.");
-        }
-        return timer.isLate()
-                ? finding(
-                        AlertCode.TIMER_LATE,
-                        timer,
-                        "is " + Words.duration(timer.lagMillis()) + " late" + cause,
-                        "See that the source is streaming and that no session keeps the table locked. `penstock timers show "
-                                + name + "` names a missing index.")
-                : Optional.empty();
+        return finding(
+                AlertCode.TIMER_LATE,
+                name,
+                "is " + age + " late" + cause,
+                "See that the source is streaming and that no session keeps the table locked. `penstock timers show "
+                        + name + "` names a missing index.");
     }
 
     /** The summary has no keys, because they are values of rows. */
     private static Optional<Finding> oversized(DocumentStatus timer) {
         return timer.progress().oversized().equals(DocumentProgress.Oversized.NONE)
                 ? Optional.empty()
-                : finding(
+                : Optional.of(finding(
                         AlertCode.DOCUMENT_TOO_LARGE,
-                        timer,
+                        timer.name(),
                         "has not fired rows above the limit of 16 MiB.",
                         "Run `penstock timers show " + timer.name()
                                 + "` to see the keys. They fire when you leave out large columns or tables with `penstock timers update "
-                                + timer.name() + "`.");
+                                + timer.name() + "`."));
     }
 
-    private static Optional<Finding> finding(AlertCode code, DocumentStatus timer, String predicate, String action) {
-        return Optional.of(new Finding(
-                code,
-                new Subject(Subject.Kind.TIMER, timer.name()),
-                "The timer " + timer.name() + " " + predicate,
-                action));
+    private static Finding finding(AlertCode code, String name, String predicate, String action) {
+        return new Finding(code, new Subject(Subject.Kind.TIMER, name), "The timer " + name + " " + predicate, action);
     }
 }

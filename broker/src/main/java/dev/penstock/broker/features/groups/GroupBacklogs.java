@@ -37,7 +37,12 @@ final class GroupBacklogs {
      * @param delayed of these, those whose delay is not over
      * @param first offset of the batch that has the first one, blocked ones excluded
      */
-    record Backlog(long events, long delayed, OptionalLong first) {}
+    record Backlog(long events, long delayed, OptionalLong first) {
+
+        long due() {
+            return events - delayed;
+        }
+    }
 
     /** The counts of a group under one filter. */
     private record Counts(
@@ -86,6 +91,18 @@ final class GroupBacklogs {
         long blocked = group.blocked() == 0 ? 0 : BlockedEventCount.of(log, group, filter, view.blocked(group));
         long events = count.all.events(stream.end());
         return new Backlog(events + blocked, Math.min(delayed, events), count.all.first());
+    }
+
+    /** Returns how long the message at this offset is hidden before its first delivery. */
+    synchronized long delayMillis(MachineView view, GroupState group, long offset) {
+        long ofGroup = group.config().delayMillis();
+        return filters.of(group)
+                .filter(filter -> !filter.hasSingleDelay())
+                .flatMap(filter -> batches.at(view, group.streamId(), offset)
+                        .map(batch -> filter.dueMillis(batch, (int) (offset - batch.baseOffset()), ofGroup)
+                                - batch.stampMillis()))
+                .map(own -> Math.max(0, own))
+                .orElse(ofGroup);
     }
 
     /** Looks only at what was appended within the longest delay. */

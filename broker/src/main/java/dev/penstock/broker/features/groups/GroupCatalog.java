@@ -4,7 +4,6 @@ import dev.penstock.broker.base.ports.AppliedState;
 import dev.penstock.broker.base.ports.LeaderView;
 import dev.penstock.broker.base.ports.Streams;
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.GroupState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -193,7 +192,7 @@ public final class GroupCatalog {
         }
     }
 
-    long dueBacklog(MachineView view, GroupState group) {
-        return descriptions.dueBacklog(view, group);
+    GroupDescriptions descriptions() {
+        return descriptions;
     }
 }

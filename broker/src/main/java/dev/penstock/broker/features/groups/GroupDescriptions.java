@@ -92,11 +92,13 @@ final class GroupDescriptions {
                 .toList();
     }
 
-    /** Returns the due events that were never delivered. It counts for a millisecond, and estimates the rest. */
-    long dueBacklog(MachineView view, GroupState group) {
-        GroupBacklogs.Backlog backlog = backlogs.of(
-                view, group, nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(1), state.logTimeMillis());
-        return backlog.events() - backlog.delayed();
+    /** Counts for a millisecond, and estimates the rest. */
+    GroupBacklogs.Backlog backlog(MachineView view, GroupState group) {
+        return backlogs.of(view, group, nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(1), state.logTimeMillis());
+    }
+
+    long delayMillis(MachineView view, GroupState group, long offset) {
+        return backlogs.delayMillis(view, group, offset);
     }
 
     private static boolean isFarBehind(MachineView view, GroupState group) {

@@ -61,7 +61,8 @@ public final class GroupStalls {
     private long dueBacklog(MachineView view, GroupState group) {
         AtomicLong due = new AtomicLong();
         try {
-            turn.runUrgent(() -> due.set(groups.catalog().dueBacklog(view, group)));
+            turn.runUrgent(() ->
+                    due.set(groups.catalog().descriptions().backlog(view, group).due()));
         } catch (Refused busyWithLargeEvents) {
             return 0;
         }

@@ -6,6 +6,7 @@ import dev.penstock.broker.base.alerts.ClusterView.Seen;
 import dev.penstock.broker.base.alerts.Finding;
 import dev.penstock.broker.base.alerts.StateSurvey;
 import dev.penstock.broker.base.status.NodeStatus;
+import dev.penstock.broker.base.status.Worker;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +27,7 @@ public final class AlertMonitor {
     private final Clock wallClock;
     private final LongSupplier nowMillis;
     private final AlertHistory history = new AlertHistory();
+    private final WorkWatch work = new WorkWatch();
     private volatile AlertList shown;
     private volatile Optional<LeaderAlerts> ofLeader = Optional.empty();
 
@@ -47,16 +49,27 @@ public final class AlertMonitor {
         readings.committed(view.commitIndex());
         boolean leads = view.leader().equals(Optional.of(self));
         Optional<LeaderAlerts> received = leads ? Optional.empty() : readings.leaderAlerts();
-        List<Finding> findings = AlertRules.evaluate(view, received.isPresent() ? StateSurvey.EMPTY : survey.get());
+        StateSurvey state = received.isPresent() ? StateSurvey.EMPTY : survey.get();
+        received.ifPresent(work::follow);
+        List<WorkWait> waits = leads ? work.lead(state.work(), own.raft().term()) : List.of();
+        List<Finding> findings = AlertRules.evaluate(view, state, waits);
         long now = nowMillis.getAsLong();
         AlertList evaluated = new AlertList(self, history.advance(findings, now, view.wallMillis()));
         received.ifPresent(alerts -> history.follow(alerts.list().alerts(), now));
-        ofLeader = leads ? Optional.of(new LeaderAlerts(evaluated, own.raft().term(), now)) : received;
+        List<WorkWait> urgent = waits.stream().limit(WorkWatch.MOST_SHOWN).toList();
+        ofLeader = leads
+                ? Optional.of(new LeaderAlerts(evaluated, urgent, own.raft().term(), now))
+                : received;
         shown = received.map(LeaderAlerts::list).orElse(evaluated);
     }
 
     public AlertList alerts() {
         return shown;
+    }
+
+    /** Returns the figures of the workers, the highest first. Without a leader they are unknown. */
+    public List<Worker.Lag> lags() {
+        return WorkWatch.lags(ofLeader.map(LeaderAlerts::waits).orElse(List.of()));
     }
 
     /** Adds the leader's alerts to this node's status lines, if it has them. */

@@ -23,7 +23,7 @@ public final class AlertRules {
     private AlertRules() {}
 
     /** All conditions that hold now. Their number does not grow with the number of groups. */
-    public static List<Finding> evaluate(ClusterView view, StateSurvey state) {
+    static List<Finding> evaluate(ClusterView view, StateSurvey state, List<WorkWait> waits) {
         List<Finding> findings = new ArrayList<>(ClusterRules.evaluate(view));
         findings.addAll(MemberRules.evaluate(view));
         findings.addAll(NodeRules.evaluate(view));
@@ -37,6 +37,7 @@ public final class AlertRules {
         state.backups()
                 .filter(any -> !state.paused())
                 .ifPresent(backups -> findings.addAll(BackupRules.evaluate(view, backups)));
+        findings.addAll(WorkRules.evaluate(waits, state, findings));
         return findings;
     }
 

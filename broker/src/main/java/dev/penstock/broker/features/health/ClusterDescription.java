@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.health;
 
+import dev.penstock.broker.base.alerts.AlertCode;
 import dev.penstock.broker.base.alerts.AlertList;
 import dev.penstock.broker.base.alerts.ClusterView;
 import dev.penstock.broker.base.ports.LeaderView.Leadership;
@@ -12,6 +13,7 @@ import dev.penstock.broker.base.status.LogSummary.SourcePosition;
 import dev.penstock.broker.base.status.NodeStatus;
 import dev.penstock.broker.base.status.SourceProgress;
 import dev.penstock.broker.base.status.SourceReport;
+import dev.penstock.broker.base.status.Worker;
 import dev.penstock.storage.model.ClusterHistory;
 import java.net.URI;
 import java.util.ArrayList;
@@ -37,6 +39,7 @@ public final class ClusterDescription {
     public static Cluster of(
             ClusterView view,
             AlertList alerts,
+            List<Worker.Lag> workers,
             Leadership leadership,
             Map<String, URI> addresses,
             Optional<String> configuredSource,
@@ -64,8 +67,9 @@ public final class ClusterDescription {
                 (int) Math.max(0, inStep - ClusterView.majorityOf(voters.size())),
                 nodes,
                 sourceNames(configuredSource, log).stream()
-                        .map(name -> source(name, read.get(name), log, unread))
+                        .map(name -> source(name, read.get(name), log, unread, alerts))
                         .toList(),
+                workers,
                 log.skipped().entrySet().stream()
                         .map(entry -> new SkippedEntry(entry.getValue(), entry.getKey()))
                         .toList(),
@@ -92,13 +96,30 @@ public final class ClusterDescription {
         return names;
     }
 
-    private static Source source(String name, @Nullable SourceReport reported, LogSummary log, String unread) {
+    /** A source that is connected and far behind is not well, whatever its replicator says. */
+    public static SourceProgress judged(String name, SourceProgress said, AlertList alerts) {
+        return alerts.find(AlertCode.SOURCE_LAGGING, name)
+                .filter(alert -> said.code().equals(SourceProgress.OK))
+                .map(alert -> new SourceProgress(
+                        said.state(),
+                        "lagging",
+                        said.confirmed(),
+                        said.durable(),
+                        said.lagBytes(),
+                        said.tables(),
+                        said.uncovered(),
+                        said.detail().isEmpty() ? alert.summary() : said.detail()))
+                .orElse(said);
+    }
+
+    private static Source source(
+            String name, @Nullable SourceReport reported, LogSummary log, String unread, AlertList alerts) {
         if (reported == null) {
             SourcePosition stored = log.sources().getOrDefault(name, new SourcePosition(NO_LSN, Optional.empty()));
             return new Source(
                     name, "idle", NOT_LED, stored.bound(), stored.last().orElse(NO_LSN), 0, unread, List.of());
         }
-        SourceProgress progress = reported.progress();
+        SourceProgress progress = judged(name, reported.progress(), alerts);
         return new Source(
                 name,
                 progress.state(),

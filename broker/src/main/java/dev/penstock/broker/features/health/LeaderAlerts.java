@@ -15,10 +15,11 @@ import java.util.Optional;
  * The alerts that a leader has raised. Every node passes the newest ones that it has on with its status lines, so that all show
  * the same list, also one that cannot reach the leader itself.
  *
+ * @param waits the most urgent ones of the leader's workers
  * @param term of that leader
  * @param madeMillis when the leader evaluated them, on the monotonic clock of the node that holds this value
  */
-public record LeaderAlerts(AlertList list, long term, long madeMillis) {
+public record LeaderAlerts(AlertList list, List<WorkWait> waits, long term, long madeMillis) {
 
     /** A leader evaluates once a second, and each node on the way adds up to one more. */
     static final long VALID_MILLIS = 6_000;
@@ -39,6 +40,7 @@ public record LeaderAlerts(AlertList list, long term, long madeMillis) {
                 HEAD,
                 KeyValueLines.joined(
                         List.of(list.evaluatedBy(), Long.toString(term), Long.toString(nowMillis - madeMillis))));
+        WorkLines.write(lines, waits);
         int number = 0;
         for (Alert alert : list.alerts()) {
             lines.put(
@@ -66,6 +68,7 @@ public record LeaderAlerts(AlertList list, long term, long madeMillis) {
                 .toList();
         return Optional.of(new LeaderAlerts(
                 new AlertList(head.get(0), alerts),
+                WorkLines.read(lines),
                 Long.parseLong(head.get(1)),
                 askedMillis - Long.parseLong(head.get(2))));
     }

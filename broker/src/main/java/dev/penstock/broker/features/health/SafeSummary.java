@@ -74,6 +74,7 @@ public final class SafeSummary {
                     NAMES_UNPUBLISHED,
                     VALUES_WITHHELD,
                     FILTER_FAILING,
+                    WORK_STALLED,
                     GROUP_STALLED,
                     MESSAGES_WAITING,
                     WEBHOOK_DISABLED,

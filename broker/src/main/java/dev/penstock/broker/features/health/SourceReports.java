@@ -22,9 +22,6 @@ public final class SourceReports {
     /** By source: since when this node has waited for Postgres' first report of the slot. */
     private final Map<String, Long> unseenSinceMillis = new HashMap<>();
 
-    /** By source: since when this node has read it without catching up. */
-    private final Map<String, Long> behindSinceMillis = new HashMap<>();
-
     public synchronized Map<String, SourceReport> of(
             List<SourceStatus> sources, StateSurvey survey, DiskReport disk, DiskSpeed speed, long wallMillis) {
         unseenSinceMillis
@@ -33,9 +30,7 @@ public final class SourceReports {
                         .filter(source -> source.seenMillis() == 0)
                         .map(SourceStatus::source)
                         .toList());
-        behindSinceMillis
-                .keySet()
-                .retainAll(sources.stream().map(SourceStatus::source).toList());
+
         Map<String, SourceReport> reports = new LinkedHashMap<>();
         for (SourceStatus source : sources) {
             reports.put(
@@ -75,21 +70,11 @@ public final class SourceReports {
                 ? unseenSinceMillis.computeIfAbsent(source.source(), unused -> wallMillis)
                 : source.seenMillis();
         return new SourceMeasures(
-                lagMillis(source, wallMillis),
+                -1,
                 source.retainedWalBytes(),
                 source.safeWalBytes(),
                 Math.max(0, wallMillis - seenMillis),
                 source.largestEventBytes());
-    }
-
-    /** The newest stored change of a quiet source is old when a large transaction begins, although nothing has waited so long. */
-    private long lagMillis(SourceStatus source, long wallMillis) {
-        if (source.caughtUp() || !source.code().equals(SourceProgress.OK)) {
-            behindSinceMillis.remove(source.source());
-            return 0;
-        }
-        long behindSince = behindSinceMillis.computeIfAbsent(source.source(), unused -> wallMillis);
-        return Math.max(0, wallMillis - Math.max(behindSince, source.lastCommitMicros() / 1_000));
     }
 
     private static Map<String, List<String>> missing(StateSurvey survey, String source) {

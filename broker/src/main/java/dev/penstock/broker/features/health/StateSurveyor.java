@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.health;
 
+import dev.penstock.broker.base.alerts.DueWork;
 import dev.penstock.broker.base.alerts.Stall;
 import dev.penstock.broker.base.alerts.StateSurvey;
 import dev.penstock.broker.base.alerts.UnsentValue;
@@ -63,7 +64,8 @@ public final class StateSurveyor {
             Function<StoredSink, SinkStatus> sinks,
             BiFunction<String, BackfillState, Optional<BackfillWait>> backfillWaits,
             Function<String, Map<String, List<String>>> laterColumns,
-            BiFunction<MachineView, List<GroupState>, Map<Integer, Stall>> stalls) {}
+            BiFunction<MachineView, List<GroupState>, Map<Integer, Stall>> stalls,
+            WorkSurveyor work) {}
 
     private final AppliedState state;
     private final LeaderKnowledge leader;
@@ -86,8 +88,13 @@ public final class StateSurveyor {
         StateSurvey survey = last;
         if (survey == null || began >= dueMillis) {
             try (MachineView view = state.openView()) {
-                survey = new StateSurvey(unlimited(view), failedBackfills(view), groups(view, began))
-                        .withDocuments(DocumentStatus.all(view, wallClock.millis()))
+                long wallMillis = wallClock.millis();
+                List<GroupState> groups = view.groups();
+                List<DocumentStatus> documents = DocumentStatus.all(view, wallMillis);
+                survey = new StateSurvey(unlimited(view), failedBackfills(view), groups(view, groups, began))
+                        .withDocuments(documents)
+                        .withWork(new DueWork.Survey(
+                                view.appliedTerm(), began, leader.work.survey(view, groups, documents, wallMillis)))
                         .withOmitted(omitted(view))
                         .withLaterColumns(view.sources().stream()
                                 .map(SourceState::name)
@@ -137,8 +144,7 @@ public final class StateSurveyor {
         return failed;
     }
 
-    private List<StateSurvey.Group> groups(MachineView view, long now) {
-        List<GroupState> all = view.groups();
+    private List<StateSurvey.Group> groups(MachineView view, List<GroupState> all, long now) {
         Map<Integer, String> streams =
                 view.streams().stream().collect(Collectors.toMap(StreamState::id, StreamState::name));
         Map<String, StateSurvey.Sink> sinks =

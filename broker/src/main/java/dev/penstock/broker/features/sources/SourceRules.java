@@ -25,12 +25,6 @@ import java.util.stream.Stream;
 /** Rules for sources, as their leader reports them, and for their streams. Pure. */
 public final class SourceRules {
 
-    /** Longer than a burst of writes keeps a source behind. */
-    private static final long LAG_MILLIS = TimeUnit.MINUTES.toMillis(2);
-
-    /** Less than this is read in a moment, however old it is. */
-    private static final long LAG_BYTES = 1 << 20;
-
     /** The leader asks Postgres every five seconds. */
     private static final long UNSEEN_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
@@ -83,7 +77,7 @@ public final class SourceRules {
         SourceProgress progress = source.progress();
         Subject subject = Subject.source(name);
         if (progress.code().equals(SourceProgress.OK)) {
-            return lagging(name, source);
+            return Optional.empty();
         }
         if (progress.code().equals(SourceProgress.PAUSED)) {
             return Optional.of(new Finding(
@@ -166,18 +160,12 @@ public final class SourceRules {
                 "The log of the leader says why; `penstock cluster` shows which node that is.");
     }
 
-    private static Optional<Finding> lagging(String name, SourceReport source) {
-        long lagBytes = source.progress().lagBytes();
-        long lagMillis = source.measures().lagMillis();
-        return lagMillis > LAG_MILLIS && lagBytes > LAG_BYTES
-                ? Optional.of(
-                        new Finding(
-                                AlertCode.SOURCE_LAGGING,
-                                Subject.source(name),
-                                "Source " + name + " is at least " + Words.duration(lagMillis) + " and "
-                                        + Words.bytes(lagBytes) + " of WAL behind its database.",
-                                "Wait if it is catching up; `penstock sources ls` shows the lag. If the lag grows, check the leader's disk and processor."))
-                : Optional.empty();
+    public static Finding lagging(String name, String age) {
+        return new Finding(
+                AlertCode.SOURCE_LAGGING,
+                Subject.source(name),
+                "Source " + name + " has not caught up with what its database had " + age + " ago.",
+                "Wait if the lag in `penstock status` falls. If it grows, check the link to Postgres, and the leader's log, disk and processor.");
     }
 
     private static Optional<Finding> slot(String name, SourceReport source) {

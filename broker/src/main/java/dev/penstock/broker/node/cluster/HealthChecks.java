@@ -141,7 +141,7 @@ public final class HealthChecks implements NodeHealth {
         if (reported == null) {
             return new Check(name, false, ClusterDescription.NOT_LED, ClusterDescription.NOBODY_READS);
         }
-        SourceProgress source = reported.progress();
+        SourceProgress source = ClusterDescription.judged(name, reported.progress(), alerts);
         Optional<Coverage> coverage =
                 Optional.of(new Coverage(source.tables(), source.uncovered(), reported.missing()));
         return alerts.find(AlertCode.SOURCE_RETRYING, name)

@@ -6,6 +6,7 @@ import dev.penstock.broker.base.ports.LeaderView;
 import dev.penstock.broker.base.ports.RepeatedTask;
 import dev.penstock.broker.base.status.ClusterReport;
 import dev.penstock.broker.base.status.NodeStatus;
+import dev.penstock.broker.base.status.Worker;
 import dev.penstock.broker.features.health.AlertLog;
 import dev.penstock.broker.features.health.AlertMonitor;
 import dev.penstock.broker.features.health.ClusterDescription;
@@ -17,6 +18,7 @@ import dev.penstock.broker.raft.RaftStatus;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -84,6 +86,10 @@ public final class NodeReport implements ClusterReport, AutoCloseable {
         return health;
     }
 
+    public List<Worker.Lag> lags() {
+        return monitor.lags();
+    }
+
     /** Node ids of the members, as Raft knows them; empty before this node takes part. */
     public Set<String> members() {
         return own.raft().stream()
@@ -131,6 +137,7 @@ public final class NodeReport implements ClusterReport, AutoCloseable {
                 .thenApply(all -> ClusterDescription.of(
                         monitor.view(all, askedMillis, featureLevel()),
                         monitor.alerts(),
+                        monitor.lags(),
                         leaderView.leadership(),
                         peers.nodes(),
                         configuredSource,

@@ -21,6 +21,12 @@ enum Metric {
             "code",
             "severity",
             "subject"),
+    WORKER_LAG(
+            "penstock_worker_lag_seconds",
+            Type.GAUGE,
+            "Age of the oldest work that is due and not done, for at most 200 workers. Only the leader has it.",
+            "kind",
+            "name"),
     RAFT_LEADER("penstock_raft_leader", Type.GAUGE, "1 on the leader that is ready, else 0."),
     RAFT_LEADER_KNOWN("penstock_raft_leader_known", Type.GAUGE, "1 while this node knows a leader."),
     RAFT_TERM("penstock_raft_term", Type.GAUGE, "Raft's term. It rises with each election."),
@@ -69,8 +75,7 @@ enum Metric {
     SOURCE_LAG_SECONDS(
             "penstock_source_lag_seconds",
             Type.GAUGE,
-            "Age of the newest stored change while more is pending, else 0. Absent on a node that has not read"
-                    + " the source.",
+            "Age of the oldest WAL whose changes are not stored, else 0. Absent on followers, and while the source is paused.",
             "source"),
     SOURCE_RETAINED_WAL(
             "penstock_source_retained_wal_bytes",

@@ -4,6 +4,7 @@ import dev.penstock.broker.base.Build;
 import dev.penstock.broker.base.alerts.Alert;
 import dev.penstock.broker.base.status.BackupStatus;
 import dev.penstock.broker.base.status.DocumentStatus;
+import dev.penstock.broker.base.status.Worker;
 import dev.penstock.broker.engine.delivery.Activities;
 import dev.penstock.broker.engine.delivery.PolicyCounts;
 import dev.penstock.broker.features.destinations.SinkObserver;
@@ -90,6 +91,7 @@ public final class NodeMetrics implements AutoCloseable {
     private volatile Supplier<Map<TableEvents.Table, Long>> tables = Map::of;
     private volatile Supplier<Optional<BackupStatus>> backups = Optional::empty;
     private volatile Supplier<List<DocumentStatus>> documents = List::of;
+    private volatile Supplier<List<Worker.Lag>> workers = List::of;
     private volatile int groups;
     private volatile long freeDiskBytes;
 
@@ -266,6 +268,10 @@ public final class NodeMetrics implements AutoCloseable {
         documents = status;
     }
 
+    public void watchWorkers(Supplier<List<Worker.Lag>> lags) {
+        workers = lags;
+    }
+
     public SinkObserver webhooks() {
         return webhooks;
     }
@@ -284,6 +290,7 @@ public final class NodeMetrics implements AutoCloseable {
         freeDiskBytes = sample(samples.freeDiskBytes()::getAsLong, freeDiskBytes);
         sampleSources(sample(samples.sources(), List.of()));
         sampleDocuments(sample(documents, List.of()));
+        sampleWorkers(workers.get());
         sampleCopies();
         sampleStreams(sample(samples.streams(), List.of()));
         List<String> shown = sampleGroups(sample(samples.groups(), List.of()));
@@ -350,12 +357,7 @@ public final class NodeMetrics implements AutoCloseable {
         rows(Metric.SOURCE_BACKFILLS, "source", sources, Samples.Source::name, Samples.Source::runningBackfills);
         rows(Metric.SOURCE_BACKFILL_ROWS, "source", sources, Samples.Source::name, Samples.Source::backfillRows);
         rows(Metric.SOURCE_BACKFILL_LEFT, "source", sources, Samples.Source::name, Samples.Source::backfillRowsLeft);
-        rows(
-                Metric.SOURCE_LAG_SECONDS,
-                "source",
-                sources.stream().filter(source -> source.lagSeconds() >= 0).toList(),
-                Samples.Source::name,
-                Samples.Source::lagSeconds);
+
         List<Samples.Source> known = sources.stream()
                 .filter(source -> source.retainedWalBytes() >= 0)
                 .toList();
@@ -364,6 +366,19 @@ public final class NodeMetrics implements AutoCloseable {
                 sources.stream().filter(source -> source.seenSeconds() >= 0).toList();
         rows(Metric.SOURCE_SEEN_AGE, "source", seen, Samples.Source::name, Samples.Source::seenSeconds);
         rows(Metric.SOURCE_STALLED, "source", sources, Samples.Source::name, source -> source.stalled() ? 1 : 0);
+    }
+
+    private void sampleWorkers(List<Worker.Lag> lags) {
+        List<Worker.Lag> sources = lags.stream()
+                .filter(lag -> lag.worker().kind() == Worker.Kind.SOURCE)
+                .toList();
+        rows(Metric.SOURCE_LAG_SECONDS, "source", sources, lag -> lag.worker().name(), Worker.Lag::seconds);
+        List<MultiGauge.Row<?>> all = new ArrayList<>();
+        for (Worker.Lag lag : lags) {
+            Worker worker = lag.worker();
+            all.add(MultiGauge.Row.of(Tags.of("kind", worker.kind().word(), "name", worker.label()), lag.seconds()));
+        }
+        rows(Metric.WORKER_LAG, all);
     }
 
     private void sampleBackups(Optional<BackupStatus> status) {

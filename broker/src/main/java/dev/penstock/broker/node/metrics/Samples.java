@@ -48,7 +48,6 @@ public record Samples(
     /**
      * Source that this node reads.
      *
-     * @param lagSeconds age of the newest stored change while more is pending; negative if unknown
      * @param retainedWalBytes negative if unknown
      * @param stalled true if no changes arrive although Postgres writes WAL
      * @param seenSeconds time since Postgres last reported the state of the slot; negative if it never did
@@ -61,7 +60,7 @@ public record Samples(
             boolean streaming,
             boolean stopped,
             long lagBytes,
-            double lagSeconds,
+
             long retainedWalBytes,
             boolean stalled,
             double seenSeconds,

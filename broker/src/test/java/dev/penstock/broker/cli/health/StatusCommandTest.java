@@ -97,6 +97,16 @@ class StatusCommandTest extends OnFakeApi {
     }
 
     @Test
+    void shouldShowTheWorkThatWaits() {
+        says(n1, cluster("n1", "n1", 4, "+++").replace("\"sources\"", """
+                "workers":[{"kind":"sink","name":"copy","lag_seconds":3.5},{"kind":"source","name":"main","lag_seconds":0}],"sources"
+                """));
+
+        assertThat(run("status").out().lines().filter(line -> line.startsWith("due")))
+                .containsExactly("due      sink copy: its oldest work has waited for 3.5 s");
+    }
+
+    @Test
     void shouldFailForAFollowerThatAnswersButIsNotInStep() {
         says(n1, cluster("n1", "n1", 4, "++~"));
 

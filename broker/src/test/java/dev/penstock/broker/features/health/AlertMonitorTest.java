@@ -116,6 +116,7 @@ class AlertMonitorTest {
         return ClusterDescription.of(
                 monitor.view(answers, nowMillis, 5),
                 monitor.alerts(),
+                monitor.lags(),
                 new LeaderView.Leadership(own.role(), own.term(), true, own.leader()),
                 addresses,
                 Optional.empty(),

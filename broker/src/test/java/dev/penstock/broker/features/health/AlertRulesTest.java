@@ -14,6 +14,7 @@ import dev.penstock.broker.base.alerts.Finding;
 import dev.penstock.broker.base.alerts.Severity;
 import dev.penstock.broker.base.status.SourceMeasures;
 import dev.penstock.broker.base.status.Statuses;
+import dev.penstock.broker.base.status.Worker;
 import dev.penstock.broker.features.groups.GroupRules;
 import java.time.Duration;
 import java.util.List;
@@ -166,14 +167,19 @@ class AlertRulesTest {
         assertThat(Scenes.third(follower().raftCertificateEndsIn(Duration.ofDays(31)))
                         .found())
                 .isEmpty();
-        assertThat(Scenes.measured(100, new SourceMeasures(999_000, 0, -1, 0, 0))
-                        .found())
-                .as("a quiet source")
-                .isEmpty();
+
         assertThat(Scenes.measured(GIB, new SourceMeasures(30_000, GIB, 2 * GIB, 0, 0))
                         .found())
                 .as("a burst")
                 .isEmpty();
+    }
+
+    @Test
+    void shouldKeepTheWarningOfWaitingWorkBesideItsKnownCause() {
+        Scene scene = Scenes.of(AlertCode.SOURCE_RETRYING).holding(Worker.Kind.SOURCE, "shop");
+
+        assertThat(scene.found()).containsExactly("source_retrying shop", "source_lagging shop");
+        assertThat(scene.findings().get(1).fix()).startsWith("See `source_retrying`");
     }
 
     @Test

@@ -2,10 +2,12 @@ package dev.penstock.broker.features.health;
 
 import dev.penstock.broker.base.alerts.ClusterView;
 import dev.penstock.broker.base.alerts.ClusterView.Seen;
+import dev.penstock.broker.base.alerts.DueWork;
 import dev.penstock.broker.base.alerts.Finding;
 import dev.penstock.broker.base.alerts.StateSurvey;
 import dev.penstock.broker.base.status.NodeStatus;
 import dev.penstock.broker.base.status.Statuses;
+import dev.penstock.broker.base.status.Worker;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,6 +19,8 @@ final class Scene {
     private String self = "n1";
     private int featureLevel = 5;
     private StateSurvey state = StateSurvey.EMPTY;
+
+    private List<WorkWait> waits = List.of();
 
     Scene() {
         with("n1", Statuses.leader()).with("n2", Statuses.follower()).with("n3", Statuses.follower());
@@ -55,12 +59,18 @@ final class Scene {
         return state(new StateSurvey(List.of(), List.of(), groups));
     }
 
+    Scene holding(Worker.Kind kind, String name) {
+        waits = List.of(
+                WorkWait.found(new DueWork(new Worker(kind, name), DueWork.Mark.of(), 180_000, DueWork.Turn.GO_ON)));
+        return this;
+    }
+
     ClusterView view() {
         return new ClusterView("c-1", self, Statuses.NOW_MILLIS, featureLevel, nodes);
     }
 
     List<Finding> findings() {
-        return AlertRules.evaluate(view(), state);
+        return AlertRules.evaluate(view(), state, waits);
     }
 
     /** Code and subject of each finding. */

@@ -21,6 +21,7 @@ import dev.penstock.broker.base.status.SourceMeasures;
 import dev.penstock.broker.base.status.SourceProgress;
 import dev.penstock.broker.base.status.SourceReport;
 import dev.penstock.broker.base.status.Statuses;
+import dev.penstock.broker.base.status.Worker;
 import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentProgress;
@@ -83,7 +84,8 @@ public final class Scenes {
             case SOURCE_STALLED -> well.with("n1", leader().source("shop", "streaming", "stalled"));
             case CLUSTER_PAUSED -> well.state(StateSurvey.EMPTY.withPause(true));
             case SOURCE_PAUSED -> well.with("n1", leader().source("shop", "paused", "paused"));
-            case SOURCE_LAGGING -> measured(GIB, new SourceMeasures(180_000, 0, -1, 0, 0));
+            case SOURCE_LAGGING -> well.holding(Worker.Kind.SOURCE, "shop");
+            case WORK_STALLED -> well.holding(Worker.Kind.SINK, "copy");
             case SOURCE_UNOBSERVED -> measured(0, new SourceMeasures(0, 0, -1, 61_000, 0));
             case SLOT_NEAR_LIMIT -> measured(0, new SourceMeasures(0, 2 * GIB, GIB, 0, 0));
             case EVENT_NEAR_LIMIT -> measured(0, new SourceMeasures(0, 0, -1, 0, 13 << 20));
@@ -114,7 +116,8 @@ public final class Scenes {
                                 code == AlertCode.DOCUMENTS_BROKEN, "denied", NOW_MILLIS - 60_000)),
                         List.of()))));
             case TIMER_BROKEN, TIMER_LATE ->
-                well.state(StateSurvey.EMPTY.withDocuments(List.of(timer(code == AlertCode.TIMER_BROKEN))));
+                well.state(StateSurvey.EMPTY.withDocuments(List.of(timer(code == AlertCode.TIMER_BROKEN))))
+                        .holding(Worker.Kind.TIMER, "unpaid");
             case DOCUMENT_TOO_LARGE ->
                 well.state(
                         StateSurvey.EMPTY.withDocuments(List.of(documents(Optional.empty(), List.of("{\"id\":7}")))));

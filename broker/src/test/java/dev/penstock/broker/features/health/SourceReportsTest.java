@@ -21,11 +21,7 @@ class SourceReportsTest {
     private static final DiskReport FULL =
             Statuses.follower().free(0).build().disk().orElseThrow();
 
-    private static final long HOUR_MILLIS = 3_600_000;
-
-    private final SourceReports reports = new SourceReports();
-
-    private static SourceStatus streaming(boolean caughtUp, long lastCommitMillis) {
+    private static SourceStatus streaming() {
         return new SourceStatus(
                 "main",
                 SourceStatus.State.STREAMING,
@@ -37,33 +33,16 @@ class SourceReportsTest {
                 0,
                 -1,
                 1,
-                lastCommitMillis * 1_000,
-                caughtUp,
+                0,
+                SourceStatus.Reach.UNKNOWN,
                 new SourceSession.Coverage(List.of(), List.of()),
                 0,
                 0,
                 0);
     }
 
-    private long lagMillis(SourceStatus source, long wallMillis) {
-        return reports.of(List.of(source), StateSurvey.EMPTY, ROOMY, DiskSpeed.FAST, wallMillis)
-                .get("main")
-                .measures()
-                .lagMillis();
-    }
-
-    @Test
-    void shouldNotCountTheQuietTimeBeforeALargeTransactionAsLag() {
-        assertThat(lagMillis(streaming(true, 1), HOUR_MILLIS)).isZero();
-        assertThat(lagMillis(streaming(false, 1), HOUR_MILLIS + 1_000)).isZero();
-        assertThat(lagMillis(streaming(false, 1), HOUR_MILLIS + 31_000)).isEqualTo(30_000);
-        assertThat(lagMillis(streaming(false, 2 * HOUR_MILLIS - 200), 2 * HOUR_MILLIS))
-                .as("busy, but close")
-                .isEqualTo(200);
-    }
-
     private static NodeHealth.Check check(DiskReport disk, DiskSpeed speed) {
-        SourceStatus idle = streaming(true, 0);
+        SourceStatus idle = streaming();
         SourceReport report = new SourceReports()
                 .of(List.of(idle), StateSurvey.EMPTY, disk, speed, 1)
                 .get("main");

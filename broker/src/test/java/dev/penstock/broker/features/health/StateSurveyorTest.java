@@ -6,11 +6,14 @@ import static org.awaitility.Awaitility.await;
 import dev.penstock.broker.base.alerts.StateSurvey;
 import dev.penstock.broker.engine.delivery.ReceiveRequest;
 import dev.penstock.broker.engine.events.Events;
+import dev.penstock.broker.engine.planning.LargeEventTurn;
 import dev.penstock.broker.engine.settings.SinkFields;
 import dev.penstock.broker.features.destinations.SinkStatus;
 import dev.penstock.broker.features.destinations.webhook.ServedWebhooks;
+import dev.penstock.broker.features.groups.GroupWork;
 import dev.penstock.broker.features.groups.LossService;
 import dev.penstock.broker.features.groups.ServedGroups;
+import dev.penstock.broker.features.sources.SourceWork;
 import dev.penstock.broker.features.sources.warnings.GroupNeeds;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.RetentionCommand;
@@ -29,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -56,7 +60,11 @@ class StateSurveyorTest {
                         : new SinkStatus("", "", "it is down", Optional.empty(), false, 0),
                 (source, backfill) -> Optional.empty(),
                 source -> Map.of(),
-                (view, groups) -> Map.of());
+                (view, groups) -> Map.of(),
+                new WorkSurveyor(
+                        new SourceWork(Set::of, List::of),
+                        new GroupWork(served.groups, new LargeEventTurn(), served.log::logTimeMillis),
+                        (source, backfill) -> Optional.empty()));
         return new StateSurveyor(served.log, leader, clock, () -> 0).survey();
     }
 

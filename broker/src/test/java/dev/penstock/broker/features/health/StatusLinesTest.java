@@ -79,9 +79,9 @@ class StatusLinesTest {
         AlertList list = new AlertList("n1", List.of(alert));
         Map<String, String> written = new LinkedHashMap<>();
 
-        new LeaderAlerts(list, 3, 1_000).write(written, 1_400);
+        new LeaderAlerts(list, List.of(), 3, 1_000).write(written, 1_400);
 
         assertThat(LeaderAlerts.read(KeyValueLines.decode(KeyValueLines.encode(written)), 90_000))
-                .contains(new LeaderAlerts(list, 3, 89_600));
+                .contains(new LeaderAlerts(list, List.of(), 3, 89_600));
     }
 }

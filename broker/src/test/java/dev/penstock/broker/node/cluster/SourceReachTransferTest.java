@@ -63,7 +63,7 @@ class SourceReachTransferTest {
                 -1,
                 seenMillis,
                 0,
-                false,
+                SourceStatus.Reach.UNKNOWN,
                 new Coverage(List.of(), List.of()),
                 0,
                 0,

@@ -7,6 +7,7 @@ import dev.penstock.broker.base.alerts.Alert;
 import dev.penstock.broker.base.alerts.Severity;
 import dev.penstock.broker.base.alerts.Subject;
 import dev.penstock.broker.base.status.BackupStatus;
+import dev.penstock.broker.base.status.Worker;
 import dev.penstock.broker.engine.delivery.Activities;
 import dev.penstock.broker.engine.delivery.Latencies;
 import dev.penstock.broker.engine.delivery.MessageCounts;
@@ -135,7 +136,8 @@ class NodeMetricsTest {
     @Test
     void shouldShowEveryMetricOfThePageUnderItsName() {
         // given
-        sources.add(new Samples.Source("main", true, false, 10, 0.5, 4096, true, 2.5, 3, 1, 2, 500, 60, 7, 9000, 1.5));
+        sources.add(new Samples.Source("main", true, false, 10, 4096, true, 2.5, 3, 1, 2, 500, 60, 7, 9000, 1.5));
+        metrics.watchWorkers(() -> List.of(new Worker.Lag(new Worker(Worker.Kind.SOURCE, "main"), 500)));
         streams.add(new Samples.Stream("main", 9, 100, 3, 12));
         groups.add(new Samples.Group("workers", 12, 3, 1, 2, 4.5, 6, 5, 8, 7, 9));
         metrics.countWith(
@@ -219,8 +221,9 @@ class NodeMetricsTest {
     @Test
     void shouldShowSourcesAndLeaveOutWhatIsUnknown() {
         // given
-        sources.add(new Samples.Source("main", true, false, 10, 0.5, 4096, true, 2.5, 3, 1, 2, 500, 60, 7, 9000, 1.5));
-        sources.add(new Samples.Source("other", false, true, 0, 0, -1, false, -1, 0, 0, 0, 0, 0, 0, 0, 0));
+        sources.add(new Samples.Source("main", true, false, 10, 4096, true, 2.5, 3, 1, 2, 500, 60, 7, 9000, 1.5));
+        metrics.watchWorkers(() -> List.of(new Worker.Lag(new Worker(Worker.Kind.SOURCE, "main"), 500)));
+        sources.add(new Samples.Source("other", false, true, 0, -1, false, -1, 0, 0, 0, 0, 0, 0, 0, 0));
 
         // then
         assertThat(lines())
@@ -228,6 +231,7 @@ class NodeMetricsTest {
                         "penstock_source_up{source=\"main\"} 1.0",
                         "penstock_source_up{source=\"other\"} 0.0",
                         "penstock_source_stopped{source=\"other\"} 1.0",
+                        "penstock_worker_lag_seconds{kind=\"source\",name=\"main\"} 0.5",
                         "penstock_source_lag_bytes{source=\"main\"} 10.0",
                         "penstock_source_lag_seconds{source=\"main\"} 0.5",
                         "penstock_source_retained_wal_bytes{source=\"main\"} 4096.0",

@@ -3,6 +3,7 @@ package dev.penstock.broker.features.health.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.penstock.broker.base.status.ClusterReport;
+import dev.penstock.broker.base.status.Worker;
 import dev.penstock.broker.http.bind.Doc;
 import dev.penstock.broker.http.bind.Like;
 import dev.penstock.broker.http.bind.Safe;
@@ -32,7 +33,19 @@ record Cluster(
 
         @Safe List<ClusterNode> nodes,
         @Safe List<SourceProgress> sources,
-        @Safe List<SkippedEntry> skippedEntries) {
+        @Safe List<SkippedEntry> skippedEntries,
+
+        @Safe @Doc("At most 200 workers, the highest lag first. It is empty without a leader.")
+        List<WorkerLag> workers) {
+
+    record WorkerLag(
+            @Safe Worker.Kind kind,
+
+            @Safe @Doc("For a backfill its source and its number, such as `main/3`.")
+            String name,
+
+            @Safe @Doc("The age of the oldest work that is due and not done, or 0.")
+            double lagSeconds) {}
 
     @JsonTypeName("ClusterHistory")
     @Doc("The identity of the cluster's data.")
@@ -81,6 +94,10 @@ record Cluster(
                 report.sources().stream().map(Cluster::progressOf).toList(),
                 report.skippedEntries().stream()
                         .map(entry -> new SkippedEntry(entry.term(), entry.index()))
+                        .toList(),
+                report.workers().stream()
+                        .map(lag ->
+                                new WorkerLag(lag.worker().kind(), lag.worker().label(), lag.seconds()))
                         .toList());
     }
 

@@ -68,7 +68,7 @@ record Source(
             Optional<String> passwordFile,
             @JsonUnwrapped @As(Settings.class) Map<String, JsonNode> settings,
 
-            @Safe @Doc("The age of the newest stored change while more are pending.") @Nullable
+            @Safe @Doc("The age of the oldest WAL whose changes are not stored, or 0.") @Nullable
             Double lagSeconds,
 
             @Safe @Doc("WAL that the slot retains.") @Nullable

@@ -129,7 +129,11 @@ final class SourceApi {
         return cluster.report()
                 .thenCompose(report -> readers.read(() -> states(report).stream()
                         .filter(known -> wanted.test(known.name()))
-                        .map(known -> Source.of(known, live(report, known.name()), figures.of(known.name()), warnings))
+                        .map(known -> Source.of(
+                                known,
+                                live(report, known.name()),
+                                figures.of(known.name(), report.workers()),
+                                warnings))
                         .toList()));
     }
 

@@ -2,6 +2,7 @@ package dev.penstock.broker.features.sources.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.base.config.Address;
+import dev.penstock.broker.base.status.Worker;
 import dev.penstock.broker.engine.settings.AddedSourceSettings;
 import dev.penstock.broker.engine.settings.Setting;
 import dev.penstock.broker.features.sources.SourceService;
@@ -10,7 +11,6 @@ import dev.penstock.replicator.flow.SourceStatus;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.TaggedFields;
-import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,12 +23,10 @@ final class SourceFigures {
 
     private final SourceService service;
     private final Supplier<List<SourceStatus>> statuses;
-    private final Clock clock;
 
-    SourceFigures(SourceService service, Supplier<List<SourceStatus>> statuses, Clock clock) {
+    SourceFigures(SourceService service, Supplier<List<SourceStatus>> statuses) {
         this.service = service;
         this.statuses = statuses;
-        this.clock = clock;
     }
 
     /** The source as its settings describe it. */
@@ -37,7 +35,7 @@ final class SourceFigures {
                 .map(config -> SourceState.intended(source, 0, config.database(), config.slot(), config.publication()));
     }
 
-    Source.Figures of(String source) {
+    Source.Figures of(String source, List<Worker.Lag> lags) {
         Optional<SourceConfig> config = service.configOf(source);
         Optional<SourceSetup> setup = service.setupOf(source);
         Optional<SourceStatus> status = statuses.get().stream()
@@ -52,9 +50,7 @@ final class SourceFigures {
                 setup.map(SourceSetup::url),
                 setup.map(SourceSetup::passwordFile).filter(file -> !file.isEmpty()),
                 settings(source),
-                status.map(one -> one.lagSeconds(clock.millis() * 1_000))
-                        .filter(lag -> lag >= 0)
-                        .orElse(null),
+                Worker.Lag.secondsOfSource(lags, source).orElse(null),
                 ofSlot.map(SourceStatus::retainedWalBytes).orElse(null),
                 ofSlot.map(one -> one.safeWalBytes() < 0 ? -1 : one.retainedWalBytes() + one.safeWalBytes())
                         .orElse(null));

@@ -7,7 +7,6 @@ import dev.penstock.broker.features.sources.SourceService;
 import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.replicator.flow.SourceStatus;
-import java.time.Clock;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -26,8 +25,8 @@ public final class SourceRoutes {
             SourceService service,
             BackfillService backfills,
             ReaderPool readers) {
-        SourceApi sources = new SourceApi(
-                state, cluster, control, new SourceFigures(service, statuses, Clock.systemUTC()), backfills, readers);
+        SourceApi sources =
+                new SourceApi(state, cluster, control, new SourceFigures(service, statuses), backfills, readers);
         SourceChanges changes = new SourceChanges(service, sources);
         DoctorApi doctor = new DoctorApi(service, backfills.filterCheck());
         BackfillApi backfillApi = new BackfillApi(backfills, readers);

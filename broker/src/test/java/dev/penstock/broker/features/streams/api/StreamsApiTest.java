@@ -200,7 +200,7 @@ class StreamsApiTest extends OnTestNode {
                 "streams":[{"name":"main","end_offset":"0000000000004711","digest":"00ff"}]}],\
                 "sources":[{"name":"main","state":"streaming","code":"ok","confirmed_lsn":"0/16B3748",\
                 "durable_lsn":"0/16B3750","lag_bytes":8,"uncovered":["public.items"]}],\
-                "skipped_entries":[{"term":2,"index":77}]}""");
+                "skipped_entries":[{"term":2,"index":77}],"workers":[{"kind":"backfill","name":"main/3","lag_seconds":1.5}]}""");
     }
 
     @Test

@@ -1,0 +1,113 @@
+package dev.penstock.broker.features.groups;
+
+import dev.penstock.broker.base.alerts.DueWork;
+import dev.penstock.broker.base.ports.Refused;
+import dev.penstock.broker.base.status.Worker;
+import dev.penstock.broker.engine.delivery.ConsumerWork;
+import dev.penstock.broker.engine.delivery.GroupLimit;
+import dev.penstock.broker.engine.planning.LargeEventTurn;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupState;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+
+/** Finds the due work of groups, webhooks and sinks, and whether it waits for Penstock or for their consumers. One thread. */
+public final class GroupWork {
+
+    /** @param wantsRows whether its consumers have room, and it has no message for them */
+    public record Found(DueWork work, boolean wantsRows) {}
+
+    private final GroupService groups;
+    private final LargeEventTurn turn;
+    private final LongSupplier logMillis;
+    private final Map<Integer, ConsumerWork> consumed = new HashMap<>();
+    private final Map<Integer, Found> found = new HashMap<>();
+
+    public GroupWork(GroupService groups, LargeEventTurn turn, LongSupplier logMillis) {
+        this.groups = groups;
+        this.turn = turn;
+        this.logMillis = logMillis;
+    }
+
+    /** Returns the work by the ids of the groups. */
+    public Map<Integer, Found> of(MachineView view, List<GroupState> all, long wallMillis) {
+        found.keySet().retainAll(all.stream().map(GroupState::id).collect(Collectors.toSet()));
+        consumed.keySet().retainAll(found.keySet());
+        for (GroupState group : all) {
+            try {
+                turn.runUrgent(() -> found.put(group.id(), of(view, group, wallMillis)));
+            } catch (Refused busyWithLargeEvents) {
+                // What was found before stays, because nothing shows that it is finished.
+            }
+        }
+        return Map.copyOf(found);
+    }
+
+    private Found of(MachineView view, GroupState group, long wallMillis) {
+        Worker worker = new Worker(kindOf(view, group), group.name());
+        boolean isPushed = worker.kind() != Worker.Kind.GROUP;
+        if (group.paused() || (isPushed && view.takeover().paused())) {
+            return new Found(DueWork.none(worker), false);
+        }
+        boolean hasRoom = hasRoom(group);
+        Optional<GroupLimit> limit = groups.activities().limitOf(group.name());
+        OldestMessages messages = new OldestMessages(groups.catalog().descriptions(), view, group, wallMillis);
+        OldestMessages.Message oldest =
+                messages.unfinished(logMillis.getAsLong()).orElse(null);
+        if (oldest == null) {
+            return new Found(
+                    DueWork.none(worker),
+                    (isPushed || hasRoom) && limit.isEmpty() && group.config().delayMillis() == 0);
+        }
+        // Penstock is done with a message of consumers when it has handed it out, and with one that it pushes when that
+        // is accepted.
+        Optional<OldestMessages.Message> next = isPushed ? Optional.empty() : messages.available(logMillis.getAsLong());
+        boolean isWanted = hasRoom && limit.isEmpty();
+        boolean isOurs = isPushed
+                ? !awaitsRate(oldest, limit) && !awaitsPausedSource(view, group)
+                : isWanted && next.isPresent();
+        DueWork.Mark mark = DueWork.Mark.of(
+                group.generation(),
+                group.redriven(),
+                oldest.offset(),
+                next.map(OldestMessages.Message::offset).orElse(-1L),
+                next.map(OldestMessages.Message::deliveries).orElse(0));
+        return new Found(
+                new DueWork(
+                        worker, mark, messages.ageMillis(oldest), isOurs ? DueWork.Turn.GO_ON : DueWork.Turn.OTHERS),
+                !isPushed && isWanted && next.isEmpty());
+    }
+
+    private static Worker.Kind kindOf(MachineView view, GroupState group) {
+        if (view.webhook(group).isPresent()) {
+            return Worker.Kind.WEBHOOK;
+        }
+        return group.config().isSink() ? Worker.Kind.SINK : Worker.Kind.GROUP;
+    }
+
+    /** Returns whether the consumers have asked for more than they have got since the last look. */
+    private boolean hasRoom(GroupState group) {
+        ConsumerWork now = groups.activities().of(group.name()).work();
+        ConsumerWork before = Objects.requireNonNullElse(consumed.put(group.id(), now), now);
+        long delivered = now.delivered() - before.delivered();
+        long ended = now.receives() - now.waitingReceives() - (before.receives() - before.waitingReceives());
+        return delivered == 0 ? now.hasAskedSince(before) : ended * now.receiveSize() > delivered;
+    }
+
+    private static boolean awaitsRate(OldestMessages.Message oldest, Optional<GroupLimit> limit) {
+        return oldest.deliveries() == 0 && limit.isPresent();
+    }
+
+    /** A copy gets only whole transactions. */
+    private static boolean awaitsPausedSource(MachineView view, GroupState group) {
+        return view.source(group.streamId())
+                .filter(source ->
+                        !source.endsTransaction() && view.pausedSources().contains(source.name()))
+                .isPresent();
+    }
+}

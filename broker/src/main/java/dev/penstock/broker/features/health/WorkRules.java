@@ -1,0 +1,111 @@
+package dev.penstock.broker.features.health;
+
+import dev.penstock.broker.base.alerts.AlertCode;
+import dev.penstock.broker.base.alerts.Finding;
+import dev.penstock.broker.base.alerts.GroupRule;
+import dev.penstock.broker.base.alerts.Severity;
+import dev.penstock.broker.base.alerts.StateSurvey;
+import dev.penstock.broker.base.alerts.Subject;
+import dev.penstock.broker.base.alerts.Words;
+import dev.penstock.broker.base.status.DocumentStatus;
+import dev.penstock.broker.base.status.Worker;
+import dev.penstock.broker.features.documents.DocumentRules;
+import dev.penstock.broker.features.documents.TimerRules;
+import dev.penstock.broker.features.sources.SourceRules;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** The rule beneath all others: due work that waits too long for Penstock is a warning, whatever the cause is. Pure. */
+final class WorkRules {
+
+    /** Longer than a fail-over, a burst of writes or the timeout of a request. */
+    private static final long LIMIT_MILLIS = TimeUnit.MINUTES.toMillis(2);
+
+    /** The warnings that explain why work waits. */
+    private static final Set<AlertCode> CAUSES = Set.of(
+            AlertCode.SOURCE_RETRYING,
+            AlertCode.SOURCE_STALLED,
+            AlertCode.SOURCE_UNOBSERVED,
+            AlertCode.BACKFILL_FAILING,
+            AlertCode.WEBHOOK_FAILING,
+            AlertCode.SINK_FAILING);
+
+    private static final String START_AGAIN =
+            " If nothing explains it, keep the leader's log, and start the work on another node with `penstock cluster transfer-leader NODE`.";
+
+    private WorkRules() {}
+
+    /** @param others the findings of all other rules. A critical one for the same subject says enough. */
+    static List<Finding> evaluate(List<WorkWait> waits, StateSurvey state, List<Finding> others) {
+        Map<List<Object>, Finding> found = new LinkedHashMap<>();
+        for (WorkWait wait : waits) {
+            long limit = wait.worker().kind() == Worker.Kind.TIMER
+                            && !wait.work().lane().isScan()
+                    ? DocumentStatus.LATE_MILLIS
+                    : LIMIT_MILLIS;
+            if (wait.heldMillis() > limit && found.size() < GroupRule.MOST_SUBJECTS) {
+                explained(finding(wait, state), others)
+                        .ifPresent(finding -> found.putIfAbsent(List.of(finding.code(), finding.subject()), finding));
+            }
+        }
+        return List.copyOf(found.values());
+    }
+
+    private static Optional<Finding> explained(Finding plain, List<Finding> others) {
+        List<AlertCode> known = others.stream()
+                .filter(other -> other.subject().equals(plain.subject()))
+                .map(Finding::code)
+                .toList();
+        if (known.stream().anyMatch(code -> code == plain.code() || code.severity() == Severity.CRITICAL)) {
+            return Optional.empty();
+        }
+        String fix = known.stream()
+                .filter(CAUSES::contains)
+                .findFirst()
+                .map(code -> "See `" + code.word() + "` for a known cause. " + plain.fix())
+                .orElse(plain.fix());
+        return Optional.of(new Finding(plain.code(), plain.subject(), plain.summary(), fix));
+    }
+
+    private static Finding finding(WorkWait wait, StateSurvey state) {
+        String name = wait.worker().name();
+        String age = Words.duration(wait.work().ageMillis());
+        String held = Words.duration(wait.heldMillis());
+        return switch (wait.worker().kind()) {
+            case SOURCE -> SourceRules.lagging(name, age);
+            case DOCUMENTS -> DocumentRules.behind(name, age);
+            case TIMER -> TimerRules.late(name, age, state);
+            case BACKFILL ->
+                stalled(
+                        Subject.source(name),
+                        "Backfill " + wait.worker().backfill() + " of source " + name
+                                + " has come no nearer to its end for " + held + ".",
+                        "Run `penstock backfill ls --source " + name
+                                + "`. If its count of rows still rises, it is repeating rows.");
+            case GROUP ->
+                stalled(
+                        new Subject(Subject.Kind.GROUP, name),
+                        "The group " + name + " has not handed out a due message for " + held
+                                + ", although its consumers have room.",
+                        "Run `penstock groups messages " + name + "` to see what waits.");
+            case WEBHOOK ->
+                stalled(
+                        new Subject(Subject.Kind.WEBHOOK, name),
+                        "Webhook " + name + " has not got past its oldest event for " + held + ".",
+                        "Run `penstock webhooks attempts " + name + "` to see the last requests.");
+            case SINK ->
+                stalled(
+                        new Subject(Subject.Kind.SINK, name),
+                        "Sink " + name + " has not got past its oldest event for " + held + ".",
+                        "Run `penstock sinks test " + name + "`, and look for locks at the destination.");
+        };
+    }
+
+    private static Finding stalled(Subject subject, String summary, String fix) {
+        return new Finding(AlertCode.WORK_STALLED, subject, summary, fix + START_AGAIN);
+    }
+}

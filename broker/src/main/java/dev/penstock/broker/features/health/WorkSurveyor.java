@@ -1,0 +1,62 @@
+package dev.penstock.broker.features.health;
+
+import dev.penstock.broker.base.alerts.DueWork;
+import dev.penstock.broker.base.status.DocumentStatus;
+import dev.penstock.broker.features.documents.DocumentWork;
+import dev.penstock.broker.features.groups.GroupWork;
+import dev.penstock.broker.features.sources.BackfillWork;
+import dev.penstock.broker.features.sources.SourceWork;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.BackfillState;
+import dev.penstock.storage.model.BackfillWait;
+import dev.penstock.storage.model.GroupState;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+
+/** Collects the due work of all workers. It reads their results, so it needs nothing of a worker that hangs. One thread. */
+public final class WorkSurveyor {
+
+    private final SourceWork sources;
+    private final GroupWork groups;
+    private final BiFunction<String, BackfillState, Optional<BackfillWait>> backfillWaits;
+
+    public WorkSurveyor(
+            SourceWork sources,
+            GroupWork groups,
+            BiFunction<String, BackfillState, Optional<BackfillWait>> backfillWaits) {
+        this.sources = sources;
+        this.groups = groups;
+        this.backfillWaits = backfillWaits;
+    }
+
+    /** @param documents as they are at this time */
+    List<DueWork> survey(
+            MachineView view, List<GroupState> allGroups, List<DocumentStatus> documents, long wallMillis) {
+        Map<Integer, GroupWork.Found> ofGroups = groups.of(view, allGroups, wallMillis);
+        List<DueWork> all =
+                ofGroups.values().stream().map(GroupWork.Found::work).collect(Collectors.toCollection(ArrayList::new));
+        if (view.takeover().paused()) {
+            return all;
+        }
+        Set<String> read = new HashSet<>();
+        for (DueWork source : sources.of(view, wallMillis)) {
+            String name = source.lane().worker().name();
+            read.add(name);
+            all.add(source);
+            all.addAll(BackfillWork.of(
+                    name,
+                    view,
+                    one -> backfillWaits.apply(name, one),
+                    id -> ofGroups.containsKey(id) && ofGroups.get(id).wantsRows(),
+                    wallMillis));
+        }
+        documents.forEach(one -> all.addAll(DocumentWork.of(one, read.contains(one.stream()), wallMillis)));
+        return all;
+    }
+}

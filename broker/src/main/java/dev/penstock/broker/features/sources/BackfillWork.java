@@ -1,0 +1,59 @@
+package dev.penstock.broker.features.sources;
+
+import dev.penstock.broker.base.alerts.DueWork;
+import dev.penstock.broker.base.status.Worker;
+import dev.penstock.replicator.backfill.Checkpoint;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.BackfillState;
+import dev.penstock.storage.model.BackfillWait;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+
+/** Finds the due work of backfills, which is the next chunk of each. Pure. */
+public final class BackfillWork {
+
+    private BackfillWork() {}
+
+    /** @param wantsRows whether the group with this id has room and no message to fill it */
+    public static List<DueWork> of(
+            String source,
+            MachineView view,
+            Function<BackfillState, Optional<BackfillWait>> waits,
+            IntPredicate wantsRows,
+            long wallMillis) {
+        List<BackfillState> running = view.stream(source).stream()
+                .flatMap(stream -> view.backfills(stream.id()).stream())
+                .filter(one -> one.phase() == BackfillState.Phase.RUNNING)
+                .toList();
+        int level = view.featureLevel();
+        Map<Long, DueWork.Mark> marks = running.stream()
+                .collect(Collectors.toMap(
+                        BackfillWork::queueOf,
+                        one -> new DueWork.Mark(one.id(), Checkpoint.progressOf(one, level)),
+                        (a, b) -> new DueWork.Mark(a.work() + b.work(), a.progress() + b.progress())));
+        List<DueWork> found = new ArrayList<>();
+        for (BackfillState one : running) {
+            boolean awaitsOthers = (one.paced() && !wantsRows.test(one.groupId()))
+                    || waits.apply(one)
+                            .filter(wait -> wait.kind() == BackfillWait.Kind.TRANSACTION)
+                            .isPresent();
+            found.add(new DueWork(
+                    new Worker(Worker.Kind.BACKFILL, source, one.id()),
+                    Objects.requireNonNull(marks.get(queueOf(one))),
+                    wallMillis - one.changedWallMillis(),
+                    awaitsOthers ? DueWork.Turn.OTHERS : DueWork.Turn.GO_ON));
+        }
+        return found;
+    }
+
+    /** The paced backfills of a group take turns as slowly as it consumes, so a chunk of one counts for all. */
+    private static long queueOf(BackfillState one) {
+        return one.paced() ? -one.groupId() : one.id();
+    }
+}
