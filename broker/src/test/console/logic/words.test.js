@@ -56,4 +56,5 @@ it('should not call a group well or paused while its destination has a fault', (
     const alerts = /** @type {Api.Alert[]} */ ([{code: 'sink_disabled', subject: 'copy', subject_kind: 'sink'}]);
     assert.equal(groupStatus({...group, state: 'paused'}, 0, alerts).word, 'Disabled');
     assert.equal(groupStatus({...group, name: 'other'}, 0, alerts).word, 'Caught up');
+    assert.equal(groupStatus(group, 0, alerts.map((alert) => ({...alert, code: 'work_stalled'}))).word, 'Stalled');
 });

@@ -4,11 +4,12 @@ import {useQuery} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
 import {me} from '../api/session.js';
 import {href} from '../logic/address.js';
-import {STATES} from '../logic/documents.js';
+import {documentsStatus} from '../logic/documents.js';
 import {rate, seconds, sentence} from '../logic/format.js';
 import {allows} from '../logic/scopes.js';
 import {Alerts} from '../overview/alerts.js';
 import {go} from '../shell/router.js';
+import {watched} from '../shell/watch.js';
 import {adminButton, confirmButton} from '../ui/action.js';
 import {component, h} from '../ui/h.js';
 import {card, facts, loaded, notice, PageHead} from '../ui/layout.js';
@@ -60,7 +61,7 @@ export const page = component(({route}) => {
     const preview = useQuery(mayPreview && actions.previewDocuments(name));
     return [
         PageHead({title: name, parent: ['Documents', '#/documents'], help: 'documents',
-            status: state.data && badge(STATES[state.data.state]), actions: state.data && buttons(state.data)}),
+            status: state.data && badge(documentsStatus(state.data, watched.get().alerts)), actions: state.data && buttons(state.data)}),
         Alerts({about: ({subject, subject_kind: kind}) => kind === 'documents' && subject === name}),
         loaded(state, (documents) => [summary(documents), checks(preview.data),
             mayPreview && card({title: 'A real document'}, loaded(preview, realDocument))]),

@@ -2,10 +2,11 @@ import {useQuery} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
 import {me} from '../api/session.js';
 import {href} from '../logic/address.js';
-import {STATES} from '../logic/documents.js';
+import {documentsStatus} from '../logic/documents.js';
 import {count, counted, listed, seconds} from '../logic/format.js';
 import {refusal} from '../logic/scopes.js';
 import {Alerts} from '../overview/alerts.js';
+import {watched} from '../shell/watch.js';
 import {adminButton} from '../ui/action.js';
 import {component, h} from '../ui/h.js';
 import {card, empty, loaded, meter, PageHead} from '../ui/layout.js';
@@ -23,7 +24,7 @@ const list = (all) => table('Documents', all, ({name}) => name, [
     {title: 'Name', kind: 'wide', cell: ({name, root, joins}) => [nameLink(href(['documents', name]), name),
         h('span.hint', isolated(joins.length > 0 ? `${root} with ${listed(joins.map(({member}) => member))}` : root))]},
     {title: 'Stream', cell: ({stream}) => stream},
-    {title: 'State', cell: (documents) => [mark(STATES[documents.state]), h('span.hint', progress(documents))]},
+    {title: 'State', cell: (documents) => [mark(documentsStatus(documents, watched.get().alerts)), h('span.hint', progress(documents))]},
     {title: 'Lag', kind: 'number', cell: (documents) => seconds(documents.lag_seconds)},
 ]);
 

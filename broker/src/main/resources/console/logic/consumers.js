@@ -19,6 +19,7 @@ export const isAbout = ({name}, {subject, subject_kind: kind}) => subject === na
 const FAULTS = {
     webhook_disabled: 'Disabled', sink_disabled: 'Disabled', webhook_failing: 'Failing', sink_failing: 'Failing', sink_hanging: 'Hanging',
     sink_held: 'Held', sink_gap: 'Has a gap', sink_stale: 'Stale', sink_differs: 'Differs', messages_lost: 'Lost messages',
+    group_stalled: 'Stalled', work_stalled: 'Stalled',
 };
 
 /** @param {{name: string}} group @param {Api.Alert[]} alerts */

@@ -1,10 +1,16 @@
 // The tables that somebody has ticked for a document, and the request that they make.
 
 /** @type {Record<Api.Documents['state'], Status>} */
-export const STATES = {
+const STATES = {
     building: {tone: 'info', word: 'Building'}, live: {tone: 'good', word: 'Live'}, updating: {tone: 'info', word: 'Updating'},
     waiting: {tone: 'warn', word: 'Waiting'}, broken: {tone: 'bad', word: 'Broken'},
 };
+
+/** @param {Api.Documents} documents @param {Api.Alert[]} [alerts] @returns {Status} */
+export function documentsStatus({name, state}, alerts = []) {
+    const isStalled = alerts.some(({code, subject}) => code === 'documents_stalled' && subject === name);
+    return isStalled && state !== 'waiting' ? {tone: 'warn', word: 'Stalled'} : STATES[state];
+}
 
 /** @param {string} name */
 const quoted = (name) => (/^\w+$/.test(name) ? name : `"${name.replaceAll('"', '""')}"`);
