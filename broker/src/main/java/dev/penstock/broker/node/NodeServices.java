@@ -244,7 +244,8 @@ final class NodeServices {
                                         .collect(Collectors.toSet()),
                                 readers::status),
                         new GroupWork(groups, turn, ports::logTimeMillis),
-                        backfills::wait));
+                        backfills::wait,
+                        verifier::steps));
 
         StateSurveyor surveyor = new StateSurveyor(ports, leader, Clock.systemUTC(), OwnStatus::nowMillis);
         return new OwnStatus(

@@ -8,14 +8,15 @@ import java.util.List;
  * The oldest work of a worker that is due and not done, as one look at the results finds it.
  *
  * @param ageMillis is too low if the results do not tell when the work became due
+ * @param graceMillis how much longer than usual it may wait, because of a rate or a queue
  */
-public record DueWork(Lane lane, Mark mark, long ageMillis, Turn turn) {
+public record DueWork(Lane lane, Mark mark, long ageMillis, Turn turn, long graceMillis) {
 
-    /** @param isScan whether this is the work that documents and timers do on existing rows, beside that on changes */
-    public record Lane(Worker worker, boolean isScan) {}
+    /** @param isStep whether this is a {@linkplain DueWork#step step} */
+    public record Lane(Worker worker, boolean isStep) {}
 
     /**
-     * Tells whether work was finished between two looks. It is made of stored state only, so it is the same on every leader.
+     * Tells whether work was finished between two looks. A new leader that has finished nothing does not pass it.
      *
      * @param work changes when other work becomes the oldest
      * @param progress rises with each finished part of that work. Parts that are repeated do not count.
@@ -55,7 +56,16 @@ public record DueWork(Lane lane, Mark mark, long ageMillis, Turn turn) {
     }
 
     public DueWork(Worker worker, Mark mark, long ageMillis, Turn turn) {
-        this(new Lane(worker, false), mark, Math.max(0, ageMillis), turn);
+        this(new Lane(worker, false), mark, Math.max(0, ageMillis), turn, 0);
+    }
+
+    /** Returns work that a worker has beside its oldest one, such as a build. It counts from the look that finds it. */
+    public static DueWork step(Worker worker, Mark mark, Turn turn) {
+        return new DueWork(new Lane(worker, true), mark, 0, turn, 0);
+    }
+
+    public DueWork withGrace(long millis) {
+        return new DueWork(lane, mark, ageMillis, turn, millis);
     }
 
     public static DueWork none(Worker worker) {

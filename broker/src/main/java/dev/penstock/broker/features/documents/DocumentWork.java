@@ -3,12 +3,17 @@ package dev.penstock.broker.features.documents;
 import dev.penstock.broker.base.alerts.DueWork;
 import dev.penstock.broker.base.status.DocumentStatus;
 import dev.penstock.broker.base.status.Worker;
+import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentScan;
 import dev.penstock.storage.model.DocumentState;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Finds the due work of documents and timers in their stored progress. Pure. */
 public final class DocumentWork {
+
+    /** A builder stores its position after about this many documents of a large change. */
+    private static final long DOCUMENTS_PER_ROUND = 5_000;
 
     private DocumentWork() {}
 
@@ -33,13 +38,25 @@ public final class DocumentWork {
             return new DueWork(
                     worker, DueWork.Mark.of(wallMillis - status.lagMillis()), status.lagMillis(), DueWork.Turn.KEEP_UP);
         }
-        DueWork.Turn turn = stored.definition().rate() > 0 ? DueWork.Turn.GO_ON : DueWork.Turn.KEEP_UP;
+        DueWork.Turn turn = isSlowed(stored) ? DueWork.Turn.GO_ON : DueWork.Turn.KEEP_UP;
         // At the start of a build, the builder can scan large tables before it reads the stream.
         return new DueWork(
-                worker,
-                DueWork.Mark.of(stored.id(), stored.progress().position()),
-                status.lagMillis(),
-                stored.isBuilding() ? DueWork.Turn.OTHERS : turn);
+                        worker,
+                        DueWork.Mark.of(stored.id(), stored.progress().position()),
+                        status.lagMillis(),
+                        stored.isBuilding() ? DueWork.Turn.OTHERS : turn)
+                .withGrace(roundMillis(stored));
+    }
+
+    private static boolean isSlowed(DocumentState stored) {
+        return stored.definition().rate() > 0 && stored.definition().rate() < DocumentDefinition.DEFAULT_RATE;
+    }
+
+    private static long roundMillis(DocumentState stored) {
+        return isSlowed(stored)
+                ? TimeUnit.SECONDS.toMillis(DOCUMENTS_PER_ROUND)
+                        / stored.definition().rate()
+                : 0;
     }
 
     /** A scan that is added behind the others is no progress. */
@@ -54,6 +71,6 @@ public final class DocumentWork {
                         .map(DocumentScan::cursor)
                         .toList()
                         .hashCode());
-        return new DueWork(new DueWork.Lane(worker, true), mark, 0, DueWork.Turn.GO_ON);
+        return DueWork.step(worker, mark, DueWork.Turn.GO_ON);
     }
 }

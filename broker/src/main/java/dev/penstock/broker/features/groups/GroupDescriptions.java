@@ -92,9 +92,10 @@ final class GroupDescriptions {
                 .toList();
     }
 
-    /** Counts for a millisecond, and estimates the rest. */
-    GroupBacklogs.Backlog backlog(MachineView view, GroupState group) {
-        return backlogs.of(view, group, nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(1), state.logTimeMillis());
+    /** Goes on counting for this long, but for one batch at least, and estimates the rest. */
+    GroupBacklogs.Backlog backlog(MachineView view, GroupState group, long millis) {
+        return backlogs.of(
+                view, group, nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(millis), state.logTimeMillis());
     }
 
     long delayMillis(MachineView view, GroupState group, long offset) {

@@ -61,8 +61,8 @@ public final class GroupStalls {
     private long dueBacklog(MachineView view, GroupState group) {
         AtomicLong due = new AtomicLong();
         try {
-            turn.runUrgent(() ->
-                    due.set(groups.catalog().descriptions().backlog(view, group).due()));
+            turn.runUrgent(() -> due.set(
+                    groups.catalog().descriptions().backlog(view, group, 1).due()));
         } catch (Refused busyWithLargeEvents) {
             return 0;
         }

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 public final class GroupWork {
 
     /** @param wantsRows whether its consumers have room, and it has no message for them */
-    public record Found(DueWork work, boolean wantsRows) {}
+    public record Found(List<DueWork> work, boolean wantsRows) {}
 
     private final GroupService groups;
     private final LargeEventTurn turn;
@@ -43,6 +43,13 @@ public final class GroupWork {
                 turn.runUrgent(() -> found.put(group.id(), of(view, group, wallMillis)));
             } catch (Refused busyWithLargeEvents) {
                 // What was found before stays, because nothing shows that it is finished.
+            } catch (RuntimeException unreadable) {
+                // The delivery fails on the same events, and logs why. The other groups must still be watched.
+                DueWork stuck = DueWork.step(
+                        new Worker(kindOf(view, group), group.name()),
+                        DueWork.Mark.of(view.lowWatermark(group)),
+                        DueWork.Turn.GO_ON);
+                found.put(group.id(), new Found(List.of(stuck), false));
             }
         }
         return Map.copyOf(found);
@@ -52,35 +59,33 @@ public final class GroupWork {
         Worker worker = new Worker(kindOf(view, group), group.name());
         boolean isPushed = worker.kind() != Worker.Kind.GROUP;
         if (group.paused() || (isPushed && view.takeover().paused())) {
-            return new Found(DueWork.none(worker), false);
+            return new Found(List.of(DueWork.none(worker)), false);
         }
-        boolean hasRoom = hasRoom(group);
+
         Optional<GroupLimit> limit = groups.activities().limitOf(group.name());
         OldestMessages messages = new OldestMessages(groups.catalog().descriptions(), view, group, wallMillis);
         OldestMessages.Message oldest =
                 messages.unfinished(logMillis.getAsLong()).orElse(null);
+        boolean isWanted = (isPushed || hasRoom(group)) && limit.isEmpty();
         if (oldest == null) {
-            return new Found(
-                    DueWork.none(worker),
-                    (isPushed || hasRoom) && limit.isEmpty() && group.config().delayMillis() == 0);
+            return new Found(List.of(DueWork.none(worker)), isWanted);
         }
-        // Penstock is done with a message of consumers when it has handed it out, and with one that it pushes when that
-        // is accepted.
-        Optional<OldestMessages.Message> next = isPushed ? Optional.empty() : messages.available(logMillis.getAsLong());
-        boolean isWanted = hasRoom && limit.isEmpty();
-        boolean isOurs = isPushed
-                ? !awaitsRate(oldest, limit) && !awaitsPausedSource(view, group)
-                : isWanted && next.isPresent();
-        DueWork.Mark mark = DueWork.Mark.of(
-                group.generation(),
-                group.redriven(),
-                oldest.offset(),
-                next.map(OldestMessages.Message::offset).orElse(-1L),
-                next.map(OldestMessages.Message::deliveries).orElse(0));
-        return new Found(
-                new DueWork(
-                        worker, mark, messages.ageMillis(oldest), isOurs ? DueWork.Turn.GO_ON : DueWork.Turn.OTHERS),
-                !isPushed && isWanted && next.isEmpty());
+        DueWork.Mark mark = DueWork.Mark.of(group.generation(), messages.firstRedriven(), oldest.offset());
+        boolean isOurs = isPushed && !awaitsRate(oldest, limit) && !awaitsPausedSource(view, group);
+        DueWork unfinished = new DueWork(worker, mark, messages.ageMillis(oldest), turnOf(isOurs));
+        if (isPushed) {
+            return new Found(List.of(unfinished), false);
+        }
+        // Only consumers can finish a message, and Penstock's part is to hand it out.
+        return messages.available(logMillis.getAsLong())
+                .map(next -> DueWork.step(
+                        worker, DueWork.Mark.of(mark.work(), next.offset(), next.deliveries()), turnOf(isWanted)))
+                .map(delivery -> new Found(List.of(unfinished, delivery), false))
+                .orElseGet(() -> new Found(List.of(unfinished), isWanted));
+    }
+
+    private static DueWork.Turn turnOf(boolean isOurs) {
+        return isOurs ? DueWork.Turn.GO_ON : DueWork.Turn.OTHERS;
     }
 
     private static Worker.Kind kindOf(MachineView view, GroupState group) {

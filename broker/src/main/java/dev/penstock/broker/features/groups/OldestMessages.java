@@ -32,7 +32,7 @@ final class OldestMessages {
         this.view = view;
         this.group = group;
         this.wallMillis = wallMillis;
-        this.rows = view.unsettled(group, 0, group.delayed() > 0 ? MOST_ROWS : 1, row -> true);
+        this.rows = view.unsettled(group, 0, group.delayed() + group.ready() > 0 ? MOST_ROWS : 1, row -> true);
     }
 
     /** Returns the oldest message that has become due and is not acknowledged, also if it waits for a retry. */
@@ -41,7 +41,9 @@ final class OldestMessages {
                 .filter(row -> row.deliveries() > 0 || isAvailable(row, logMillis))
                 .findFirst()
                 .map(OldestMessages::of);
-        if (group.blocked() > 0) {
+        // A blocked key can outlast its events until the next delivery.
+        if (group.blocked() > 0
+                && (!rows.isEmpty() || descriptions.backlog(view, group, 1).due() > 0)) {
             long lowest = view.lowWatermark(group);
             return first.filter(one -> one.offset <= lowest).or(() -> Optional.of(new Message(lowest, 0)));
         }
@@ -51,13 +53,13 @@ final class OldestMessages {
                         .min(Comparator.comparingLong(Message::offset)));
     }
 
-    /** Returns a message for which nothing but Penstock has to act. In an ordered group that is certain only of the first one. */
+    /** Returns the message that has waited longest for a delivery, and for nothing else. With an order that is certain only of the first one. */
     Optional<Message> available(long logMillis) {
         boolean isOrdered = group.config().ordering() == GroupConfig.Ordering.KEY;
         Optional<Message> first = rows.stream()
                 .limit(isOrdered ? 1 : MOST_ROWS)
                 .filter(row -> isAvailable(row, logMillis))
-                .findFirst()
+                .min(Comparator.comparingLong(UnsettledMessage::lastDeliveredWallMillis))
                 .map(OldestMessages::of);
         if (!isOrdered) {
             return first.or(this::ready).or(this::unread);
@@ -89,11 +91,21 @@ final class OldestMessages {
         if (group.config().isSink()) {
             return Optional.of(new Message(group.readPosition(), 0)).filter(next -> ageMillis(next) > 0);
         }
-        GroupBacklogs.Backlog backlog = descriptions.backlog(view, group);
+        // The periodic samples do the counting.
+        GroupBacklogs.Backlog backlog = descriptions.backlog(view, group, 0);
         return backlog.first().stream()
                 .filter(any -> backlog.due() > 0)
                 .mapToObj(offset -> new Message(offset, 0))
+                .filter(next -> ageMillis(next) > 0)
                 .findFirst();
+    }
+
+    /** Returns the offset of the first redriven message, or 0. Sinks and ordered groups finish these before all others. */
+    long firstRedriven() {
+        return view.unsettled(group, RedrivenOffset.BASE, group.redriven() > 0 ? 1 : 0, row -> true).stream()
+                .mapToLong(UnsettledMessage::offset)
+                .findFirst()
+                .orElse(0);
     }
 
     /** Returns 0 for a redriven message, because the time of a redrive is not stored. */

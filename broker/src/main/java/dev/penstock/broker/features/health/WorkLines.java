@@ -20,7 +20,7 @@ final class WorkLines {
             DueWork work = wait.work();
             String numbers = KeyValueLines.numbers(
                     wait.worker().backfill(),
-                    work.lane().isScan() ? 1 : 0,
+                    work.lane().isStep() ? 1 : 0,
                     work.mark().work(),
                     work.mark().progress(),
                     work.ageMillis(),
@@ -49,7 +49,8 @@ final class WorkLines {
                     new DueWork.Lane(worker, numbers[1] == 1),
                     new DueWork.Mark(numbers[2], numbers[3]),
                     numbers[4],
-                    DueWork.Turn.valueOf(values.get(9)));
+                    DueWork.Turn.valueOf(values.get(9)),
+                    0);
             return Optional.of(new WorkWait(work, numbers[5], numbers[6]));
         } catch (IllegalArgumentException ofLaterVersion) {
             return Optional.empty();

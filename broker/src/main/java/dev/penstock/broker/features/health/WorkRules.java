@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 /** The rule beneath all others: due work that waits too long for Penstock is a warning, whatever the cause is. Pure. */
 final class WorkRules {
 
-    /** Longer than a fail-over, a burst of writes or the timeout of a request. */
+    /** Longer than a fail-over, a burst of writes or the default timeout of a request. */
     private static final long LIMIT_MILLIS = TimeUnit.MINUTES.toMillis(2);
 
     /** The warnings that explain why work waits. */
@@ -44,10 +44,10 @@ final class WorkRules {
         Map<List<Object>, Finding> found = new LinkedHashMap<>();
         for (WorkWait wait : waits) {
             long limit = wait.worker().kind() == Worker.Kind.TIMER
-                            && !wait.work().lane().isScan()
+                            && !wait.work().lane().isStep()
                     ? DocumentStatus.LATE_MILLIS
                     : LIMIT_MILLIS;
-            if (wait.heldMillis() > limit && found.size() < GroupRule.MOST_SUBJECTS) {
+            if (wait.heldMillis() > limit + wait.work().graceMillis() && found.size() < GroupRule.MOST_SUBJECTS) {
                 explained(finding(wait, state), others)
                         .ifPresent(finding -> found.putIfAbsent(List.of(finding.code(), finding.subject()), finding));
             }
@@ -79,8 +79,10 @@ final class WorkRules {
             case SOURCE -> SourceRules.lagging(name, age);
             case DOCUMENTS -> DocumentRules.behind(name, age);
             case TIMER -> TimerRules.late(name, age, state);
+            // A new leader would begin a table without a key again, so that is not advised.
             case BACKFILL ->
-                stalled(
+                new Finding(
+                        AlertCode.WORK_STALLED,
                         Subject.source(name),
                         "Backfill " + wait.worker().backfill() + " of source " + name
                                 + " has come no nearer to its end for " + held + ".",
@@ -100,7 +102,11 @@ final class WorkRules {
             case SINK ->
                 stalled(
                         new Subject(Subject.Kind.SINK, name),
-                        "Sink " + name + " has not got past its oldest event for " + held + ".",
+                        "Sink " + name
+                                + (wait.work().lane().isStep()
+                                        ? " has got no further with the existing rows for "
+                                        : " has not got past its oldest event for ")
+                                + held + ".",
                         "Run `penstock sinks test " + name + "`, and look for locks at the destination.");
         };
     }

@@ -46,7 +46,8 @@ record WorkWait(DueWork work, long heldMillis, long breakMillis) {
                         seen.lane(),
                         work.mark(),
                         Math.max(seen.ageMillis(), work.ageMillis() + elapsedMillis),
-                        seen.turn());
+                        seen.turn(),
+                        seen.graceMillis());
         if (breakMillis > LONGEST_BREAK_MILLIS) {
             return begun(now);
         }

@@ -136,6 +136,14 @@ public final class Verifier implements AutoCloseable {
                 .map(Comparison::findings);
     }
 
+    /** Returns how far the running fills and repairs of a sink have got. It falls when one begins again. */
+    public long steps(int sinkId) {
+        return running.stream()
+                .filter(run -> run.sinkId == sinkId && !run.isInBackground())
+                .mapToLong(run -> run.comparison.steps())
+                .sum();
+    }
+
     private Stream<Run> runsOf(StoredSink sink) {
         return running.stream().filter(run -> run.sinkId == sink.group().id());
     }
@@ -213,8 +221,7 @@ public final class Verifier implements AutoCloseable {
     private boolean isWriting(StoredSink sink, CopyStatus copy) {
         return !sink.group().paused()
                 && verifications.ports().stored().seen(sink).failure().isEmpty()
-                && copy.backfills().values().stream()
-                        .allMatch(one -> one.phase().isOver() || !one.isExclusive());
+                && !copy.awaitsBackfill();
     }
 
     private boolean isWanted(Run run, StoredSink sink) {

@@ -12,10 +12,13 @@ import dev.penstock.broker.base.alerts.AlertList;
 import dev.penstock.broker.base.alerts.ClusterView;
 import dev.penstock.broker.base.alerts.Finding;
 import dev.penstock.broker.base.alerts.Severity;
+import dev.penstock.broker.base.alerts.StateSurvey;
 import dev.penstock.broker.base.status.SourceMeasures;
 import dev.penstock.broker.base.status.Statuses;
 import dev.penstock.broker.base.status.Worker;
+import dev.penstock.broker.features.destinations.copies.Copies;
 import dev.penstock.broker.features.groups.GroupRules;
+import dev.penstock.broker.features.verification.CopyWork;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -172,6 +175,22 @@ class AlertRulesTest {
                         .found())
                 .as("a burst")
                 .isEmpty();
+    }
+
+    @Test
+    void shouldNameAFillThatBeginsAgainUntilItGetsFurther() {
+        WorkWait wait = WorkWait.begun(CopyWork.of(Copies.filling(), 0).orElseThrow());
+        for (int second = 0; second < 150; second++) {
+            wait = wait.next(CopyWork.of(Copies.filling(), second % 20).orElseThrow(), 1_000);
+        }
+
+        assertThat(WorkRules.evaluate(List.of(wait), StateSurvey.EMPTY, List.of()))
+                .singleElement()
+                .satisfies(finding ->
+                        assertThat(finding.summary()).endsWith("no further with the existing rows for 2 minutes."));
+        assertThat(wait.next(CopyWork.of(Copies.filling(), 20).orElseThrow(), 1_000)
+                        .heldMillis())
+                .isZero();
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.penstock.broker.engine.planning.LargeEventTurn;
 import dev.penstock.broker.features.groups.GroupWork;
 import dev.penstock.broker.features.groups.ServedGroups;
 import dev.penstock.broker.features.sources.SourceWork;
+import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.DocumentCommand;
 import dev.penstock.storage.machine.MachineView;
@@ -78,7 +79,8 @@ class SabotagedWorkersTest {
                         () -> workers.read(MachineView::pausedSources).isEmpty() ? Set.of("main") : Set.of(),
                         () -> workers.statuses),
                 new GroupWork(workers.groups, new LargeEventTurn(), this::now),
-                (source, backfill) -> workers.backfillWait);
+                (source, backfill) -> workers.backfillWait,
+                sink -> 0);
         PeerReadings readings = new PeerReadings(workers.clock, this::now);
         monitor = new AlertMonitor("c-1", "n1", readings, workers.clock, this::now);
         return readings;
@@ -200,6 +202,22 @@ class SabotagedWorkersTest {
                 1, workers.read(view -> view.documents(1).get(0).definition()), true));
 
         assertNamedUntilItWorks(Kind.DOCUMENTS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 3_600_000})
+    void shouldNameAPacedBackfillOnlyWhileItsConsumersHaveRoom(long delayMillis) {
+        start(new GroupConfig.Builder().delayMillis(delayMillis).build());
+        workers.apply(new BackfillCommand.PacedBackfill(
+                new BackfillCommand.BackfillForGroup(1, List.of("public.orders"), "", 0, false)));
+        sabotage.put(Kind.GROUP, () -> {});
+        isIdle = true;
+        assertQuiet(4);
+
+        sabotage.clear();
+        pass(3, () -> {});
+
+        assertThat(warnings()).containsExactly("work_stalled main");
     }
 
     @Test

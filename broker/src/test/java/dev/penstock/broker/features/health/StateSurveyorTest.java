@@ -64,7 +64,8 @@ class StateSurveyorTest {
                 new WorkSurveyor(
                         new SourceWork(Set::of, List::of),
                         new GroupWork(served.groups, new LargeEventTurn(), served.log::logTimeMillis),
-                        (source, backfill) -> Optional.empty()));
+                        (source, backfill) -> Optional.empty(),
+                        sink -> 0));
         return new StateSurveyor(served.log, leader, clock, () -> 0).survey();
     }
 

@@ -169,6 +169,12 @@ public record CopyStatus(
                 .values());
     }
 
+    /** Returns whether a backfill for this sink alone is unfinished. */
+    public boolean awaitsBackfill() {
+        return backfills.values().stream()
+                .anyMatch(one -> one.isExclusive() && !one.phase().isOver());
+    }
+
     public List<Table> due() {
         return parts().filter(table -> table.state.isDue()).toList();
     }

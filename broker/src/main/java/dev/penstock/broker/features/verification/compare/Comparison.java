@@ -140,6 +140,11 @@ public final class Comparison {
         return isOwn;
     }
 
+    /** Counts its chunks, and the rounds of its waits, which have time limits of their own. */
+    public long steps() {
+        return pace.steps();
+    }
+
     public void stop() {
         pace.stop();
     }

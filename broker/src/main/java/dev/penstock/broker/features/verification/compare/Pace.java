@@ -5,7 +5,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Keeps a comparison at its rate, and ends it on request. Any thread may call {@link #stop}. */
+/** Keeps a comparison at its rate, and ends it on request. Any thread may call {@link #stop} and {@link #steps}. */
 final class Pace {
 
     private static final int MAX_CHUNK_ROWS = 5_000;
@@ -13,6 +13,7 @@ final class Pace {
     private final int rate;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final AtomicLong dueNanos;
+    private final AtomicLong steps = new AtomicLong();
 
     /**
      * @param rate rows in a second, or 0 for no limit
@@ -43,6 +44,7 @@ final class Pace {
 
     /** Throws {@link CancellationException} if the comparison is to end. */
     void pause(long millis) {
+        steps.incrementAndGet();
         try {
             if (!stopped.await(millis, TimeUnit.MILLISECONDS)) {
                 return;
@@ -51,6 +53,10 @@ final class Pace {
             Thread.currentThread().interrupt();
         }
         throw new CancellationException();
+    }
+
+    long steps() {
+        return steps.get();
     }
 
     void stop() {
