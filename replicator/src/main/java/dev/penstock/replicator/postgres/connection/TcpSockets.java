@@ -1,6 +1,5 @@
 package dev.penstock.replicator.postgres.connection;
 
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -15,8 +14,6 @@ import org.postgresql.core.PGStream;
  * waiting for the server. The class is public because the driver creates it by its name. Thread-safe.
  */
 public final class TcpSockets extends DriverSockets {
-
-    private static final int BUFFER_BYTES = 32 << 10;
 
     /** The driver makes further sockets to try other hosts, and to cancel a statement. */
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
@@ -52,12 +49,7 @@ public final class TcpSockets extends DriverSockets {
         @Override
         public synchronized InputStream getInputStream() throws IOException {
             if (input == null) {
-                input = new BufferedInputStream(super.getInputStream(), BUFFER_BYTES) {
-                    @Override
-                    public synchronized int available() throws IOException {
-                        return pos < count ? count - pos : super.available();
-                    }
-                };
+                input = new SocketInput(super.getInputStream());
             }
             return input;
         }
