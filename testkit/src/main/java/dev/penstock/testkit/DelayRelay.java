@@ -11,10 +11,11 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Puts a port of loopback at a distance, and counts round trips. It does not look at the bytes, so TLS passes.
+ * Puts a port of loopback at a distance, and counts round trips and bytes. It does not look at the bytes, so TLS passes.
  *
  * <p>Bytes of a client begin a new round trip if it has received a response to the previous one. So requests that are
  * sent together count once. A client that stalls for longer than the delay amid such requests gets a higher count.
@@ -27,7 +28,10 @@ public final class DelayRelay implements AutoCloseable {
     private final ServerSocket server = new ServerSocket(0, 256, InetAddress.getLoopbackAddress());
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private final List<AtomicInteger> roundTrips = new CopyOnWriteArrayList<>();
+    private final List<Socket> forgotten = new CopyOnWriteArrayList<>();
+    private final AtomicLong bytes = new AtomicLong();
     private volatile long oneWayNanos;
+    private volatile long nanosPerByte;
 
     /** What one read has returned. It is empty at the end of the stream. */
     @SuppressWarnings("ArrayRecordComponent")
@@ -56,6 +60,21 @@ public final class DelayRelay implements AutoCloseable {
     /** Changes the distance, also for open connections. */
     public void setRoundTrip(Duration roundTrip) {
         oneWayNanos = roundTrip.toNanos() / 2;
+    }
+
+    /** Limits each direction of each connection, also of the open ones. */
+    public void setRate(int bytesPerSecond) {
+        nanosPerByte = Duration.ofSeconds(1).toNanos() / bytesPerSecond;
+    }
+
+    /** Passes neither the bytes nor the end of the open connections any more. New connections work. */
+    public void forgetConnections() {
+        forgotten.addAll(sockets);
+    }
+
+    /** Returns the number of bytes that have passed in both directions. */
+    public long bytes() {
+        return bytes.get();
     }
 
     /** Returns the number of round trips that have reached the server, summed over all connections. */
@@ -92,19 +111,34 @@ public final class DelayRelay implements AutoCloseable {
             }
         });
         inBackground(() -> {
-            try (Socket socket = to.socket()) {
-                socket.setTcpNoDelay(true);
+            try {
+                to.socket().setTcpNoDelay(true);
                 for (Segment next = line.take(); next.bytes().length > 0; next = line.take()) {
-                    while (next.dueNanos() - System.nanoTime() > 0) {
-                        LockSupport.parkNanos(next.dueNanos() - System.nanoTime());
-                    }
-                    to.received().set(next.roundTrip());
-                    socket.getOutputStream().write(next.bytes());
+                    deliver(next, to);
                 }
             } finally {
                 line.clear();
+                if (!forgotten.contains(to.socket())) {
+                    to.socket().close();
+                }
             }
         });
+    }
+
+    private void deliver(Segment segment, Side to) throws IOException {
+        waitUntil(segment.dueNanos());
+        waitUntil(System.nanoTime() + segment.bytes().length * nanosPerByte);
+        if (!forgotten.contains(to.socket())) {
+            to.received().set(segment.roundTrip());
+            bytes.addAndGet(segment.bytes().length);
+            to.socket().getOutputStream().write(segment.bytes());
+        }
+    }
+
+    private static void waitUntil(long dueNanos) {
+        while (dueNanos - System.nanoTime() > 0) {
+            LockSupport.parkNanos(dueNanos - System.nanoTime());
+        }
     }
 
     private static void inBackground(Work work) {

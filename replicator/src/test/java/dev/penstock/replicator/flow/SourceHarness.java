@@ -129,9 +129,22 @@ final class SourceHarness implements AutoCloseable {
         return new DelayRelay(postgres.port(), Duration.ofMillis(20));
     }
 
+    SourceConfig configThrough(DelayRelay relay, Duration walSenderTimeout) {
+        SourceConfig.Limits usual = SourceConfig.Limits.defaults();
+        SourceConfig.Limits limits = new SourceConfig.Limits(
+                usual.maxEventBytes(),
+                usual.targetBatchBytes(),
+                usual.maxBatchEvents(),
+                usual.lingerMillis(),
+                usual.maxOutstandingBytes(),
+                walSenderTimeout.toMillis());
+        return config(limits)
+                .withAccount(new PostgresAddress("localhost", relay.port()).jdbcUrl(database), ROLE, () -> PASSWORD);
+    }
+
+    /** The timeout is so long that the relay counts nothing that only keeps a connection alive. */
     SourceConfig configThrough(DelayRelay relay) {
-        return config().withAccount(
-                        new PostgresAddress("localhost", relay.port()).jdbcUrl(database), ROLE, () -> PASSWORD);
+        return configThrough(relay, Duration.ofMinutes(5));
     }
 
     /** Publishes these tables and runs a replicator until it streams. */
