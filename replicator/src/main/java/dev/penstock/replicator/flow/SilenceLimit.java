@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SilenceLimit {
 
-    static final long SHORTEST_NANOS = TimeUnit.SECONDS.toNanos(20);
+    private static final long SHORTEST_NANOS = TimeUnit.SECONDS.toNanos(20);
 
     private static final long LONGEST_NANOS = 8 * SHORTEST_NANOS;
 

@@ -24,12 +24,6 @@ final class StatusReporter {
      */
     private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /**
-     * Number of unanswered requests before the server is given up: with fewer of them this process may have been
-     * paused.
-     */
-    private static final int UNANSWERED_PINGS = 10;
-
     private final ChangeFeed feed;
     private final FlushTracker flushed;
     private final SilenceLimit limit;
@@ -59,17 +53,17 @@ final class StatusReporter {
         if (silence < PING_NANOS) {
             unansweredPings = 0;
         }
-        if (silence >= SilenceLimit.SHORTEST_NANOS
-                && unansweredPings >= UNANSWERED_PINGS
-                && silence >= limit.nanos(seen, lastMessageNanos, nowNanos)) {
+        long since = nowNanos - reportedNanos;
+        boolean ping = silence >= PING_NANOS && since >= PING_NANOS;
+        // The time in which this thread was busy or paused does not count against the server.
+        long unansweredNanos = (unansweredPings + 1) * PING_NANOS;
+        if (ping && unansweredNanos >= limit.nanos(seen, lastMessageNanos, nowNanos)) {
             limit.exhausted();
             throw new SourceFault.Retry(
                     "connection_lost",
-                    "the server answered nothing for " + TimeUnit.NANOSECONDS.toSeconds(silence)
+                    "the server answered nothing for " + TimeUnit.NANOSECONDS.toSeconds(unansweredNanos)
                             + " s although it was asked every second");
         }
-        long since = nowNanos - reportedNanos;
-        boolean ping = silence >= PING_NANOS && since >= PING_NANOS;
         if (!reported
                 || ping
                 || since >= intervalNanos

@@ -134,6 +134,16 @@ class StatusReporterTest {
         assertThat(sent).endsWith("0/20 0/10 ping");
     }
 
+    /** A message has the time at which its step began, however long it took to arrive. */
+    @Test
+    void shouldNotCountTheTimeOfALongMessageAsSilence() throws SourceFault {
+        report(0, 0, false);
+        for (int second = 60; second < 79; second++) {
+            assertThat(report(second * SECOND, 0, false)).isTrue();
+        }
+        assertThatThrownBy(() -> report(79 * SECOND, 0, false)).hasMessageContaining("answered nothing for 20 s");
+    }
+
     @Test
     void shouldAskASilentServerAndGiveItUp() throws SourceFault {
         report(0, 0, false);

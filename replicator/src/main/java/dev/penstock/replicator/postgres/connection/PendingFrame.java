@@ -120,26 +120,19 @@ public final class PendingFrame {
         return header.getInt() - Integer.BYTES;
     }
 
-    /** Is told that more of a large message has arrived. */
-    public interface Progress {
-        void made() throws IOException;
-    }
-
     /** Returns the content of the next copy data, which has this length. The caller must read all of it. */
-    public InputStream content(int length, Progress progress) throws IOException {
+    public InputStream content(int length) throws IOException {
         stream.skip(HEADER);
-        return new BufferedInputStream(new Content(length, progress), PART_BYTES);
+        return new BufferedInputStream(new Content(length), PART_BYTES);
     }
 
     private final class Content extends InputStream {
 
-        private final Progress progress;
         private final byte[] skipped = new byte[PART_BYTES];
         private int left;
 
-        Content(int length, Progress progress) {
+        Content(int length) {
             this.left = length;
-            this.progress = progress;
         }
 
         @Override
@@ -155,7 +148,6 @@ public final class PendingFrame {
             int count = Math.min(Math.min(length, PART_BYTES), left);
             stream.receive(into, from, count);
             left -= count;
-            progress.made();
             return count;
         }
 

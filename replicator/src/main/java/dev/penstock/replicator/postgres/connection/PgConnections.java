@@ -2,7 +2,6 @@ package dev.penstock.replicator.postgres.connection;
 
 import dev.penstock.replicator.feed.SourceFault;
 import java.io.IOException;
-import java.net.Socket;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -196,7 +195,7 @@ public final class PgConnections {
     /** Closes the socket without notice to the server. From any thread. */
     public static void abort(Connection connection) {
         try {
-            Optional<Socket> socket = TcpSockets.beneath(PendingFrame.streamOf(connection));
+            Optional<TcpSocket> socket = TcpSockets.beneath(PendingFrame.streamOf(connection));
             if (socket.isPresent()) {
                 socket.get().close();
             }

@@ -315,7 +315,7 @@ public final class PgRowReader implements RowReader {
         try {
             int length = pending.oversizedLength();
             if (length > 0) {
-                return CopyText.largeRow(pending.content(length, () -> {}));
+                return CopyText.largeRow(pending.content(length));
             }
         } catch (IOException e) {
             throw new SQLException("the connection failed during a copy", PSQLState.CONNECTION_FAILURE.getState(), e);

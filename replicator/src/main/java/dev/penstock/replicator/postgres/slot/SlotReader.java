@@ -16,15 +16,14 @@ import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
-import java.time.Clock;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyDual;
 
 /**
- * Replication stream of one connection, read without blocking. One thread owns it; {@link ArrivalWatch} waits for it.
+ * Replication stream of one connection, read without blocking. One thread owns it; {@link ArrivalWatch} waits for it, and
+ * {@link Heartbeat} keeps it open while that thread is busy.
  *
  * <p>Uses the driver's copy API, on which the driver's own replication stream is built. That one hides a keepalive's
  * WAL end and whether it requests a reply, for which a server waits that shuts down, and it can confirm changes that
@@ -35,14 +34,8 @@ public final class SlotReader implements ChangeFeed {
     /** XLogData: 'w', start, WAL end, send time. */
     private static final int DATA_HEADER = 1 + 3 * Long.BYTES;
 
-    /** The server ends a connection that reports nothing for its timeout, also while it sends one large message. */
-    private static final long REPEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-
     /** Keepalive: 'k', WAL end, send time, reply requested. */
     private static final int KEEPALIVE_LENGTH = 1 + 2 * Long.BYTES + 1;
-
-    /** Standby status update: 'r', written, flushed, applied, clock, reply requested. */
-    private static final int STATUS_LENGTH = 1 + 4 * Long.BYTES + 1;
 
     /** Time limit of an unfinished message, after which the server counts as lost; between messages there is none. */
     private static final int STALL_MILLIS = 30_000;
@@ -54,11 +47,7 @@ public final class SlotReader implements ChangeFeed {
     private final CopyDual copy;
     private final PendingFrame pending;
     private final ArrivalWatch watch;
-    private final Clock clock = Clock.systemUTC();
-
-    /** The last status. Its first LSNs are 0/0, which the server ignores. */
-    private final byte[] status =
-            ByteBuffer.allocate(STATUS_LENGTH).put((byte) 'r').array();
+    private final Heartbeat heartbeat;
 
     private byte[] current = {};
     /** Message that arrived behind a warning. */
@@ -68,14 +57,15 @@ public final class SlotReader implements ChangeFeed {
     private Lsn unpublishedAt = Lsn.ZERO;
     private boolean replyRequested;
     private @Nullable PgOutputMessage oversized;
-    private long reportedNanos = System.nanoTime();
 
-    private SlotReader(PgSettings settings, Connection connection, CopyDual copy, PendingFrame pending) {
+    private SlotReader(
+            PgSettings settings, Connection connection, CopyDual copy, PendingFrame pending, Heartbeat heartbeat) {
         this.settings = settings;
         this.connection = connection;
         this.copy = copy;
         this.pending = pending;
         this.watch = new ArrivalWatch(pending, settings.slot());
+        this.heartbeat = heartbeat;
     }
 
     public static SlotReader start(PgSettings settings, Connection connection, Lsn from) throws SourceFault {
@@ -86,7 +76,8 @@ public final class SlotReader implements ChangeFeed {
             connection.clearWarnings(); // what came before, such as on the database's collation, is not on the stream
             CopyDual copy = connection.unwrap(PGConnection.class).getCopyAPI().copyDual(sql);
             connection.setNetworkTimeout(Runnable::run, STALL_MILLIS);
-            return new SlotReader(settings, connection, copy, PendingFrame.of(connection));
+            return new SlotReader(
+                    settings, connection, copy, PendingFrame.of(connection), Heartbeat.start(settings, connection));
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "starting to read slot '" + settings.slot() + "'");
         }
@@ -94,6 +85,7 @@ public final class SlotReader implements ChangeFeed {
 
     @Override
     public Arrival poll() throws SourceFault {
+        heartbeat.polled();
         byte[] message = held;
         held = null;
         if (message == null) {
@@ -139,17 +131,21 @@ public final class SlotReader implements ChangeFeed {
         } catch (SQLException e) {
             throw SqlFaults.ofReading(e, settings);
         } catch (IOException e) {
-            throw new SourceFault.Retry(
-                    "connection_lost",
-                    "lost the connection to Postgres while reading slot '" + settings.slot() + "' (" + e.getMessage()
-                            + ")",
-                    e);
+            throw lost("reading", e);
         }
+    }
+
+    private SourceFault lost(String doing, IOException e) {
+        return new SourceFault.Retry(
+                "connection_lost",
+                "lost the connection to Postgres while " + doing + " slot '" + settings.slot() + "' (" + e.getMessage()
+                        + ")",
+                e);
     }
 
     /** Returns the header of the message. */
     private byte[] readOversized(int length) throws IOException, SourceFault {
-        DataInputStream in = new DataInputStream(pending.content(length, this::repeatStatus));
+        DataInputStream in = new DataInputStream(pending.content(length));
         byte[] header = in.readNBytes(DATA_HEADER);
         try {
             oversized = LargeMessages.read(in);
@@ -157,22 +153,6 @@ public final class SlotReader implements ChangeFeed {
             throw new SourceFault.Retry("undecodable", "slot '" + settings.slot() + "': " + e.getMessage(), e);
         }
         return header;
-    }
-
-    private void repeatStatus() throws IOException {
-        if (System.nanoTime() - reportedNanos >= REPEAT_NANOS) {
-            try {
-                writeStatus();
-            } catch (SQLException e) {
-                throw new IOException(e.getMessage(), e);
-            }
-        }
-    }
-
-    private void writeStatus() throws SQLException {
-        reportedNanos = System.nanoTime();
-        copy.writeToCopy(status, 0, STATUS_LENGTH);
-        copy.flushCopy();
     }
 
     /** True after the warning with which a server from 18 on leaves out what it finds no publication for. */
@@ -237,17 +217,10 @@ public final class SlotReader implements ChangeFeed {
 
     @Override
     public void sendStatus(Lsn written, Lsn flushed, boolean ping) throws SourceFault {
-        ByteBuffer.wrap(status)
-                .put((byte) 'r')
-                .putLong(written.value())
-                .putLong(flushed.value())
-                .putLong(flushed.value())
-                .putLong(PgOutputDecoder.postgresMicros(clock.millis() * 1000))
-                .put((byte) (ping ? 1 : 0));
         try {
-            writeStatus();
-        } catch (SQLException e) {
-            throw SqlFaults.of(e, settings, "reporting to slot '" + settings.slot() + "'");
+            heartbeat.report(written, flushed, ping);
+        } catch (IOException e) {
+            throw lost("reporting to", e);
         }
     }
 }
