@@ -53,8 +53,8 @@ public final class PgConnections {
     /** The only sign that a server from 18 on leaves changes out. A role may have silenced it, or want every detail. */
     private static final String WARNINGS = "SET client_min_messages='warning'";
 
-    private static final String NO_TIME_LIMITS = "SET statement_timeout=0; SET lock_timeout=0;"
-            + " SET idle_in_transaction_session_timeout=0; SET idle_session_timeout=0";
+    private static final String NO_TIME_LIMITS =
+            "SET statement_timeout=0; SET lock_timeout=0; SET idle_in_transaction_session_timeout=0";
 
     /**
      * Exists from 17 on. It would cut off transactions that take longer to decode, which would be sent again, for ever.
@@ -78,7 +78,7 @@ public final class PgConnections {
                 settings,
                 properties,
                 "connecting",
-                "SET statement_timeout='10s'; SET idle_session_timeout=0; SET search_path='';"
+                "SET statement_timeout='10s'; SET search_path='';"
                         // Some catalog queries precede most transactions, and take longer to plan than to run.
                         + " SET plan_cache_mode=force_generic_plan; SET jit=off;"
                         // Table versions have names of types and the text of defaults.
@@ -98,7 +98,7 @@ public final class PgConnections {
                 properties,
                 "opening a connection for rows",
                 PIN_RENDERING
-                        + "; SET plan_cache_mode=force_generic_plan; SET statement_timeout='60s'; SET idle_session_timeout=0;"
+                        + "; SET plan_cache_mode=force_generic_plan; SET statement_timeout='60s';"
                         // Backfills of other tables wait during that time.
                         + " SET lock_timeout='200ms'; SET jit=off;"
                         + " SET idle_in_transaction_session_timeout='60s'; SET default_transaction_isolation='repeatable read';"
@@ -118,7 +118,7 @@ public final class PgConnections {
                 settings,
                 properties,
                 "connecting",
-                "SET statement_timeout='3s'; SET idle_session_timeout=0; SET search_path='';"
+                "SET statement_timeout='3s'; SET search_path='';"
                         // A plan for the values at hand would copy all messages.
                         + " SET plan_cache_mode=force_generic_plan;"
                         // A message reported as sent must survive a crash of the server.
@@ -157,7 +157,12 @@ public final class PgConnections {
                     abort(connection);
                     throw SqlFaults.pooler(settings, "it shares its sessions among clients");
                 }
-                statement.execute(setUp + "; " + NO_TRANSACTION_LIMIT);
+                statement.execute(setUp + "; SET idle_session_timeout=" + SessionLease.millis(settings) + "; "
+                        + NO_TRANSACTION_LIMIT);
+            }
+            // A replication connection is idle only for moments, before its stream begins.
+            if (!PGProperty.REPLICATION.isPresent(properties)) {
+                SessionLease.keep(connection, settings);
             }
             return connection;
         } catch (SQLException e) {
