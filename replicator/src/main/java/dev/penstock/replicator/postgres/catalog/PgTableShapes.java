@@ -57,9 +57,8 @@ public final class PgTableShapes {
     private final PgColumnTypes types;
     private final EmptyPartitions empty;
     private final Sizes sizes;
+    private final CatalogDigest digest;
     private @Nullable TableShapeSql sql;
-    private String lastSnapshot = "";
-    private String lastDigest = "";
 
     public PgTableShapes(Connection connection, String publication) {
         this(connection, publication, Sizes.NONE);
@@ -71,6 +70,7 @@ public final class PgTableShapes {
         this.types = new PgColumnTypes(connection);
         this.empty = new EmptyPartitions(connection);
         this.sizes = sizes;
+        this.digest = new CatalogDigest(connection);
     }
 
     public CatalogView describe(Set<Integer> oids, List<Relation.Column> announced) throws SQLException {
@@ -122,25 +122,8 @@ public final class PgTableShapes {
     }
 
     public Optional<CatalogView> published(Set<Integer> others, boolean onlyIfAltered) throws SQLException {
-        return wasAltered() || !onlyIfAltered ? Optional.of(published(others)) : Optional.empty();
-    }
-
-    /** In an idle database this costs next to nothing, because no transaction has ended. */
-    private boolean wasAltered() throws SQLException {
-        String snapshot = text(connection.prepareStatement("select cast(pg_current_snapshot() as text)"));
-        String digest = snapshot.equals(lastSnapshot) ? lastDigest : text(prepare(sql().digest, Set.of()));
-        boolean altered = !digest.equals(lastDigest);
-        lastSnapshot = snapshot;
-        lastDigest = digest;
-        return altered;
-    }
-
-    private static String text(PreparedStatement statement) throws SQLException {
-        try (statement;
-                ResultSet row = statement.executeQuery()) {
-            row.next();
-            return row.getString(1);
-        }
+        boolean altered = digest.hasChanged(sql().digest, publication, Queries.array(Set.of()));
+        return altered || !onlyIfAltered ? Optional.of(published(others)) : Optional.empty();
     }
 
     private CatalogView read(String query, Set<Integer> oids, List<Relation.Column> announced) throws SQLException {
