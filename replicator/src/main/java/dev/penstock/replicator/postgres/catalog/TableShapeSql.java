@@ -48,7 +48,7 @@ public final class TableShapeSql {
 
     /** Each alteration gives a row of the catalog a new {@code xmin}, or removes one. */
     private static final String DIGEST = """
-            select concat(count(*), ':', sum(hashtext(cast(xid as text))), array(select entry from schemas)) from (
+            select concat(count(*), ':', sum(hashtext(cast(xid as text))), ':', (select sum(hashtext(cast(entry as text))) from schemas)) from (
                 select unnest(array(select xmin from pg_attribute where attrelid = wanted.oid and attnum > 0
                                     union all select xmin from pg_index where indrelid = wanted.oid)) from wanted
                 union all select xmin from pg_class where relkind in ('r', 'p') and relpersistence = 'p' and oid >= 16384

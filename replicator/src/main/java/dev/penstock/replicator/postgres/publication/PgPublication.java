@@ -6,8 +6,10 @@ import dev.penstock.replicator.doctor.WantedTables;
 import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession.Coverage;
+import dev.penstock.replicator.postgres.catalog.CatalogDigest;
 import dev.penstock.replicator.postgres.catalog.PgTableShapes;
 import dev.penstock.replicator.postgres.connection.PgSettings;
+import dev.penstock.replicator.postgres.connection.Queries;
 import dev.penstock.replicator.postgres.connection.SqlFaults;
 import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.TableName;
@@ -54,13 +56,18 @@ public final class PgPublication {
     private final PgSettings settings;
     private final Connection admin;
     private final PgTableShapes shapes;
-    private @Nullable PublishedTables published;
+    private final CatalogDigest relations;
+    private @Nullable Basis basis;
     private Coverage publishedTables = new Coverage(List.of(), List.of());
+
+    /** What the last coverage was derived from, apart from the relations that are not published. */
+    private record Basis(CatalogView view, Set<String> known, List<String> patterns) {}
 
     public PgPublication(PgSettings settings, Connection admin) {
         this.settings = settings;
         this.admin = admin;
         this.shapes = new PgTableShapes(admin, settings.publication());
+        this.relations = new CatalogDigest(admin);
     }
 
     public OptionalLong publicationOid() throws SourceFault {
@@ -86,36 +93,47 @@ public final class PgPublication {
         }
     }
 
-    /** Postgres locks a table to write its row filter, so the previous result stays valid while such a table is locked. */
+    /** Lists tables only after a change or a failure, because providers bill for the bytes. */
     public Coverage coverage(Set<String> known, List<TablePattern> patterns) throws SourceFault {
-        try (Statement statement = admin.createStatement()) {
-            statement.execute("set lock_timeout = '50ms'");
-            try {
-                Coverage now = covers(known, patterns);
-                // What was derived from an earlier result stays valid as long as it is the same object.
-                publishedTables = now.equals(publishedTables) ? publishedTables : now;
-            } catch (SQLException e) {
-                if (!SqlFaults.LOCK_NOT_AVAILABLE.equals(e.getSQLState())) {
-                    throw e;
-                }
+        Basis last = basis;
+        basis = null;
+        try {
+            CatalogView view = shapes.published(Set.of(), last != null)
+                    .orElseGet(() -> Objects.requireNonNull(last).view());
+            Basis next = new Basis(
+                    view,
+                    Set.copyOf(known),
+                    patterns.stream().map(TablePattern::text).toList());
+            boolean unchanged = !relations.hasChanged(UnpublishedTables.DIGEST) && next.equals(last);
+            if (unchanged || tryRefresh(view, known, patterns)) {
+                basis = next;
             }
-            statement.execute("reset lock_timeout");
             return publishedTables;
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "looking up what publication '" + settings.publication() + "' covers");
         }
     }
 
-    private PublishedTables published() throws SQLException {
-        PublishedTables last = published;
-        published = null;
-        Optional<CatalogView> altered = shapes.published(Set.of(), last != null);
-        published = altered.isPresent() ? new PublishedTables(shapes, altered.get()) : Objects.requireNonNull(last);
-        return published;
+    /** Postgres locks a table to write its row filter, so the previous result stays valid while such a table is locked. */
+    private boolean tryRefresh(CatalogView view, Set<String> known, List<TablePattern> patterns) throws SQLException {
+        boolean refreshed = false;
+        Queries.script(admin, "set lock_timeout = '50ms'");
+        try {
+            Coverage now = covers(new PublishedTables(shapes, view), known, patterns);
+            // What was derived from an earlier result stays valid as long as it is the same object.
+            publishedTables = now.equals(publishedTables) ? publishedTables : now;
+            refreshed = true;
+        } catch (SQLException e) {
+            if (!SqlFaults.LOCK_NOT_AVAILABLE.equals(e.getSQLState())) {
+                throw e;
+            }
+        }
+        Queries.script(admin, "reset lock_timeout");
+        return refreshed;
     }
 
-    private Coverage covers(Set<String> known, List<TablePattern> patterns) throws SQLException {
-        PublishedTables published = published();
+    private Coverage covers(PublishedTables published, Set<String> known, List<TablePattern> patterns)
+            throws SQLException {
         Map<String, List<String>> columns = published.columns();
         Map<String, Long> oids = published.oids();
         Map<String, String> children = children();

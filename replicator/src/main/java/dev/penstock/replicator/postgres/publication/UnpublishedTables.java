@@ -45,6 +45,16 @@ final class UnpublishedTables {
               select from unnest(cast(? as text[]), cast(? as text[])) as t(s, r) where n.nspname like t.s and c.relname like t.r)
             """;
 
+    /**
+     * Changes with the relations and their identities; the digest of the published tables has the schemas and partitions. It uses values and
+     * not {@code xmin}, because jobs refresh views and truncate unlogged tables all day.
+     */
+    static final String DIGEST = """
+            select concat(count(*), ':', sum(hashtext(cast(
+                row(c.oid, c.relname, c.relnamespace, c.relkind, c.relpersistence, c.relreplident, exists (select %s)) as text))))
+            from pg_class c where c.relkind in ('r', 'p', 'v', 'm', 'f') and c.relpersistence <> 't' and c.oid >= 16384
+            """.formatted(TableShapeSql.FROM_IDENTITY_INDEX);
+
     private UnpublishedTables() {}
 
     /** @param published oids of the published tables */
