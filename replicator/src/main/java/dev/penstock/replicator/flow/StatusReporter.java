@@ -31,6 +31,7 @@ final class StatusReporter {
     private long reportedNanos;
     private boolean reported;
     private int unansweredPings;
+    private long pingedNanos;
 
     StatusReporter(ChangeFeed feed, FlushTracker flushed, SilenceLimit limit, long walSenderTimeoutMillis) {
         this.feed = feed;
@@ -54,7 +55,7 @@ final class StatusReporter {
             unansweredPings = 0;
         }
         long since = nowNanos - reportedNanos;
-        boolean ping = silence >= PING_NANOS && since >= PING_NANOS;
+        boolean ping = nanosUntilPing(silence, nowNanos) <= 0;
         // The time in which this thread was busy or paused does not count against the server.
         long unansweredNanos = (unansweredPings + 1) * PING_NANOS;
         if (ping && unansweredNanos >= limit.nanos(seen, lastMessageNanos, nowNanos)) {
@@ -72,7 +73,10 @@ final class StatusReporter {
             Lsn lsn = flushed.toReport();
             feed.sendStatus(written, lsn, ping);
             flushed.confirmed(lsn);
-            unansweredPings += ping ? 1 : 0;
+            if (ping) {
+                unansweredPings++;
+                pingedNanos = nowNanos;
+            }
             reported = true;
             reportedNanos = nowNanos;
             return true;
@@ -87,6 +91,11 @@ final class StatusReporter {
             return (wanted ? RESPONSE_NANOS : GATHER_NANOS) - since;
         }
         long silence = nowNanos - lastMessageNanos;
-        return Math.min(intervalNanos - since, PING_NANOS - Math.min(since, silence));
+        return Math.min(intervalNanos - since, nanosUntilPing(silence, nowNanos));
+    }
+
+    /** Other status updates do not put a request off, because the server does not answer them. */
+    private long nanosUntilPing(long silence, long nowNanos) {
+        return PING_NANOS - (unansweredPings == 0 ? silence : Math.min(silence, nowNanos - pingedNanos));
     }
 }

@@ -145,6 +145,14 @@ class StatusReporterTest {
     }
 
     @Test
+    void shouldGiveUpASilentServerWhileSomebodyWaitsForACommit() throws SourceFault {
+        for (long now = 0; now < 20 * SECOND; now += 100 * MILLI) {
+            report(now, 0, true);
+        }
+        assertThatThrownBy(() -> report(20 * SECOND, 0, true)).hasMessageContaining("answered nothing for 20 s");
+    }
+
+    @Test
     void shouldAskASilentServerAndGiveItUp() throws SourceFault {
         report(0, 0, false);
         assertThat(report(999 * MILLI, 0, false)).isFalse();
