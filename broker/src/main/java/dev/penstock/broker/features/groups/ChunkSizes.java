@@ -20,6 +20,9 @@ final class ChunkSizes {
 
     private static final double WAITING_SECONDS = 0.8;
 
+    /** Spare capacity takes a second to show, so the work of this time doubles the pace. */
+    private static final double SPARE_SECONDS = 2;
+
     /** The rows that wait for the first receive. */
     private static final int FIRST_ROWS = 10;
 
@@ -29,7 +32,7 @@ final class ChunkSizes {
     /** A chunk that takes longer, such as one of a locked table, no longer holds back the group's other tables. */
     private static final long TURN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** @param arrived the messages that had been delivered or were waiting at that time */
+    /** @param arrived the messages that had been delivered, were waiting or were delayed at that time */
     private record Chunk(BackfillState of, int rows, long arrived, long allowedNanos) {}
 
     /** The rows of a backfill's last chunk, and the messages that came until the next one. */
@@ -66,26 +69,23 @@ final class ChunkSizes {
      * Returns the rows that the backfill may add now, or 0.
      *
      * @param stored returns the present state of a backfill
-     * @param waiting the messages that wait for a free consumer
      */
     int next(
             BackfillState backfill,
             UnaryOperator<BackfillState> stored,
-            long waiting,
+            WaitingEvents.Count count,
             ConsumerWork work,
             DeliveryLimits limits,
             long nowNanos) {
         measure(work, nowNanos);
-        long target = Math.max(least(work, limits), Math.round(perSecond * WAITING_SECONDS));
-        if (waiting > target / 2) {
+        long target = target(count, least(work, limits));
+        long waiting = count.waiting();
+        if (waiting > target / 2 || isAdding(stored, nowNanos)) {
             return 0;
         }
-        long arrived = waiting + work.firstDeliveries();
+        long arrived = waiting + count.delayed() + work.firstDeliveries();
         if (last != null) {
             BackfillState moved = stored.apply(last.of);
-            if (moved.chunks() == last.of.chunks() && nowNanos - last.allowedNanos < TURN_NANOS) {
-                return 0;
-            }
             shares.put(moved.id(), new Share(moved.rows() - last.of.rows(), arrived - last.arrived));
         }
 
@@ -93,6 +93,22 @@ final class ChunkSizes {
         last = new Chunk(backfill, (int) Math.min(Integer.MAX_VALUE, rows), arrived, nowNanos);
         allowed.put(backfill.id(), last);
         return last.rows;
+    }
+
+    /** Returns whether the last chunk that was allowed is still expected. */
+    boolean isAdding(UnaryOperator<BackfillState> stored, long nowNanos) {
+        return last != null
+                && nowNanos - last.allowedNanos < TURN_NANOS
+                && stored.apply(last.of).chunks() == last.of.chunks();
+    }
+
+    private long target(WaitingEvents.Count count, long least) {
+        if (!count.hasSpareCapacity()) {
+            return Math.max(least, Math.round(perSecond * WAITING_SECONDS));
+        }
+        // The rate shows only after the delay, so a delayed group begins with two receives a second.
+        long first = count.delayed() > 0 ? Math.min(MOST_GUESSED_ROWS, 4 * least) : least;
+        return Math.max(first, Math.round(perSecond * SPARE_SECONDS));
     }
 
     private void measure(ConsumerWork work, long nowNanos) {

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Tells the leader's replicators when a paced backfill may add rows. It stores nothing, so a new leader measures each group anew. Thread-safe;
@@ -87,13 +88,13 @@ public final class PacedBackfills {
                 view.stream(group.streamId()).orElseThrow(),
                 batches,
                 () -> nanoTime.getAsLong() - nowNanos >= COUNTING_NANOS);
-        long waiting = pace.waiting.count(log, group, work, pace.limits, nowNanos);
-        return pace.sizes.next(
-                backfill,
-                one -> view.backfill(one.streamId(), one.id()).orElse(one),
-                waiting,
-                work,
-                pace.limits,
-                nowNanos);
+        WaitingEvents.Count count = pace.waiting.count(log, group, work, pace.limits, state.logTimeMillis());
+        UnaryOperator<BackfillState> stored =
+                one -> view.backfill(one.streamId(), one.id()).orElse(one);
+        int rows = pace.sizes.next(backfill, stored, count, work, pace.limits, nowNanos);
+        if (pace.sizes.isAdding(stored, nowNanos)) {
+            pace.waiting.grows();
+        }
+        return rows;
     }
 }

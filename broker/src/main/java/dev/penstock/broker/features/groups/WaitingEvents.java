@@ -7,28 +7,38 @@ import dev.penstock.broker.engine.settings.DeliveryLimits;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import java.util.Optional;
-import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the events of a group that wait for a free consumer. Events that idle consumers do not get are left out, because they are delayed, or
- * blocked by a message that fails or hangs. One thread at a time.
+ * Counts the events of a group that wait for a free consumer. Events that consumers with spare capacity do not get are left out, because they are
+ * delayed, or blocked by a message that fails or hangs. One thread at a time.
  */
 final class WaitingEvents {
 
-    /** Consumers that ask for this long and get nothing new are idle. */
-    private static final double IDLE_SECONDS = 1;
+    /** Events are held back if they do not become fewer for this long, although the consumers have room for them. */
+    private static final long HELD_MILLIS = 1_000;
+
+    /**
+     * @param delayed the events that are left out, and will come when their delay ends
+     * @param hasSpareCapacity whether it has just left events out
+     */
+    record Count(long waiting, long delayed, boolean hasSpareCapacity) {}
+
+    /** Since this log time, at least this many events have waited. */
+    private record Low(long sinceMillis, long waiting, long firstDeliveries) {}
 
     private final GroupFilter filter;
     private final WantedEvents unread;
 
-    /** The read position, or the end of the stream when the consumers were last idle. */
+    /** The read position, or the end of the stream when events were last left out. */
     private long from;
 
     /** Events that the read position has passed, and that wait for earlier ones of their keys. */
     private long blocked;
 
     private ConsumerWork seen;
-    private OptionalLong askingSinceNanos = OptionalLong.empty();
+    private long delayed;
+    private @Nullable Low low;
 
     WaitingEvents(GroupState group, GroupFilter filter, ConsumerWork work) {
         this.filter = filter;
@@ -38,7 +48,7 @@ final class WaitingEvents {
     }
 
     /** The result is too high if there was no time to count all. */
-    long count(WantedEvents.Log log, GroupState group, ConsumerWork work, DeliveryLimits limits, long nowNanos) {
+    Count count(WantedEvents.Log log, GroupState group, ConsumerWork work, DeliveryLimits limits, long logMillis) {
         long delivered = work.firstDeliveries() - seen.firstDeliveries();
         blocked = group.blocked() == 0 ? 0 : Math.max(0, blocked + passed(log, group) - delivered);
         from = Math.max(from, group.readPosition());
@@ -46,18 +56,36 @@ final class WaitingEvents {
         long waiting = blocked + unread.atMost(log.stream().end());
         boolean asks = work.hasAskedSince(seen);
         seen = work;
-        double idleSeconds = IDLE_SECONDS + (limits.maxRate() > 0 ? 1 + 1 / limits.maxRate() : 0);
-        if (waiting == 0 || delivered > 0 || !mayWithhold(group, limits)) {
-            askingSinceNanos = OptionalLong.empty();
-        } else if (asks && askingSinceNanos.isEmpty()) {
-            askingSinceNanos = OptionalLong.of(nowNanos);
-        } else if (asks && (nowNanos - askingSinceNanos.getAsLong()) / 1e9 >= idleSeconds) {
-            askingSinceNanos = OptionalLong.empty();
-            from = log.stream().end();
-            blocked = 0;
-            return 0;
+        delayed = Math.max(0, delayed - delivered);
+        double heldMillis = HELD_MILLIS + (limits.maxRate() > 0 ? 1_000 + 1_000 / limits.maxRate() : 0);
+        if (waiting == 0 || !mayWithhold(group, limits)) {
+            low = null;
+        } else if (low == null || waiting < low.waiting) {
+            low = asks ? new Low(logMillis, waiting, work.firstDeliveries()) : null;
+        } else if (asks && logMillis - low.sinceMillis >= heldMillis) {
+            boolean hadRoom =
+                    work.firstDeliveries() == low.firstDeliveries || hasReadAllDue(log, group, low.sinceMillis);
+            low = null;
+            if (hadRoom) {
+                delayed += group.config().delayMillis() > 0 ? waiting - blocked : 0;
+                from = log.stream().end();
+                blocked = 0;
+                return new Count(0, delayed, true);
+            }
         }
-        return waiting;
+        return new Count(waiting, delayed, false);
+    }
+
+    /** Notes that a chunk is being added, whose rows would hide that the consumers make progress. */
+    void grows() {
+        low = null;
+    }
+
+    /** The read position moves only for a receive that has room left after the earlier events that are free. */
+    private static boolean hasReadAllDue(WantedEvents.Log log, GroupState group, long atMillis) {
+        return log.at(group.readPosition())
+                .filter(next -> next.stampMillis() + group.config().delayMillis() < atMillis)
+                .isEmpty();
     }
 
     /** Returns whether the group could deliver further events although it does not deliver those that it has. */

@@ -29,6 +29,9 @@ class PacedBackfillsTest extends OnOneGroup {
             new LargeEventTurn(),
             () -> log.logTimeMillis() * 1_000_000);
     private LongUnaryOperator customerOfRow = row -> row;
+    private int changesPerSecond;
+    private LongUnaryOperator customerOfChange = change -> -change;
+    private long steps;
     private long added;
     private long finished;
     private long mostUnfinished;
@@ -47,6 +50,9 @@ class PacedBackfillsTest extends OnOneGroup {
 
     private void step() {
         log.advanceOnly(STEP_MILLIS);
+        if (changesPerSecond > 0 && ++steps % (1_000 / STEP_MILLIS / changesPerSecond) == 0) {
+            events.insert(Events.ORDERS, "{\"customer\":" + customerOfChange.applyAsLong(steps) + "}");
+        }
         List<BackfillState> all = backfills();
         List<Integer> allowed = all.stream().map(paced::rowsAllowed).toList();
         for (int i = 0; i < all.size(); i++) {
@@ -62,7 +68,7 @@ class PacedBackfillsTest extends OnOneGroup {
                 added += rows;
             }
         }
-        mostUnfinished = Math.max(mostUnfinished, added - finished);
+        mostUnfinished = Math.max(mostUnfinished, added + steps * changesPerSecond * STEP_MILLIS / 1_000 - finished);
     }
 
     private void consume(int seconds, int batch, int batchMillis, int messageMillis) {
@@ -126,6 +132,32 @@ class PacedBackfillsTest extends OnOneGroup {
         consume(12, 10, 0, 10);
 
         assertThat(finished).isGreaterThan(300);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"120,1800,0.8", "10000,2700,0.4"})
+    void shouldPassABlockedRowWhileOtherChangesTrickleIn(int stepsWithBlockedChanges, int capacity, double share) {
+        start(byCustomer());
+        step();
+        assertThat(receive(1)).hasSize(1);
+        changesPerSecond = 20;
+        customerOfChange = step -> step < stepsWithBlockedChanges && step % 4 != 0 ? 0 : -step;
+
+        consume(60, 10, 200, 0);
+
+        assertThat((double) added).isGreaterThan(share * capacity);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2,2", "2,5", "10,5"})
+    void shouldFollowTheConsumerOfADelayedGroupWhileChangesTrickleIn(int delaySeconds, int changes) {
+        start(new GroupConfig.Builder().delayMillis(delaySeconds * 1_000L).build());
+        changesPerSecond = changes;
+
+        consume(120, 10, 200, 0);
+
+        assertThat(added).isGreaterThan(120 * 50 / 2);
+        assertThat(mostUnfinished).isLessThan(3L * 50 * (delaySeconds + 1));
     }
 
     @Test
