@@ -207,6 +207,10 @@ final class AcknowledgeHandler {
             return ItemResult.LEASE_LOST;
         }
         messages.settle(entry, group, row);
+        int failures = row.message().deliveries() - 1;
+        if (failures > 0) {
+            entry.outcomesOf(group).recovered().add(new MessageOutcomes.Message(lease.offset(), failures));
+        }
         return ItemResult.OK;
     }
 

@@ -24,7 +24,7 @@ final class ApplyContext {
     /** Keys of acknowledged messages by ordered group, and subjects without unsettled messages. */
     final TreeMap<Integer, TreeSet<Long>> freedKeys = new TreeMap<>();
 
-    final TreeMap<Integer, Long> untriedFrom = new TreeMap<>();
+    final TreeMap<Integer, MessageOutcomes> outcomes = new TreeMap<>();
 
     /** Ordered groups with a refused grant: later grants of this entry were planned on top of it. */
     final TreeSet<Integer> refusedGrants = new TreeSet<>();
@@ -38,6 +38,10 @@ final class ApplyContext {
         this.planningTerm = envelope.planningTerm();
         this.clockMillis = clockMillis;
         this.wallMillis = envelope.wallMillis();
+    }
+
+    MessageOutcomes outcomesOf(Group group) {
+        return outcomes.computeIfAbsent(group.id, id -> new MessageOutcomes());
     }
 
     /**

@@ -14,7 +14,7 @@ import java.util.Set;
  *     moved or deleted groups
  * @param exhausted true if the deliveries of a message were exhausted, which becomes a dead letter next
  * @param freedKeys keys of acknowledged messages by ordered group, and subjects without unsettled messages
- * @param untriedFrom by group, the first message that has become ready without a failed delivery
+ * @param outcomes by group
  */
 public record ApplyResult(
         long index,
@@ -23,4 +23,4 @@ public record ApplyResult(
         Set<Integer> freedGroups,
         boolean exhausted,
         Map<Integer, ? extends Set<Long>> freedKeys,
-        Map<Integer, Long> untriedFrom) {}
+        Map<Integer, MessageOutcomes> outcomes) {}

@@ -219,7 +219,7 @@ public final class Machine {
                 entry.freedGroups,
                 entry.exhausted,
                 entry.freedKeys,
-                entry.untriedFrom);
+                entry.outcomes);
     }
 
     /** Dispatches by a switch expression: a new command does not compile until it is handled. */

@@ -338,9 +338,9 @@ final class UnsettledMessages {
             case READY -> {
                 ReadyTable.insert(entry.tx, group.id, group.generation, message.offset());
                 entry.freedGroups.add(group.id);
-                if (message.deliveries() == 0) {
-                    entry.untriedFrom.merge(group.id, message.offset(), Math::min);
-                }
+                entry.outcomesOf(group)
+                        .ready()
+                        .add(new MessageOutcomes.Message(message.offset(), message.deliveries()));
             }
             case LEASED, DELAYED -> {
                 DueTable.insert(entry.tx, due(group.id, group.generation, message));

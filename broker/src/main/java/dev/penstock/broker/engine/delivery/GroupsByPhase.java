@@ -134,9 +134,9 @@ final class GroupsByPhase {
         grownStreams.addAll(applied.grownStreams());
         applied.freedKeys()
                 .forEach((id, keys) -> withId(id).map(WaitingGroup::cursor).ifPresent(cursor -> cursor.freed(keys)));
-        applied.untriedFrom()
-                .forEach((id, offset) ->
-                        withId(id).map(WaitingGroup::cursor).ifPresent(cursor -> cursor.ready.untried(offset)));
+        applied.outcomes()
+                .forEach((id, outcomes) ->
+                        withId(id).map(WaitingGroup::cursor).ifPresent(cursor -> cursor.ready.note(outcomes)));
         applied.freedGroups().forEach(id -> withId(id).ifPresent(this::wake));
     }
 

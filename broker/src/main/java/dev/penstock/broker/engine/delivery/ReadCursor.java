@@ -121,7 +121,7 @@ final class ReadCursor {
 
     /** Forgets the blocked events, because a plan that took some of them out was not committed. */
     void dropBlocked() {
-        ready.untried(0);
+        ready.searchAll();
         blocked = null;
     }
 }

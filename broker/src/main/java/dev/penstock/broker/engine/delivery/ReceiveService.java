@@ -68,7 +68,9 @@ final class ReceiveService implements AutoCloseable {
         thread.setDaemon(true);
         state.onApplied(applied -> {
             // A follower needs no events, because a new leader plans all its groups.
-            if (!(applied.grownStreams().isEmpty() && applied.freedGroups().isEmpty())
+            if (!(applied.grownStreams().isEmpty()
+                            && applied.freedGroups().isEmpty()
+                            && applied.outcomes().isEmpty())
                     && leader.leadership().leads()) {
                 post(new DeliveryEvent.Applied(applied));
             }

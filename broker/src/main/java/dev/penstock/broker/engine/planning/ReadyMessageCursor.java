@@ -1,9 +1,11 @@
 package dev.penstock.broker.engine.planning;
 
 import dev.penstock.broker.engine.settings.DeliveryLimits;
+import dev.penstock.storage.machine.MessageOutcomes;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.UnsettledMessage;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,7 +20,7 @@ public final class ReadyMessageCursor {
     static final long NOWHERE = Long.MAX_VALUE;
 
     /**
-     * A pass over all ready messages, by which retries take turns.
+     * A pass over all ready messages, by which every retry gets a turn.
      *
      * @param from the offset at which it continues
      * @param left the messages that it may still read, so that it ends although further ones fail all the time
@@ -30,6 +32,7 @@ public final class ReadyMessageCursor {
 
     final RetryShare share;
     Pass pass = Pass.ENDED;
+    RetryRank[] ranks = new RetryRank[RetryRank.COUNT];
 
     /** No message below this offset is untried, ready and free. */
     long untriedFrom;
@@ -44,14 +47,40 @@ public final class ReadyMessageCursor {
 
     public ReadyMessageCursor(GroupConfig config) {
         this.share = new RetryShare(DeliveryLimits.of(config));
+        Arrays.fill(ranks, RetryRank.UNSEARCHED);
     }
 
     public boolean hasRetried() {
         return hasRetried;
     }
 
-    /** Notes that messages from this offset on may have become ready without a failed delivery. */
-    public void untried(long offset) {
+    public void note(MessageOutcomes outcomes) {
+        for (MessageOutcomes.Message ready : outcomes.ready()) {
+            if (ready.failures() == 0) {
+                untried(ready.offset());
+            } else {
+                int rank = RetryRank.of(ready.failures());
+                ranks[rank] = ranks[rank].withReady(ready.offset());
+            }
+        }
+        for (MessageOutcomes.Message recovered : outcomes.recovered()) {
+            int rank = RetryRank.of(recovered.failures());
+            ranks[rank] = ranks[rank].afterSuccess();
+            share.succeeded(recovered.offset());
+        }
+    }
+
+    /** Notes that any message may be ready. */
+    public void searchAll() {
+        search(RetryRank.Span.ALL);
+    }
+
+    void search(RetryRank.Span offsets) {
+        untriedFrom = offsets.isEmpty() ? NOWHERE : offsets.first();
+        Arrays.setAll(ranks, rank -> ranks[rank].searching(offsets));
+    }
+
+    private void untried(long offset) {
         untriedFrom = Math.min(untriedFrom, offset);
     }
 

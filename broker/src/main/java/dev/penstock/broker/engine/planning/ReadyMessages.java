@@ -4,18 +4,23 @@ import dev.penstock.broker.engine.planning.ReadyMessageCursor.Pass;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.UnsettledMessage;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
 /**
- * Fills the plans of one round from a group's ready messages and its new events, in the order that the {@link RetryShare} gives. A
- * ready message is a retry if a delivery of it has failed. Otherwise it is untried: it was released uncounted, delayed or redriven.
+ * Fills the plans of one round from a group's ready messages and its new events. A ready message is a retry if a delivery of it has failed.
+ * Otherwise it is untried: it was released uncounted, delayed or redriven. Retries go first if their {@link RetryRank} has credit, or if the
+ * {@link RetryShare} gives them a turn.
  */
 final class ReadyMessages {
 
     /** One search reads about this many messages, of which all may be blocked. */
     private static final int READ_BUDGET = 2_000;
+
+    /** The search of a rank passes over this many messages for one plan. What it misses, the pass over all messages finds. */
+    private static final int SKIP_BUDGET = 200;
 
     /** This is the size of the largest receive. */
     private static final int MAX_LAST_DELIVERIES = 1_000;
@@ -40,9 +45,18 @@ final class ReadyMessages {
     private final ReadyMessageCursor cursor;
     private final Set<Long> taken = new HashSet<>();
     private final FailureOrder order;
+
+    /** The cursor gets these, and the pass, only when a plan is accepted or empty. */
+    private final RetryRank[] ranks;
+
+    /** The retries of the present plan that had no credit. */
+    private final List<UnsettledMessage> inTurn = new ArrayList<>();
+
     private Pass pass;
     private long untriedFrom;
-    private int retries;
+
+    /** How many more retries the present receive takes. */
+    private int retriesLeft;
 
     /** Whether the pass has begun in this round, so that its end shows that no ready message is left. */
     private boolean isWholePass;
@@ -57,13 +71,14 @@ final class ReadyMessages {
         this.noneLeft = group.ready() == 0;
         if (noneLeft) {
             cursor.pass = Pass.ENDED;
-            cursor.untriedFrom = ReadyMessageCursor.NOWHERE;
+            cursor.search(RetryRank.Span.NONE);
         }
         this.pass = cursor.pass;
+        this.ranks = cursor.ranks.clone();
         this.untriedFrom = cursor.untriedFrom;
         cursor.share.advance(
                 nowMillis,
-                group.leased(),
+                group,
                 offset -> view.unsettled(group, offset)
                         .filter(message -> message.state() == UnsettledMessage.State.LEASED)
                         .isPresent());
@@ -71,33 +86,49 @@ final class ReadyMessages {
 
     /** Returns true if there may be more to take or to evaluate. */
     boolean fill(Picks picks, GrantPlanner.Retries wanted) {
-        retries = 0;
+        retriesLeft = wanted.max();
+        inTurn.clear();
         order.clear();
         if (wanted.lastFirst()) {
             takeWithheld(picks);
         }
-        int allowed = Math.min(wanted.max(), cursor.share.room());
-        boolean retriesFirst = cursor.share.isTurnOfRetries();
-        boolean more = retriesFirst && takeInTurn(picks, allowed);
-        more |= takeUntried(picks);
+        if (cursor.share.areFirstRetriesOverdue()) {
+            ranks[0] = ranks[0].withCreditFor(Math.min(picks.room(), cursor.share.room()));
+        }
+        for (int rank = 0; rank < RetryRank.COUNT; rank++) {
+            takeOfRank(picks, rank, false);
+        }
+        boolean hadTurn = cursor.share.ranksInTurn() == RetryRank.COUNT;
+        boolean retriesRemain = takeInTurn(picks);
+        boolean more = takeUntried(picks);
         more |= picks.takeNew();
-        if (picks.room() > 0 && !more && (picks.count() == 0 || cursor.share.owesNothing())) {
-            cursor.share.uncontested();
+        if (picks.room() > 0 && !more) {
+            // The consumers have spare capacity. Retries that were in debt get the next receive, rather than delay the
+            // messages of this one.
             int before = picks.count();
-            more = !retriesFirst && takeInTurn(picks, allowed);
-            // In an ordered group, the events that wait for a retry can follow it in its response.
-            more |= picks.count() > before && picks.takeNew();
+            boolean joins = !hadTurn && (before == 0 || cursor.share.owesNothing());
+            cursor.share.forgive();
+            if (joins) {
+                retriesRemain = takeInTurn(picks);
+                // In an ordered group, the events that wait for a retry can follow it in its response.
+                more = picks.count() > before && picks.takeNew();
+            }
         }
         if (picks.count() == 0) {
-            cursor.pass = pass;
+            keepSearches();
         }
-        return more;
+        return more || retriesRemain;
     }
 
     void accept(GrantPlan plan) {
+        keepSearches();
+        cursor.hasRetried |= !inTurn.isEmpty();
+        cursor.share.granted(plan, inTurn);
+    }
+
+    private void keepSearches() {
         cursor.pass = pass;
-        cursor.hasRetried |= retries > 0;
-        cursor.share.granted(plan, retries > 0);
+        cursor.ranks = ranks.clone();
     }
 
     int valueBytes(BatchCache batches, UnsettledMessage ready) {
@@ -115,10 +146,62 @@ final class ReadyMessages {
         }
     }
 
-    /** Continues the pass over all ready messages. Returns true if it has used up its budget, or left a message to the next plan. */
-    private boolean takeInTurn(Picks picks, int allowed) {
+    /** Returns true if it has used up its budget, or left a message to the next plan. */
+    private boolean takeInTurn(Picks picks) {
+        int allowed = cursor.share.ranksInTurn();
+        if (allowed < RetryRank.COUNT || !cursor.share.isTurnOfPass()) {
+            for (int rank = 0; rank < allowed; rank++) {
+                takeOfRank(picks, rank, true);
+            }
+        }
+        return allowed == RetryRank.COUNT && continuePass(picks);
+    }
+
+    private boolean hasRoomInTurn(Picks picks) {
+        return picks.room() > 0 && retriesLeft > 0 && inTurn.size() < cursor.share.room();
+    }
+
+    private boolean mayTake(Picks picks, int rank, boolean isTurn) {
+        return isTurn ? hasRoomInTurn(picks) : picks.room() > 0 && retriesLeft > 0 && ranks[rank].credit() > 0;
+    }
+
+    /** Continues the search of one rank, and begins at most one more. */
+    private void takeOfRank(Picks picks, int rank, boolean isTurn) {
+        int skipped = 0;
+        boolean hasBegun = false;
+        while (!noneLeft && skipped < SKIP_BUDGET && mayTake(picks, rank, isTurn)) {
+            if (ranks[rank].rest().isEmpty()) {
+                if (hasBegun || ranks[rank].next().isEmpty()) {
+                    return;
+                }
+                hasBegun = true;
+                ranks[rank] = ranks[rank].searching(ranks[rank].next());
+            }
+            RetryRank.Span rest = ranks[rank].rest();
+            long further = Math.min(rest.last() - rest.first(), Math.max(picks.room(), skipped));
+            List<UnsettledMessage> page = view.ready(group, rest.first(), 1 + (int) further);
+            if (page.isEmpty()) {
+                ranks[rank] = ranks[rank].readThrough(Long.MAX_VALUE);
+            }
+            for (int i = 0; i < page.size() && !ranks[rank].rest().isEmpty() && mayTake(picks, rank, isTurn); i++) {
+                UnsettledMessage message = page.get(i);
+                boolean isWanted = RetryRank.of(message.deliveries()) == rank && !taken.contains(message.offset());
+                if (isWanted && isTurn && !order.admits(message)) {
+                    return;
+                }
+                boolean took = isWanted && take(picks, message);
+                skipped += took ? 0 : 1;
+                RetryRank moved = ranks[rank].readThrough(message.offset());
+                ranks[rank] = isWanted && !took ? moved.withReady(message.offset()) : moved;
+            }
+        }
+    }
+
+    /** Continues the pass over all ready messages, and returns the same as {@link #takeInTurn}. */
+    private boolean continuePass(Picks picks) {
+        int before = picks.count();
         int read = 0;
-        while (!noneLeft && picks.room() > 0 && retries < allowed) {
+        while (!noneLeft && hasRoomInTurn(picks)) {
             if (read >= READ_BUDGET) {
                 return true;
             }
@@ -128,7 +211,7 @@ final class ReadyMessages {
                 isWholePass = true;
                 pass = noneLeft ? Pass.ENDED : new Pass(0, group.unsettledRows(), view.appliedIndex());
             }
-            for (int i = 0; i < page.size() && picks.room() > 0 && retries < allowed; i++, read++) {
+            for (int i = 0; i < page.size() && hasRoomInTurn(picks); i++, read++) {
                 if (needsOtherPlan(page.get(i))) {
                     return true;
                 }
@@ -138,7 +221,7 @@ final class ReadyMessages {
                 }
             }
         }
-        if (retries == 0 && picks.count() > 0 && !isWholePass) {
+        if (inTurn.isEmpty() && picks.count() > before && !isWholePass) {
             // The retries before a long row of untried messages do not wait for its end.
             pass = Pass.ENDED;
         }
@@ -191,8 +274,17 @@ final class ReadyMessages {
             return false;
         }
         taken.add(message.offset());
-        retries += message.deliveries() > 0 ? 1 : 0;
-        order.add(message);
+        int rank = RetryRank.of(message.deliveries());
+        if (rank < 0) {
+            order.add(message);
+        } else if (ranks[rank].credit() > 0) {
+            retriesLeft--;
+            ranks[rank] = ranks[rank].afterGrant();
+        } else {
+            retriesLeft--;
+            inTurn.add(message);
+            order.add(message);
+        }
         int most = group.config().maxDeliveries();
         if (most > 0 && message.deliveries() + 1 >= most) {
             cursor.lastDeliveries.add(message.offset());

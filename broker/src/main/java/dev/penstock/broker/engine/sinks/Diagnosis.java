@@ -27,6 +27,9 @@ final class Diagnosis {
     /** Retries that are likely to fail get one in this many connections. */
     private static final int RETRY_SHARE = 8;
 
+    /** Each retry that succeeds adds two to the trust in retries, and each that fails takes one. */
+    private static final int MAX_TRUST = 8;
+
     private final int concurrency;
     private Pace load;
     private Pace probes = Pace.full(1);
@@ -40,7 +43,7 @@ final class Diagnosis {
 
     private long workedMillis = Long.MIN_VALUE;
     private long unreliableUntilMillis = Long.MIN_VALUE;
-    private boolean retriesAreCostly;
+    private int trust = 1;
     private long retryEndedMillis;
     private long restUntilMillis = Long.MIN_VALUE;
     private long newestProbed = -1;
@@ -52,7 +55,7 @@ final class Diagnosis {
 
     /** Notes the gravest outcome of a batch, and returns whether it counts against the endpoint. */
     boolean note(Leases batch, Outcome outcome, long sentMillis, long nowMillis) {
-        boolean wasLikelyToFail = batch.isRetry() && retriesAreCostly;
+        boolean wasLikelyToFail = batch.isRetry() && retriesAreCostly();
         noteCost(batch.isRetry(), outcome.isAccepted(), nowMillis - sentMillis, nowMillis);
         if (outcome.fault().compareTo(Fault.INVALID_EVENT) <= 0) {
             worked(batch.isRetry() && outcome.isAccepted(), batch.isProbe, sentMillis, nowMillis);
@@ -96,12 +99,13 @@ final class Diagnosis {
 
     private void noteCost(boolean isRetry, boolean accepted, long tookMillis, long nowMillis) {
         if (isRetry) {
-            retriesAreCostly = !accepted;
+            trust = accepted ? Math.min(MAX_TRUST, trust + 2) : Math.max(0, trust - 1);
             retryEndedMillis = nowMillis;
             // If the share is less than one connection, retries use it for a part of the time.
-            restUntilMillis = accepted ? nowMillis : nowMillis + tookMillis * (RETRY_SHARE - concurrency) / concurrency;
+            restUntilMillis =
+                    trust > 0 ? nowMillis : nowMillis + tookMillis * (RETRY_SHARE - concurrency) / concurrency;
         } else if (!accepted && tookMillis >= SLOW_MILLIS) {
-            retriesAreCostly = true;
+            trust = Math.max(0, trust - 1);
         }
     }
 
@@ -141,13 +145,14 @@ final class Diagnosis {
 
     /** Returns how many requests of a window may be retries. */
     int retryWindow(int window, long nowMillis) {
-        return nowMillis < retriesFromMillis()
-                ? 0
-                : Math.max(1, retriesAreCostly ? window / RETRY_SHARE : window * 3 / 4);
+        if (nowMillis < retriesFromMillis()) {
+            return 0;
+        }
+        return trust > MAX_TRUST / 2 ? window : Math.max(1, retriesAreCostly() ? window / RETRY_SHARE : window * 3 / 4);
     }
 
     boolean retriesAreCostly() {
-        return retriesAreCostly;
+        return trust == 0;
     }
 
     /** Chooses the newest message that has not failed, because bad rows come in runs. If a newer probe has failed, it draws one. */

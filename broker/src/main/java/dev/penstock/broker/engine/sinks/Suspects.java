@@ -21,6 +21,10 @@ final class Suspects {
     record Kind(boolean isRetry, int maxEvents) {}
 
     private final Map<Long, Integer> maxEventsByOffset = new LinkedHashMap<>();
+
+    /** While retries succeed their batches grow again, because an outage makes a suspect of every message. */
+    private int retriesPerBatch = 1;
+
     private int maxDeliveries;
     private long generation;
 
@@ -38,12 +42,15 @@ final class Suspects {
 
     Kind kind(DeliveredMessage message) {
         boolean alone = isRetry(message) && isLast(message);
-        return new Kind(
-                isRetry(message), alone ? 1 : maxEventsByOffset.getOrDefault(offset(message), Integer.MAX_VALUE));
+        int maxEvents = alone ? 1 : maxEventsByOffset.getOrDefault(offset(message), Integer.MAX_VALUE);
+        return new Kind(isRetry(message), isRetry(message) ? Math.max(retriesPerBatch, maxEvents) : maxEvents);
     }
 
     /** Notes an outcome. Returns true if it must not count, because it may be the fault of another message of the batch. */
     boolean spares(DeliveredMessage message, Outcome outcome, int batchSize) {
+        if (isRetry(message)) {
+            retriesPerBatch = outcome.isAccepted() ? Math.max(retriesPerBatch, 2 * batchSize) : 1;
+        }
         if (outcome.isAccepted() || (batchSize == 1 && isLast(message))) {
             maxEventsByOffset.remove(offset(message));
             return false;

@@ -40,7 +40,7 @@ class HealthyMessagesTest {
     /** Promise 10: Healthy messages go on. */
     @ParameterizedTest
     @MethodSource("seeds")
-    @ValueSource(longs = {13, 1_334_312_720}) // A healthy message is released behind a failing one.
+    @ValueSource(longs = {13, 824, 849, 956, 1_334_312_720}) // A healthy message is released behind a failing one.
     void shouldGoOnWithHealthyMessagesWhateverOthersDo(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         Handlers handlers = new Handlers(
@@ -203,16 +203,17 @@ class HealthyMessagesTest {
         return receive.getNow(null).deliveries().get(0);
     }
 
-    private static <T> T pick(SplittableRandom random, List<T> choices) {
+    static <T> T pick(SplittableRandom random, List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    private static GroupConfig group(Ordering ordering, long visibilityMillis, Map<String, ?> settings) {
+    static GroupConfig group(Ordering ordering, long visibilityMillis, Map<String, ?> settings) {
+        return group(new GroupConfig.Builder().ordering(ordering).visibilityMillis(visibilityMillis), settings);
+    }
+
+    static GroupConfig group(GroupConfig.Builder group, Map<String, ?> settings) {
         SettingValues values = SettingValues.read(GroupSettings.ALL, new ObjectMapper().valueToTree(settings));
-        return new GroupConfig.Builder()
-                .ordering(ordering)
-                .visibilityMillis(visibilityMillis)
-                .build()
+        return group.build()
                 .withSettings(new SettingCodec(level -> true, Optional.empty()).change(values, "g", TaggedFields.NONE));
     }
 }

@@ -1,6 +1,7 @@
 package dev.penstock.broker.engine.delivery;
 
 import dev.penstock.broker.base.ports.LocalLog;
+import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.engine.events.KeyedEvents;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.features.groups.SteppedGroups;
@@ -10,6 +11,7 @@ import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.SendOptions;
 import dev.penstock.storage.model.StartPosition;
 import java.time.Clock;
 import java.time.Instant;
@@ -17,14 +19,17 @@ import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
-/** Workers that handle the messages of one group one after the other, in simulated time. Rows with a negative key always fail. */
+/** Workers that handle the messages of one group or queue, in simulated time. Rows with a negative key always fail. */
 final class SimulatedWorkers {
 
     /**
@@ -41,9 +46,20 @@ final class SimulatedWorkers {
     final List<Delivery> deliveries = new ArrayList<>();
     long mostInFlight;
     long nowMillis;
+    long tickMillis = TICK_MILLIS;
+
+    /** Whether a delivery of a healthy message fails. */
+    BooleanSupplier trouble = () -> false;
+
+    /** Whether a worker handles all messages of a receive in the time of one, instead of one after the other. */
+    boolean handlesAtOnce;
+
+    /** The offsets of the healthy messages that have failed, and have not succeeded since. */
+    final Set<Long> failed = new HashSet<>();
 
     private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
-    private final KeyedEvents events = new KeyedEvents(log, new Random(0), 1);
+    private final LongConsumer source;
+    private final List<Long> keys = new ArrayList<>();
     private final SteppedGroups groups = new SteppedGroups(
             log,
             log,
@@ -52,7 +68,7 @@ final class SimulatedWorkers {
             new ReceiptHandles("secret"),
             Runnable::run,
             Clock.fixed(Instant.EPOCH, ZoneOffset.UTC),
-            1_000,
+            100_000,
             () -> nowMillis * 1_000_000);
     final MessageDelivery delivery = groups.service().delivery();
     private final Handlers handlers;
@@ -61,6 +77,13 @@ final class SimulatedWorkers {
 
     SimulatedWorkers(GroupConfig group, Handlers handlers) {
         this.handlers = handlers;
+        if (group.queue().isPresent()) {
+            Events events = Events.open(log);
+            this.source = key -> events.message("penstock:m:g", "job", keys.size(), key, SendOptions.NONE);
+        } else {
+            KeyedEvents events = new KeyedEvents(log, new Random(0), 1);
+            this.source = key -> events.append(key, 1);
+        }
         this.workers = Stream.generate(Worker::new).limit(handlers.count).toList();
         log.submit(List.of(new Command.RaiseFeatureLevel(CommandCodec.FEATURE_LEVEL)))
                 .join();
@@ -70,7 +93,8 @@ final class SimulatedWorkers {
     }
 
     void change(long key) {
-        events.append(key, 1);
+        keys.add(key);
+        source.accept(key);
         healthyLeft += key > 0 ? 1 : 0;
     }
 
@@ -93,7 +117,7 @@ final class SimulatedWorkers {
             long step = workers.stream()
                     .filter(worker -> !worker.held.isEmpty())
                     .mapToLong(worker -> worker.doneMillis - nowMillis)
-                    .reduce(TICK_MILLIS, Math::min);
+                    .reduce(tickMillis, Math::min);
             nowMillis += step;
             log.advanceOnly(step);
             try (MachineView view = log.openView()) {
@@ -110,8 +134,8 @@ final class SimulatedWorkers {
         return message.lease().lease().offset();
     }
 
-    private boolean fails(DeliveredMessage message) {
-        return events.seen().get((int) offsetOf(message)).key() < 0;
+    private boolean isBad(DeliveredMessage message) {
+        return keys.get((int) offsetOf(message)) < 0;
     }
 
     private final class Worker {
@@ -119,6 +143,7 @@ final class SimulatedWorkers {
         private final Deque<DeliveredMessage> held = new ArrayDeque<>();
         private CompletableFuture<ReceiveResult> receive;
         private long doneMillis;
+        private boolean fails;
 
         void step() {
             if (receive != null && receive.isDone()) {
@@ -127,8 +152,10 @@ final class SimulatedWorkers {
                 receive = null;
                 begin();
             } else if (!held.isEmpty() && doneMillis <= nowMillis) {
-                finish(held.remove());
-                begin();
+                do {
+                    finish(held.remove());
+                    begin();
+                } while (handlesAtOnce && !held.isEmpty());
             }
             if (receive == null && held.isEmpty()) {
                 receive = delivery.receive(
@@ -137,14 +164,18 @@ final class SimulatedWorkers {
         }
 
         private void begin() {
-            doneMillis =
-                    nowMillis + (!held.isEmpty() && fails(held.element()) ? handlers.failureMillis : handlers.millis);
+            fails = !held.isEmpty() && (isBad(held.element()) || trouble.getAsBoolean());
+            doneMillis = nowMillis + (fails ? handlers.failureMillis : handlers.millis);
         }
 
         private void finish(DeliveredMessage message) {
-            if (!fails(message)) {
+            if (!fails) {
+                failed.remove(offsetOf(message));
                 var unused = delivery.ack("g", List.of(message.receipt())).thenRun(() -> healthyLeft--);
                 return;
+            }
+            if (!isBad(message)) {
+                failed.add(offsetOf(message));
             }
             if (handlers.nacks) {
                 delivery.nack("g", List.of(message.receipt()), 0, "").join();

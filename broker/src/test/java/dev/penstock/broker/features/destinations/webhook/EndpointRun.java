@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -21,7 +22,6 @@ import java.util.stream.IntStream;
 final class EndpointRun {
 
     static final long TIMEOUT_MILLIS = 2_000;
-    private static final long STEP_MILLIS = 20;
 
     enum Failure {
         NAMED(200),
@@ -63,9 +63,13 @@ final class EndpointRun {
     final SteppedWebhooks webhooks;
     final List<Row> rows = new ArrayList<>();
     long nowMillis;
+    long stepMillis = 20;
     int requests;
     boolean down;
     boolean wasPaused;
+
+    /** Whether a request fails although the endpoint is up and its rows are healthy. */
+    BooleanSupplier trouble = () -> false;
 
     /** The endpoint serves this many requests at a time, and answers further ones at once with the status of overload. */
     int capacity = Integer.MAX_VALUE;
@@ -104,9 +108,9 @@ final class EndpointRun {
     }
 
     void pass(long millis) {
-        for (long passed = 0; passed < millis; passed += STEP_MILLIS) {
-            nowMillis += STEP_MILLIS;
-            webhooks.advance(STEP_MILLIS);
+        for (long passed = 0; passed < millis; passed += stepMillis) {
+            nowMillis += stepMillis;
+            webhooks.advance(stepMillis);
             List<Pending> due =
                     pending.stream().filter(one -> one.untilMillis <= nowMillis).toList();
             pending.removeAll(due);
@@ -122,7 +126,7 @@ final class EndpointRun {
     long finishWithin(long millis) {
         long began = nowMillis;
         while (waiting > 0 && nowMillis - began < millis) {
-            pass(STEP_MILLIS);
+            pass(stepMillis);
         }
         assertThat(waiting)
                 .as("healthy rows left after %d ms of %s", millis, setup)
@@ -143,7 +147,7 @@ final class EndpointRun {
         if (pending.stream().filter(Pending::isServed).count() >= capacity) {
             return respond(0, overloadStatus, "", List.of());
         }
-        if (!down && sent.stream().noneMatch(row -> row.bad)) {
+        if (!down && !trouble.getAsBoolean() && sent.stream().noneMatch(row -> row.bad)) {
             return respond(setup.millis, 200, "", sent);
         }
         if (setup.failure != Failure.NAMED) {

@@ -16,11 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -96,6 +99,55 @@ class HealthyEventsTest {
         run.finishWithin(Math.round((usual + finding) / 0.8));
 
         assertThat(run.wasPaused).as("paused").isFalse();
+    }
+
+    static Stream<Arguments> troubles() {
+        return LongStream.range(Seed.VALUE, Seed.VALUE + Integer.getInteger("penstock.draws", 1))
+                .boxed()
+                .flatMap(seed -> Stream.of(
+                        Arguments.of(seed, Failure.ERROR, 60_000, 1),
+                        Arguments.of(seed, Failure.REFUSED, 60_000, 1),
+                        Arguments.of(seed, Failure.GATEWAY, HOUR_MILLIS, 1),
+                        Arguments.of(seed, Failure.ERROR, 120_000, 3),
+                        Arguments.of(seed, Failure.REFUSED, 120_000, 3)));
+    }
+
+    /** Promise 10: Healthy messages go on. */
+    @ParameterizedTest
+    @MethodSource("troubles")
+    void shouldWorkOffFailedEventsAsAPausedWebhookCatchesUp(long seed, Failure failure, long millis, int oneIn) {
+        Random random = new Random(new SplittableRandom(seed + millis + failure.status).nextLong());
+        var ordering = random.nextBoolean() ? GroupConfig.Ordering.KEY : GroupConfig.Ordering.NONE;
+        GroupConfig config = config(ordering, 0, Map.of("backoff", "1s", "max_backoff", "2s"));
+        Setup setup = millis == HOUR_MILLIS
+                ? new Setup(seed, failure, 1, 2, 1_600, config)
+                : new Setup(seed, failure, oneOf(random, 1, 1, 4), oneOf(random, 2, 4, 16), 400, config);
+        double load = (10 + random.nextInt(81)) / 100.0;
+        EndpointRun run = new EndpointRun(setup);
+        run.stepMillis = setup.millis() / 2;
+        run.trouble = () -> random.nextInt(oneIn) == 0;
+        passWithTraffic(run, setup, load, millis);
+        run.trouble = () -> false;
+        List<EndpointRun.Row> left =
+                run.rows.stream().filter(row -> row.waitedMillis < 0).toList();
+        EndpointRun control = backlog(setup, left.size(), i -> false);
+        control.stepMillis = run.stepMillis;
+        long paused = control.finishWithin(2 * HOUR_MILLIS);
+
+        long backoff = run.wasPaused ? LONGEST_PAUSE_MILLIS : 2_000;
+        passWithTraffic(run, setup, load, backoff + 10 * setup.millis() + paused * 5 / 4);
+
+        assertThat(left.stream().filter(row -> row.waitedMillis < 0).count())
+                .as("left of %d at a load of %s, %s", left.size(), load, setup)
+                .isZero();
+    }
+
+    private static void passWithTraffic(EndpointRun run, Setup setup, double load, long millis) {
+        double perMilli = load * setup.concurrency() * setup.batchSize() / setup.millis();
+        for (long passed = 0; passed < millis; passed += run.stepMillis) {
+            run.writeHealthy((int) (run.nowMillis * perMilli) - run.rows.size());
+            run.pass(run.stepMillis);
+        }
     }
 
     @ParameterizedTest
