@@ -12362,6 +12362,9 @@ components:
           format: int32
           minimum: 1
           description: "The response ends before the first message with a higher `delivery_count`, unless the leader cannot release that message. It needs a `visibility_timeout` above 0."
+        withhold_only_expired:
+          type: boolean
+          description: Whether `max_delivery_count` holds only for messages of which a lease has run out. The default is `false`.
       additionalProperties: false
     ReceivedMessages:
       type: object

@@ -76,6 +76,7 @@ class Wanted:
     max: int
     max_delivery_count: int | None
     alone: bool
+    only_expired: bool = False
 
 
 @dataclass(frozen=True)
@@ -115,13 +116,19 @@ class Leases:
         free = self._limits.concurrency - len(self.running)
         if self._ready or not free or self.held > MAX_HELD:
             return None
-        ages = [now - lease.begun_at for lease in self.running if not self._last.is_last(lease.message.delivery_count)]
-        if self._last.is_alone(max(ages, default=0), now):
+        ages = [now - lease.begun_at for lease in self.running]
+        if self._last.is_alone(self.held, max(ages, default=0), now):
             return None if self.held else Wanted(1, None, alone=True)
         if now < self._last.next_poll:
             return None
         capacity = self._pace.capacity(free + sum(age < STALLED_SECONDS for age in ages))
-        return Wanted(min(self._limits.batch, max(free, capacity)), self._last.max_delivery_count, alone=False)
+        size = min(self._limits.batch, max(free, capacity))
+        only_expired = self._last.withholds_only_expired(now)
+        return Wanted(size, self._last.max_delivery_count, alone=False, only_expired=only_expired)
+
+    def refused(self, now: float) -> None:
+        """Notes that the leader is too old for `only_expired`."""
+        self._last.refused(now)
 
     def received(self, wanted: Wanted, response: dict[str, Any], now: float) -> None:
         messages = [message_of(leased) for leased in response["messages"]]

@@ -20,6 +20,10 @@ LONG_JOB_SECONDS = 5
 PUT_OFF_SECONDS = 300
 # A receive that finds only withheld messages returns at once, so the next one follows after this time.
 POLL_SECONDS = 0.25
+# Further last deliveries are taken alone for this long. Then an ordinary receive finds out whether they need that.
+SERIES_SECONDS = 1
+# The time after which a leader that could only withhold all last deliveries may have been upgraded.
+REFUSED_SECONDS = 60
 
 
 class Pace:
@@ -42,9 +46,9 @@ class Pace:
 
 
 class LastDeliveries:
-    """Has a last delivery handled alone, so that a crash makes a dead letter only of the message that caused it.
+    """Has a last delivery handled alone if an earlier lease has run out, so that its crash takes no others with it.
 
-    Ordinary receives ask the leader to withhold last deliveries. When it does, the consumer finishes its work, and
+    Ordinary receives ask the leader to withhold these. When it does, the consumer finishes its work, and
     then receives one message at a time.
     """
 
@@ -52,6 +56,9 @@ class LastDeliveries:
         self._max_deliveries = max_deliveries
         self._attempts = 0
         self._withheld_at = 0.0
+        # Whether the last receive was made alone, and got a last delivery.
+        self._took_last = False
+        self._withholds_all_until = -math.inf
         # These two are for receives that are not made alone.
         self.max_delivery_count = max_deliveries - 1 if max_deliveries > 1 else None
         self.next_poll = 0.0
@@ -59,16 +66,24 @@ class LastDeliveries:
     def is_last(self, delivery_count: int) -> bool:
         return 0 < self._max_deliveries <= delivery_count
 
-    def is_alone(self, longest_job_seconds: float, now: float) -> bool:
+    def withholds_only_expired(self, now: float) -> bool:
+        return self.max_delivery_count is not None and now >= self._withholds_all_until
+
+    def refused(self, now: float) -> None:
+        self._withholds_all_until = now + REFUSED_SECONDS
+
+    def is_alone(self, held: int, longest_job_seconds: float, now: float) -> bool:
         """Whether the next receive has to be made alone."""
         may_wait = (now - self._withheld_at) % PUT_OFF_SECONDS < PUT_OFF_SECONDS * 0.9
         is_put_off = longest_job_seconds >= LONG_JOB_SECONDS and may_wait
-        return self._max_deliveries == 1 or (self._attempts > 0 and not is_put_off)
+        stays_alone = self._took_last and (held > 0 or now - self._withheld_at < SERIES_SECONDS)
+        return self._max_deliveries == 1 or stays_alone or (self._attempts > 0 and not is_put_off)
 
     def received(self, delivery_counts: Sequence[int], withheld: int, alone: bool, now: float) -> None:
+        self._took_last = alone and any(map(self.is_last, delivery_counts))
         if withheld:
             self.next_poll = now if delivery_counts else now + POLL_SECONDS
             self._withheld_at = self._withheld_at if self._attempts else now
             self._attempts = ATTEMPTS
         elif alone:
-            self._attempts = 1 if any(map(self.is_last, delivery_counts)) else max(0, self._attempts - 1)
+            self._attempts = 0 if self._took_last else max(0, self._attempts - 1)

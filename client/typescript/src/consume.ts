@@ -27,7 +27,7 @@ export interface ReceiveOptions {
 }
 
 export interface ConsumeOptions<E = ChangeEvent> extends ReceiveOptions {
-    /** How many messages are handled at once; 1 by default. The last delivery that the group allows a message is handled alone. */
+    /** How many messages are handled at once; 1 by default. The last delivery of a message is handled alone if an earlier lease has run out. */
     concurrency?: number | undefined;
     /** After this time the signal of a message is aborted, and its delivery fails. At most 24 days; 0, the default, is no limit. */
     timeoutMillis?: number | undefined;

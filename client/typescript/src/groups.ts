@@ -83,6 +83,8 @@ export interface Wanted {
     leaseMillis: number;
     /** The response ends before the first message with a higher delivery count. */
     maxDeliveryCount?: number | undefined;
+    /** Whether that limit holds only for messages of which a lease has run out. */
+    onlyExpired?: boolean;
 }
 
 export interface Received<E> {
@@ -186,8 +188,8 @@ export class GroupRequests {
     }
 }
 
-function receiveBody({max, leaseMillis, maxDeliveryCount}: Wanted): object {
-    return {max, visibility_timeout: millis(leaseMillis), max_delivery_count: maxDeliveryCount};
+function receiveBody({max, leaseMillis, maxDeliveryCount, onlyExpired}: Wanted): object {
+    return {max, visibility_timeout: millis(leaseMillis), max_delivery_count: maxDeliveryCount, withhold_only_expired: onlyExpired};
 }
 
 function millis(duration: number): string {

@@ -1,4 +1,4 @@
-import type {Received} from './groups.js';
+import type {Received, Wanted} from './groups.js';
 import {isAborted, onAbort, sleep} from './watchdog.js';
 
 /** More than one, because the receive of another consumer can be holding the withheld message for a moment. */
@@ -19,9 +19,12 @@ const PUT_OFF_MILLIS = 300_000;
 /** A receive that finds only withheld messages returns at once, so the next one follows after this time. */
 const POLL_MILLIS = 250;
 
+/** Further last deliveries are taken alone for this long. Then an ordinary receive finds out whether they need that. */
+const SERIES_MILLIS = 1_000;
+
 /**
- * Has a consumer take the last delivery of a message alone, so that a crash makes a dead letter only of the message that caused it.
- * Ordinary receives ask the leader to withhold last deliveries. When it does, the consumer finishes its work,
+ * Has a consumer take the last delivery of a message alone if an earlier lease has run out, so that a message that crashes the consumer
+ * takes no others with it. Ordinary receives ask the leader to withhold these. When it does, the consumer finishes its work,
  * and then receives and handles one message at a time. While it has a long job it puts that off.
  */
 export class LastDeliveries {
@@ -29,7 +32,10 @@ export class LastDeliveries {
     #busy = 0;
     /** Receives that are yet to be made alone. */
     #attempts = 0;
+    /** Whether the last receive was made alone, and got a last delivery. */
+    #tookLast = false;
     #refusedUntil = -Infinity;
+    #withholdsAllUntil = -Infinity;
     #longJobUntil = 0;
     #withheldAt = 0;
     #foundOnlyWithheld = false;
@@ -42,9 +48,9 @@ export class LastDeliveries {
         return this.maxDeliveries > 0 && deliveryCount >= this.maxDeliveries;
     }
 
-    /** Reports a handler that has had such a message for this time. */
-    running(deliveryCount: number, millis: number): void {
-        if (millis >= LONG_JOB_MILLIS && !this.isLast(deliveryCount)) {
+    /** Reports a handler that has run for this time. */
+    running(millis: number): void {
+        if (millis >= LONG_JOB_MILLIS && !this.#tookLast) {
             this.#longJobUntil = performance.now() + REPORT_MILLIS;
             this.#wake();
         }
@@ -54,17 +60,27 @@ export class LastDeliveries {
     get isAlone(): boolean {
         const now = performance.now();
         const isPutOff = now < this.#longJobUntil && (now - this.#withheldAt) % PUT_OFF_MILLIS < PUT_OFF_MILLIS * 0.9;
-        return (this.#attempts > 0 && !isPutOff) || this.maxDeliveries === 1;
+        const staysAlone = this.#tookLast && (this.#busy > 0 || now - this.#withheldAt < SERIES_MILLIS);
+        return (this.#attempts > 0 && !isPutOff) || staysAlone || this.maxDeliveries === 1;
     }
 
-    /** The limit for a receive that is not made alone. */
-    get maxDeliveryCount(): number | undefined {
-        return this.maxDeliveries > 1 && performance.now() >= this.#refusedUntil ? this.maxDeliveries - 1 : undefined;
+    /** Returns the options for a receive that is not made alone. */
+    withholding(wanted: Wanted): Wanted {
+        const now = performance.now();
+        if (this.maxDeliveries <= 1 || now < this.#refusedUntil) {
+            return wanted;
+        }
+        const all = {...wanted, maxDeliveryCount: this.maxDeliveries - 1};
+        return now < this.#withholdsAllUntil ? all : {...all, onlyExpired: true};
     }
 
-    /** Notes that the leader is too old to withhold messages. */
-    refused(): void {
-        this.#refusedUntil = performance.now() + REFUSED_MILLIS;
+    /** Notes that the leader is too old for the newest of these options. */
+    refused({onlyExpired}: Wanted): void {
+        if (onlyExpired === true) {
+            this.#withholdsAllUntil = performance.now() + REFUSED_MILLIS;
+        } else {
+            this.#refusedUntil = performance.now() + REFUSED_MILLIS;
+        }
     }
 
     /** Waits until a receive may begin or the signal is aborted, and returns whether it is made alone. The caller reports its `end`. */
@@ -79,6 +95,7 @@ export class LastDeliveries {
             alone = this.isAlone;
         }
         leave();
+        this.#tookLast &&= alone;
         this.#busy++;
         this.#longJobUntil = alone ? 0 : this.#longJobUntil;
         return alone;
@@ -87,11 +104,12 @@ export class LastDeliveries {
     received({messages, withheld = 0}: Received<unknown>, alone: boolean): void {
         this.#busy += messages.length;
         this.#foundOnlyWithheld = withheld > 0 && messages.length === 0;
+        this.#tookLast = alone && messages.some((message) => this.isLast(message.delivery_count));
         if (withheld > 0) {
             this.#withheldAt = this.#attempts === 0 ? performance.now() : this.#withheldAt;
             this.#attempts = ATTEMPTS;
         } else if (alone) {
-            this.#attempts = messages.some((message) => this.isLast(message.delivery_count)) ? 1 : Math.max(0, this.#attempts - 1);
+            this.#attempts = this.#tookLast ? 0 : Math.max(0, this.#attempts - 1);
         }
     }
 

@@ -176,7 +176,7 @@ export class Leases<E> {
             return await this.#request(wanted, this.#wasFull ? GRACE_MILLIS : 0, signal);
         } catch (failure) {
             if (wanted.maxDeliveryCount !== undefined && failure instanceof PenstockError && failure.code === 'INVALID_REQUEST') {
-                this.#last.refused();
+                this.#last.refused(wanted);
                 return this.#receiveBatch(max, signal);
             }
             throw failure;
@@ -184,7 +184,7 @@ export class Leases<E> {
     }
 
     #wanted(max: number): Wanted {
-        return {max, leaseMillis: this.#leaseMillis, maxDeliveryCount: this.#last.maxDeliveryCount};
+        return this.#last.withholding({max, leaseMillis: this.#leaseMillis});
     }
 
     async #receiveOver(socket: RequestSocket, max: number, waitMillis: number): Promise<Batch<E> | undefined> {
@@ -254,7 +254,7 @@ export class Leases<E> {
         const now = performance.now();
         this.#turns.ticked(now);
         this.releaseWaiting(now - BEGIN_MILLIS);
-        this.#begun.forEach((begunAt, {message}) => { this.#last.running(message.deliveryCount, now - begunAt); });
+        this.#begun.forEach((begunAt) => { this.#last.running(now - begunAt); });
     }
 
     /** Releases the messages that have been waiting for a handler since this time. */

@@ -273,7 +273,7 @@ test('a loop that is left releases what it has read ahead', PATIENCE, async (con
 });
 
 for (const [ordering, limit, concurrency] of [['none', 1, 4], ['none', 2, 1], ['none', 2, 4], ['key', 2, 4]] as const) {
-    test(`takes each last delivery alone (ordering ${ordering}, limit ${limit}, concurrency ${concurrency})`, PATIENCE, async (context) => {
+    test(`takes each last delivery alone after a lease has run out (ordering ${ordering}, limit ${limit}, concurrency ${concurrency})`, PATIENCE, async (context) => {
         const backlog = await Backlog.create(context, {ordering, max_deliveries: limit});
         const receipts = (await backlog.ask('receive', {max: BATCH})).map(({receipt}) => receipt);
         const seen: string[] = [];
@@ -283,7 +283,7 @@ for (const [ordering, limit, concurrency] of [['none', 1, 4], ['none', 2, 1], ['
         await backlog.consume(ALL.length, async ({deliveryCount}) => {
             running++;
             if (++begun === 4 * BATCH) {
-                await backlog.ask(limit === 1 ? 'release' : 'nack', {receipts});
+                await (limit === 1 ? backlog.ask('release', {receipts}) : backlog.ask('extend', {receipts, visibility_timeout: '1ms'}));
             }
             if (begun >= 4 * BATCH && deliveryCount === limit) {
                 const atRisk = (await backlog.ask('messages')).filter((message) => message.delivery_count === limit);

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 /**
  * Options of a consumer. Immutable.
  *
- * @param concurrency number of messages that are handled at the same time. The last delivery that the group allows a
+ * @param concurrency number of messages that are handled at the same time. After a lease has run out, the last delivery of that
  *     message is handled alone
  * @param batch the most messages that one request leases, 1 to 1,000. Within that, a consumer asks for what it can begin soon
  * @param onError called when a handler fails; by default the error is logged

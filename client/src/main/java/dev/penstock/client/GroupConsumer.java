@@ -230,7 +230,7 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
                 if (wanted.maxDeliveryCount() == 0 || !e.code().equals("INVALID_REQUEST")) {
                     throw e;
                 }
-                lastDeliveries.refused();
+                lastDeliveries.refused(wanted);
                 return receiveBatch(max, acks);
             }
         }

@@ -3,8 +3,8 @@ package dev.penstock.client;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Has a consumer take the last delivery of a message alone, so that a crash makes a dead letter only of the message that caused
- * it. Ordinary receives ask the leader to withhold last deliveries. When it does, the consumer finishes its work,
+ * Has a consumer take the last delivery of a message alone if an earlier lease has run out, so that a message that crashes the consumer
+ * takes no others with it. Ordinary receives ask the leader to withhold these. When it does, the consumer finishes its work,
  * and then receives and handles one message at a time. While it has a long job it puts that off. Thread-safe.
  */
 final class LastDeliveries {
@@ -27,6 +27,9 @@ final class LastDeliveries {
     /** A receive that finds only withheld messages returns at once, so the next one follows after this time. */
     private static final long POLL_MILLIS = 250;
 
+    /** Further last deliveries are taken alone for this long. Then an ordinary receive finds out whether they need that. */
+    private static final long SERIES_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private long longJobUntilNanos = System.nanoTime();
     private long withheldNanos;
     private boolean foundOnlyWithheld;
@@ -39,7 +42,11 @@ final class LastDeliveries {
     /** Receives that are yet to be made alone. */
     private int attempts;
 
+    /** Whether the last receive was made alone, and got a last delivery. */
+    private boolean tookLast;
+
     private volatile long refusedUntilNanos = System.nanoTime();
+    private volatile long withholdsAllUntilNanos = System.nanoTime();
 
     /** @param maxDeliveries of the group; 0 = no limit */
     LastDeliveries(int maxDeliveries) {
@@ -50,9 +57,9 @@ final class LastDeliveries {
         return maxDeliveries > 0 && message.deliveryCount() >= maxDeliveries;
     }
 
-    /** Reports a handler that has had this message for this time. */
-    synchronized void running(Message message, long nanos) {
-        if (nanos >= LONG_JOB_NANOS && !isLast(message)) {
+    /** Reports a handler that has run for this time. */
+    synchronized void running(long nanos) {
+        if (nanos >= LONG_JOB_NANOS && !tookLast) {
             longJobUntilNanos = System.nanoTime() + REPORT_NANOS;
             notifyAll();
         }
@@ -66,14 +73,21 @@ final class LastDeliveries {
 
     /** Returns the options for a receive that is not made alone. */
     ReceiveOptions withholding(ReceiveOptions wanted) {
-        return maxDeliveries > 1 && System.nanoTime() - refusedUntilNanos >= 0
-                ? wanted.withholdingAbove(maxDeliveries - 1)
-                : wanted;
+        long now = System.nanoTime();
+        if (maxDeliveries <= 1 || now - refusedUntilNanos < 0) {
+            return wanted;
+        }
+        ReceiveOptions all = wanted.withholdingAbove(maxDeliveries - 1);
+        return now - withholdsAllUntilNanos < 0 ? all : all.withholdingOnlyExpired();
     }
 
-    /** Notes that the leader is too old to withhold messages. */
-    void refused() {
-        refusedUntilNanos = System.nanoTime() + REFUSED_NANOS;
+    /** Notes that the leader is too old for the newest of these options. */
+    void refused(ReceiveOptions options) {
+        if (options.withholdOnlyExpired()) {
+            withholdsAllUntilNanos = System.nanoTime() + REFUSED_NANOS;
+        } else {
+            refusedUntilNanos = System.nanoTime() + REFUSED_NANOS;
+        }
     }
 
     /** Waits until a receive may begin, and returns whether it is made alone. The caller reports its end to {@link #end}. */
@@ -85,6 +99,7 @@ final class LastDeliveries {
             alone = isAlone();
         }
         longJobUntilNanos = alone ? System.nanoTime() : longJobUntilNanos;
+        tookLast &= alone;
         busy++;
         return alone;
     }
@@ -93,17 +108,19 @@ final class LastDeliveries {
         long now = System.nanoTime();
         boolean isPutOff =
                 longJobUntilNanos - now > 0 && (now - withheldNanos) % PUT_OFF_NANOS < PUT_OFF_NANOS / 10 * 9;
-        return (attempts > 0 && !isPutOff) || maxDeliveries == 1;
+        boolean staysAlone = tookLast && (busy > 0 || now - withheldNanos < SERIES_NANOS);
+        return (attempts > 0 && !isPutOff) || staysAlone || maxDeliveries == 1;
     }
 
     synchronized void received(Received received, boolean alone) {
         busy += received.messages().size();
         foundOnlyWithheld = received.withheld() > 0 && received.messages().isEmpty();
+        tookLast = alone && received.messages().stream().anyMatch(this::isLast);
         if (received.withheld() > 0) {
             withheldNanos = attempts == 0 ? System.nanoTime() : withheldNanos;
             attempts = ATTEMPTS;
         } else if (alone) {
-            attempts = received.messages().stream().anyMatch(this::isLast) ? 1 : Math.max(0, attempts - 1);
+            attempts = tookLast ? 0 : Math.max(0, attempts - 1);
         }
     }
 

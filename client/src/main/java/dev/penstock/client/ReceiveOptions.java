@@ -15,12 +15,23 @@ import org.jspecify.annotations.Nullable;
  * @param acks receipts to acknowledge in the same request
  * @param maxDeliveryCount the response ends before the first message with a higher delivery count; 0 = no limit. Needs a
  *     visibility timeout
+ * @param withholdOnlyExpired whether that limit holds only for messages of which a lease has run out
  */
 public record ReceiveOptions(
-        int max, Duration waitTime, @Nullable Duration visibilityTimeout, List<String> acks, int maxDeliveryCount) {
+        int max,
+        Duration waitTime,
+        @Nullable Duration visibilityTimeout,
+        List<String> acks,
+        int maxDeliveryCount,
+        boolean withholdOnlyExpired) {
 
     public ReceiveOptions {
         acks = List.copyOf(acks);
+    }
+
+    public ReceiveOptions(
+            int max, Duration waitTime, @Nullable Duration visibilityTimeout, List<String> acks, int maxDeliveryCount) {
+        this(max, waitTime, visibilityTimeout, acks, maxDeliveryCount, false);
     }
 
     public ReceiveOptions(int max, Duration waitTime, @Nullable Duration visibilityTimeout, List<String> acks) {
@@ -32,19 +43,23 @@ public record ReceiveOptions(
     }
 
     public ReceiveOptions waiting(Duration duration) {
-        return new ReceiveOptions(max, duration, visibilityTimeout, acks, maxDeliveryCount);
+        return new ReceiveOptions(max, duration, visibilityTimeout, acks, maxDeliveryCount, withholdOnlyExpired);
     }
 
     public ReceiveOptions visibleAfter(Duration timeout) {
-        return new ReceiveOptions(max, waitTime, timeout, acks, maxDeliveryCount);
+        return new ReceiveOptions(max, waitTime, timeout, acks, maxDeliveryCount, withholdOnlyExpired);
     }
 
     public ReceiveOptions acking(List<String> receipts) {
-        return new ReceiveOptions(max, waitTime, visibilityTimeout, receipts, maxDeliveryCount);
+        return new ReceiveOptions(max, waitTime, visibilityTimeout, receipts, maxDeliveryCount, withholdOnlyExpired);
     }
 
     public ReceiveOptions withholdingAbove(int deliveryCount) {
-        return new ReceiveOptions(max, waitTime, visibilityTimeout, acks, deliveryCount);
+        return new ReceiveOptions(max, waitTime, visibilityTimeout, acks, deliveryCount, withholdOnlyExpired);
+    }
+
+    public ReceiveOptions withholdingOnlyExpired() {
+        return new ReceiveOptions(max, waitTime, visibilityTimeout, acks, maxDeliveryCount, true);
     }
 
     Map<String, Object> toJson() {
@@ -61,6 +76,9 @@ public record ReceiveOptions(
         }
         if (maxDeliveryCount > 0) {
             json.put("max_delivery_count", maxDeliveryCount);
+        }
+        if (withholdOnlyExpired) {
+            json.put("withhold_only_expired", true);
         }
         return json;
     }

@@ -237,7 +237,7 @@ final class Workers {
             long ageNanos = running.ageNanos(nowNanos);
             synchronized (this) {
                 if (running.equals(call)) {
-                    lastDeliveries.running(running.message(), ageNanos);
+                    lastDeliveries.running(ageNanos);
                 }
             }
             if (!options.timeout().isZero() && ageNanos >= options.timeout().toNanos()) {

@@ -261,6 +261,7 @@ class GroupConsumerTest {
     void shouldReceiveFromALeaderThatCannotWithhold() throws Exception {
         group(1, "30s");
         node.responses(200, "{\"visibility_timeout\":\"30s\",\"max_deliveries\":3}")
+                .responses(400, "{\"code\":\"INVALID_REQUEST\"}")
                 .responses(400, "{\"code\":\"INVALID_REQUEST\"}");
         GroupConsumer consumer = consumer(message -> {}, ConsumeOptions.defaults());
 
@@ -270,7 +271,10 @@ class GroupConsumerTest {
 
         assertThat(asked("receive"))
                 .extracting(request -> request.contains("\"max_delivery_count\":2"))
-                .containsExactly(true, false, false);
+                .containsExactly(true, true, false, false);
+        assertThat(asked("receive"))
+                .extracting(request -> request.contains("withhold_only_expired"))
+                .containsExactly(true, false, false, false);
     }
 
     @Test

@@ -167,18 +167,23 @@ class HealthyMessagesClusterIT {
     }
 
     private static void goesOnBesideALongJob(LoopTrial trial) throws Exception {
-        trial.add("wait fail");
+        trial.add("fail wait fail");
+        List<String> crashed = trial.take();
         trial.start(10, 0);
         trial.await(
+                "a last delivery after a nack, beside the job",
+                () -> trial.group().deadLetters() == 1);
+        trial.letExpire(crashed);
+        trial.await(
                 "a withheld delivery",
-                () -> trial.group().json().at("/activity/redelivered").asLong() > 0);
+                () -> trial.group().json().at("/activity/redelivered").asLong() > 1);
 
         trial.add("ok ".repeat(50));
 
         trial.awaitSaid("end", 50);
-        assertThat(trial.said("begin")).doesNotContain("begin 2 2");
-        trial.open(1);
-        trial.await("a dead letter", () -> trial.group().deadLetters() == 1);
+        assertThat(trial.said("begin")).doesNotContain("begin 1 2");
+        trial.open(2);
+        trial.await("its dead letter", () -> trial.group().deadLetters() == 2);
     }
 
     private static void holdsOnlyTheRowsThatFail(LoopTrial trial) throws Exception {

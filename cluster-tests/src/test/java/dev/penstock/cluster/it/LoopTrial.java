@@ -3,6 +3,7 @@ package dev.penstock.cluster.it;
 import dev.penstock.client.GroupInfo;
 import dev.penstock.client.GroupMessages;
 import dev.penstock.client.GroupSpec;
+import dev.penstock.client.ReceiveOptions;
 import dev.penstock.testkit.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -81,6 +82,17 @@ final class LoopTrial implements AutoCloseable {
                     .forEach(lines::add);
         }
         return lines;
+    }
+
+    /** Takes the next job as another consumer, and returns its receipt. */
+    List<String> take() {
+        return cluster.client()
+                .receive(name, ReceiveOptions.upTo(1).waiting(Duration.ofSeconds(60)))
+                .receipts();
+    }
+
+    void letExpire(List<String> receipts) {
+        cluster.client().extend(name, receipts, Duration.ofMillis(1));
     }
 
     GroupInfo group() {

@@ -76,11 +76,17 @@ final class ExpiryHandler {
             } else if (uncounted.test(group)) {
                 messages.releaseUncounted(entry, group, row);
             } else {
-                messages.failDelivery(entry, group, row, ready);
+                messages.failDelivery(entry, group, markExpired(entry, group, row), ready);
             }
             freed++;
         }
         return new Reply.Expired(freed, dueTimes.next() <= entry.clockMillis);
+    }
+
+    private Stored markExpired(ApplyContext entry, Group group, Stored row) {
+        return state.counters().featureLevel() < UnsettledTable.EXPIRY_FEATURE_LEVEL || row.hasExpired()
+                ? row
+                : UnsettledTable.markExpired(entry.tx, group.id, group.generation, row);
     }
 
     Reply retryNow(ApplyContext entry, Command.RetryNow c) {

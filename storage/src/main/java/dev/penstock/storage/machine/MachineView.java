@@ -318,6 +318,11 @@ public final class MachineView implements AutoCloseable {
                 : Optional.ofNullable(unsettledOf(group).get(offset));
     }
 
+    /** Returns whether a lease of the message has run out, or the feature level does not record that. */
+    public boolean mayHaveExpired(GroupState group, long offset) {
+        return unsettledOf(group).mayHaveExpired(offset, featureLevel());
+    }
+
     private UnsettledReader unsettledOf(GroupState group) {
         return new UnsettledReader(view, group.id(), group.generation(), /* mayHaveRanges= */ true);
     }

@@ -35,6 +35,11 @@ record UnsettledReader(KeyReader reader, int groupId, long generation, boolean m
                 : null;
     }
 
+    boolean mayHaveExpired(long offset, int featureLevel) {
+        UnsettledTable.Stored row = UnsettledTable.get(reader, groupId, generation, offset);
+        return featureLevel < UnsettledTable.EXPIRY_FEATURE_LEVEL || (row != null && row.hasExpired());
+    }
+
     /**
      * Lowest offset; {@link Long#MAX_VALUE} if there is none.
      *

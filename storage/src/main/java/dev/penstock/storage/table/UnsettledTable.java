@@ -26,7 +26,19 @@ public final class UnsettledTable {
         public boolean hasError() {
             return (value[FLAGS_AT] & HAS_ERROR) != 0;
         }
+
+        /** Whether a lease of the message has run out since the cluster has {@link #EXPIRY_FEATURE_LEVEL}. */
+        public boolean hasExpired() {
+            return (value[FLAGS_AT] & HAS_EXPIRED) != 0;
+        }
+
+        /** Returns the flags that are no part of the message, and stay when it changes. */
+        private int marks() {
+            return value[FLAGS_AT] & (HAS_ERROR | HAS_EXPIRED);
+        }
     }
+
+    public static final int EXPIRY_FEATURE_LEVEL = 9;
 
     /** After the version and the state. */
     private static final int FLAGS_AT = 2;
@@ -41,9 +53,10 @@ public final class UnsettledTable {
     private static final int HAS_ERROR = 16;
 
     private static final int HAS_THIRD_KEY = 32;
+    private static final int HAS_EXPIRED = 64;
 
     private static final int ALL_FLAGS =
-            HAS_KEY | HAS_OLD_KEY | HAS_SUBJECT | HAS_LAST_DELIVERY | HAS_ERROR | HAS_THIRD_KEY;
+            HAS_KEY | HAS_OLD_KEY | HAS_SUBJECT | HAS_LAST_DELIVERY | HAS_ERROR | HAS_THIRD_KEY | HAS_EXPIRED;
 
     private UnsettledTable() {}
 
@@ -78,15 +91,25 @@ public final class UnsettledTable {
                 ColumnFamily.STATE,
                 key(groupId, generation, next.offset()),
                 prior.value(),
-                encode(next, prior.hasError()));
+                encode(next, prior.marks()));
     }
 
     /** Stores the last error of a message, and returns its row as it is afterwards. */
     public static Stored putError(Transaction tx, int groupId, long generation, Stored prior, String error) {
-        long offset = prior.message().offset();
-        Stored flagged = new Stored(prior.message(), encode(prior.message(), true));
-        tx.updateKnown(ColumnFamily.STATE, key(groupId, generation, offset), prior.value(), flagged.value());
-        ErrorTable.put(tx, ErrorTable.key(groupId, generation, offset), error);
+        Stored flagged = mark(tx, groupId, generation, prior, HAS_ERROR);
+        ErrorTable.put(tx, ErrorTable.key(groupId, generation, prior.message().offset()), error);
+        return flagged;
+    }
+
+    /** Notes that a lease of the message has run out, and returns its row as it is afterwards. */
+    public static Stored markExpired(Transaction tx, int groupId, long generation, Stored prior) {
+        return mark(tx, groupId, generation, prior, HAS_EXPIRED);
+    }
+
+    private static Stored mark(Transaction tx, int groupId, long generation, Stored prior, int flag) {
+        UnsettledMessage message = prior.message();
+        Stored flagged = new Stored(message, encode(message, prior.marks() | flag));
+        tx.updateKnown(ColumnFamily.STATE, key(groupId, generation, message.offset()), prior.value(), flagged.value());
         return flagged;
     }
 
@@ -100,16 +123,16 @@ public final class UnsettledTable {
     }
 
     public static byte[] encode(UnsettledMessage message) {
-        return encode(message, false);
+        return encode(message, 0);
     }
 
-    private static byte[] encode(UnsettledMessage message, boolean hasError) {
+    private static byte[] encode(UnsettledMessage message, int marks) {
         KeyOrder order = message.order();
         int flags = (order.key() != 0 ? HAS_KEY : 0)
                 | (order.oldKey() != 0 ? HAS_OLD_KEY : 0)
                 | (order.subject() != 0 ? HAS_SUBJECT : 0)
                 | (message.lastDeliveredWallMillis() != message.firstDeliveredWallMillis() ? HAS_LAST_DELIVERY : 0)
-                | (hasError ? HAS_ERROR : 0)
+                | marks
                 | (order.thirdKey() != 0 ? HAS_THIRD_KEY : 0);
         ByteWriter out = RowValue.write(48)
                 .u8(message.state().code())
@@ -138,7 +161,7 @@ public final class UnsettledTable {
         }
         int flags = in.u8();
         if ((flags & ~ALL_FLAGS) != 0) {
-            throw new UnknownFormatException("flag set of an unsettled message", flags, "bits 0 to 5");
+            throw new UnknownFormatException("flag set of an unsettled message", flags, "bits 0 to 6");
         }
         long leaseIndex = in.varint();
         int leaseOrdinal = in.bounded("a lease ordinal", Integer.MAX_VALUE);

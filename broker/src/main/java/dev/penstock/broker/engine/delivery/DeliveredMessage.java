@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param filterError why the group's filter failed on the event, which is delivered therefore; usually empty
  * @param deadLetterOrigin origin of a dead letter that came from another group; usually empty
  * @param order its keys; {@link KeyOrder#NONE} in an unordered group
+ * @param mayHaveExpired whether an earlier lease may have run out, as it does when a consumer crashes
  */
 public record DeliveredMessage(
         String receipt,
@@ -24,7 +25,8 @@ public record DeliveredMessage(
         RenderedEvent event,
         Optional<String> filterError,
         Optional<DeadLetterOrigin> deadLetterOrigin,
-        KeyOrder order) {
+        KeyOrder order,
+        boolean mayHaveExpired) {
 
     /** Returns the message without the JSON of its event, for a holder that only has to settle it. */
     public DeliveredMessage withoutJson() {
@@ -45,7 +47,8 @@ public record DeliveredMessage(
                 metadata,
                 filterError,
                 deadLetterOrigin,
-                order);
+                order,
+                mayHaveExpired);
     }
 
     /**

@@ -207,7 +207,8 @@ final class GrantResponder {
                     evaluated.event(),
                     evaluated.filterError(),
                     evaluated.origin(),
-                    evaluated.order()));
+                    evaluated.order(),
+                    evaluated.mayHaveExpired()));
         }
         // This comes first, so that the next receive of the client finds the surplus.
         releaseUnread(group, granted, events);

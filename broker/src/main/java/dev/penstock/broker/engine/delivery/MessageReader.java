@@ -60,7 +60,8 @@ final class MessageReader {
             Optional<String> filterError,
             Optional<UnsentValue> unsent,
             Optional<DeliveredMessage.DeadLetterOrigin> origin,
-            KeyOrder order)
+            KeyOrder order,
+            boolean mayHaveExpired)
             implements Read {}
 
     /** The event was trimmed since it was granted, or it was redriven and has left the group. */
@@ -83,9 +84,7 @@ final class MessageReader {
     List<Read> readAll(GroupState group, GrantRuns runs, GroupFilter filter, long followerIndex, long maxBytes) {
         long[] offsets = runs.granted().offsets();
         try (MachineView view = state.openView()) {
-            StreamState stream = view.stream(group.streamId())
-                    .orElseThrow(
-                            () -> new IllegalStateException("expected stream " + group.streamId() + " of a grant"));
+            StreamState stream = streamOf(view, group);
             List<Read> events = new ArrayList<>(offsets.length);
             Renderer renderer = renderer(view, group, followerIndex);
             Function<GroupEvent, KeyOrder> orders = orders(group);
@@ -109,7 +108,8 @@ final class MessageReader {
                                 shared,
                                 filter,
                                 origin(view, group, event.get()),
-                                orders.apply(event.get()));
+                                orders.apply(event.get()),
+                                runs.granted().deliveries()[events.size()] > 1 && view.mayHaveExpired(group, offset));
                 long more = read instanceof Evaluated message ? message.event().body().length : 0;
                 if (bytes > 0 && bytes + more > maxBytes) {
                     events.addAll(Collections.nCopies(offsets.length - events.size(), new Surplus()));
@@ -120,6 +120,11 @@ final class MessageReader {
             }
             return events;
         }
+    }
+
+    private static StreamState streamOf(MachineView view, GroupState group) {
+        return view.stream(group.streamId())
+                .orElseThrow(() -> new IllegalStateException("expected stream " + group.streamId() + " of a grant"));
     }
 
     private static Function<GroupEvent, KeyOrder> orders(GroupState group) {
@@ -182,13 +187,19 @@ final class MessageReader {
             @Nullable SharedMetadata shared,
             GroupFilter filter,
             Optional<DeliveredMessage.DeadLetterOrigin> origin,
-            KeyOrder order) {
+            KeyOrder order,
+            boolean mayHaveExpired) {
         FilterResult result = filter.evaluate(event.batch(), event.index());
         Optional<String> error =
                 result.verdict() == FilterResult.Verdict.FAILED ? Optional.of(result.reason()) : Optional.empty();
         try {
             return new Evaluated(
-                    renderer.render(event, error.isEmpty() ? shared : null), error, result.unsent(), origin, order);
+                    renderer.render(event, error.isEmpty() ? shared : null),
+                    error,
+                    result.unsent(),
+                    origin,
+                    order,
+                    mayHaveExpired);
         } catch (TransformFailed failed) {
             return new Failed(failed.reason());
         }

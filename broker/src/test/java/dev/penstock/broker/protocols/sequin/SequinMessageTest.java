@@ -62,7 +62,8 @@ class SequinMessageTest {
                                 event,
                                 Optional.empty(),
                                 Optional.empty(),
-                                KeyOrder.NONE));
+                                KeyOrder.NONE,
+                                false));
         StringBuilder text = new StringBuilder();
         body.forEach(part -> text.append(new String(part, StandardCharsets.UTF_8)));
         return text.toString();

@@ -66,7 +66,10 @@ record MessageApi(GroupService groups, ReceiveResponses responses, WebhookGuard 
             @Doc(
                     "The response ends before the first message with a higher `delivery_count`, unless the leader cannot release that message. It needs a `visibility_timeout` above 0.")
             @Range(min = 1)
-            Optional<Integer> maxDeliveryCount) {}
+            Optional<Integer> maxDeliveryCount,
+
+            @Doc("Whether `max_delivery_count` holds only for messages of which a lease has run out.") @Default("false")
+            boolean withholdOnlyExpired) {}
 
     record AckMessagesRequest(@Range(max = MAX_RECEIPTS) List<String> receipts) {
         AckMessagesRequest {
@@ -207,7 +210,8 @@ record MessageApi(GroupService groups, ReceiveResponses responses, WebhookGuard 
         CompletableFuture<ReceiveResult> received =
                 exchange.cancelling(acks.isEmpty() ? groups.receive(request) : groups.receive(request, acks));
         if (maxDeliveryCount.isPresent()) {
-            received = received.thenCompose(all -> responses.withhold(group, all, maxDeliveryCount.get()));
+            boolean onlyExpired = body.withholdOnlyExpired();
+            received = received.thenCompose(all -> responses.withhold(group, all, maxDeliveryCount.get(), onlyExpired));
         }
         return responses.respond(
                 exchange,

@@ -77,10 +77,14 @@ public final class ReceiveResponses {
     /**
      * Releases the first message with a higher delivery count, and all after it, because they may be later changes of its row.
      * Completes after the release, so that the client's next receive finds them.
+     *
+     * @param onlyExpired whether a message passes if no lease of it has run out
      */
-    public CompletableFuture<ReceiveResult> withhold(String group, ReceiveResult messages, long maxDeliveryCount) {
+    public CompletableFuture<ReceiveResult> withhold(
+            String group, ReceiveResult messages, long maxDeliveryCount, boolean onlyExpired) {
         List<String> receipts = messages.deliveries().stream()
-                .dropWhile(delivery -> delivery.deliveryCount() <= maxDeliveryCount)
+                .dropWhile(delivery ->
+                        delivery.deliveryCount() <= maxDeliveryCount || (onlyExpired && !delivery.mayHaveExpired()))
                 .map(DeliveredMessage::receipt)
                 .toList();
         if (receipts.isEmpty()) {

@@ -95,6 +95,20 @@ class CountedDeliveriesTest {
     }
 
     @Test
+    void shouldWithholdOnlyAMessageOfWhichAnyLeaseHasRunOut() {
+        group(Ordering.NONE, 3, 2);
+        List<String> first = client.receive(GROUP, ReceiveOptions.upTo(1)).receipts();
+        client.nack(GROUP, first, Duration.ofSeconds(20));
+        crash(1);
+        groups.fail(GROUP, 2);
+
+        Received received = client.receive(GROUP, TEN.withholdingAbove(2).withholdingOnlyExpired());
+
+        assertThat(received.messages()).extracting(Message::deliveryCount).containsExactly(3);
+        assertThat(received.withheld()).isEqualTo(1);
+    }
+
+    @Test
     void shouldRefuseToWithholdWithoutALease() {
         group(Ordering.NONE, 2, 1);
 
@@ -110,7 +124,7 @@ class CountedDeliveriesTest {
         // given
         group(ordering, maxDeliveries, 30);
         for (int crash = 1; crash < maxDeliveries; crash++) {
-            groups.fail(GROUP, 12);
+            crash(12);
         }
         AtomicInteger running = new AtomicInteger();
         Queue<String> atLastDeliveries = new ConcurrentLinkedQueue<>();
@@ -131,6 +145,11 @@ class CountedDeliveriesTest {
 
         // then
         assertThat(atLastDeliveries).hasSize(maxDeliveries == 1 ? 30 : 12).containsOnly("1 at risk, 1 running");
+    }
+
+    private void crash(int messages) {
+        groups.receive(GROUP, messages);
+        groups.log.advance(groups.state(GROUP).config().visibilityMillis());
     }
 
     private long unsettledWithCount(int deliveries) {
