@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,6 +38,7 @@ class RecoveryIT {
         }
 
         volatile Mode mode = Mode.DIRECT;
+        final AtomicInteger stuck = new AtomicInteger();
 
         @Override
         public <T> CompletableFuture<T> carry(Supplier<T> command) {
@@ -50,7 +52,10 @@ class RecoveryIT {
                     mode = Mode.DIRECT;
                     yield CompletableFuture.failedFuture(new TimeoutException("the answer was lost: " + answer));
                 }
-                case STUCK -> new CompletableFuture<>();
+                case STUCK -> {
+                    stuck.incrementAndGet();
+                    yield new CompletableFuture<>();
+                }
             };
         }
     }
@@ -247,9 +252,12 @@ class RecoveryIT {
     private Duration checkClose() throws SQLException {
         // given: as many pending appends as allowed, without replies
         Replicator replicator = source.stream("x.t");
+        // The first row stores the version of its table, for which the stream would wait instead.
+        source.sql("insert into t values (0)");
+        source.events(1);
         transport.mode = Switchable.Mode.STUCK;
         source.sql("insert into t select g, repeat('x', 1000) from generate_series(1, 20000) g");
-        await().atMost(Duration.ofSeconds(40)).until(() -> replicator.status().largestEventBytes() > 1_000);
+        await().atMost(Duration.ofSeconds(40)).until(() -> transport.stuck.get() > 3);
 
         // when
         long began = System.nanoTime();
