@@ -62,7 +62,7 @@ class RecoveryTest {
         /** Any twelve numbers in a row have each trouble with each kind of group. */
         static Situation draw(int number) {
             SplittableRandom random = new SplittableRandom(Seed.VALUE + number);
-            Trouble trouble = Trouble.values()[number % 3];
+            Trouble trouble = List.of(Trouble.values()).get(number % 3);
             int workers = random.nextInt(1, 4);
             int batch = pick(random, List.of(1, 3, 10));
             boolean atOnce = random.nextBoolean();

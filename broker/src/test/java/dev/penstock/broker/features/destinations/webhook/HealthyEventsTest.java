@@ -21,6 +21,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Judges how long the healthy events of a webhook wait. {@code -Dpenstock.draws} draws more setups for each failure. */
+@Tag("slow")
 class HealthyEventsTest {
 
     private static final long LONGEST_PAUSE_MILLIS = 30_000;
