@@ -126,6 +126,10 @@ final class DocumentWriter {
         SentDocument was = progress.sent().replace(forms.keyOf(found), now);
         if (was == null) {
             events.add(first(found, guess));
+            // The row may be one that the build is to find, which will take it for unchanged.
+            if (guess == Action.UPDATE && progress.buildsOnlyChanged()) {
+                events.add(found);
+            }
         } else if (was.digest() != now.digest()) {
             events.add(
                     guess != Action.READ || forms.hasOtherValues(found, was.record())

@@ -109,6 +109,13 @@ final class Progress {
         return known.resends();
     }
 
+    /** Returns whether a build is running that leaves out the documents whose state readers have got. */
+    boolean buildsOnlyChanged() {
+        return known.set() != 0
+                && !resends()
+                && scans.all().stream().anyMatch(scan -> scan.kind() == DocumentScan.Kind.BUILD);
+    }
+
     /** Returns whether the cluster can store the states of documents, and this definition has none yet. */
     boolean lacksStates() {
         return known.set() == 0 && ports.log().featureLevel() >= DocumentProgress.Sent.FEATURE_LEVEL;

@@ -344,4 +344,27 @@ class DocumentsIT {
                 .untilAsserted(
                         () -> assertThat(cluster.get(follower, "/v1/alerts")).contains("names_unpublished"));
     }
+
+    @Test
+    void shouldReadANewlyPublishedRowThatIsUpdatedBeforeTheBuildReachesIt() throws Exception {
+        cluster.postgres().execute("""
+                create table parts (id int primary key, v int);
+                grant select on parts to public;
+                insert into parts select generate_series(1, 8), 0;
+                alter publication penstock add table parts where (id = 1)""");
+        output("documents add part_docs --root public.parts --rate 1");
+        awaitLive("part_docs");
+        String events = "/v1/streams/main/events?tables=documents.part_docs";
+
+        cluster.postgres().execute("""
+                alter publication penstock drop table parts;
+                alter publication penstock add table parts""");
+        await().atMost(TIMEOUT).until(() -> cluster.get(follower, events).contains("{\"id\":2"));
+        cluster.postgres().execute("update parts set v = 1 where id = 8");
+        awaitLive("part_docs");
+        JsonNode reads = JSON.readTree(cluster.get(follower, events + "&actions=read"));
+        output("documents rm part_docs --yes");
+
+        assertThat(reads.findValues("record")).map(row -> row.get("id").asInt()).containsOnly(1, 2, 3, 4, 5, 6, 7, 8);
+    }
 }
