@@ -121,6 +121,8 @@ class HarmlessMirrorsIT {
         awaitSameRows("c");
 
         sql(SOURCE, "set lock_timeout = '1min'; alter table b add v text; drop table a");
+        // The copy gets a table only with its first rows.
+        awaitSameRows("(select * from b where id = 1)");
         await().atMost(TIMEOUT)
                 .until(() -> !sql(COPY, "select id from b where id > 60").isEmpty());
         // Only a fill that begins again would bring this row back.
