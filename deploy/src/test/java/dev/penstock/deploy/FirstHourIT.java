@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the six steps of the manual in one shell, from each of the two archives. */
 @Tag("slow")
+@Tag("nightly")
 class FirstHourIT {
 
     private static final Pattern STEP = Pattern.compile("(?m)^\\d\\. .*\\((.+)\\)$");
@@ -53,7 +54,6 @@ class FirstHourIT {
     }
 
     @Test
-    @Tag("nightly")
     void shouldNeedNoJavaWithTheArchiveThatBringsItsOwn() throws Exception {
         try (Shell shell = new Shell(directory)) {
             Assumptions.assumeTrue(

@@ -64,6 +64,7 @@ class TypeScriptPackageIT {
     }
 
     @Test
+    @Tag("nightly")
     void shouldWorkFromTheUrlOfTheRepository() throws Exception {
         assumeTrue(NpmProject.isInstalled("git"), "git is not installed");
         Path repository = Files.createDirectories(scratch.resolve("repository"));
