@@ -7,7 +7,7 @@
 
   <groupId>dev.penstock</groupId>
   <artifactId>penstock-parent</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0</version>
   <packaging>pom</packaging>
 
   <name>Penstock</name>
@@ -32,8 +32,8 @@
 
   <modules>
     <module>storage</module>
-    <module>replicator</module>
     <module>base</module>
+    <module>replicator</module>
     <module>expressions</module>
     <module>raft</module>
     <module>sinks</module>
@@ -148,10 +148,10 @@
       Without that compiler the JVM would reserve only 48 MiB for compiled code, which the tests of the broker fill.
       The longest classes have an @Order and begin first, so that none of them runs on alone.
     -->
-    <test.jvm.args>-Xmx2g -XX:+UseParallelGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED</test.jvm.args>
+    <test.jvm.args>-Xmx3g -XX:+UseParallelGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED</test.jvm.args>
     <test.jvm.args.jdk/>
     <test.jvm.args.os/>
-    <!-- Tests that only the profile of their tag runs. -->
+    <!-- Tests that run only with a profile. -->
     <test.excluded-tags>benchmarks, browser, deploy, faults, peers, sinks, slow</test.excluded-tags>
     <!-- Only failures are printed. What the tests log, errors that they cause too, is in target/*-reports. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -165,8 +165,12 @@
       junit.jupiter.extensions.autodetection.enabled = true
       junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
     </test.parallel>
+    <!-- The seconds that the unit tests of one module may take. A test that hangs then fails the build, and Surefire dumps its threads. -->
+    <surefire.timeout>900</surefire.timeout>
     <!-- How many light classes of integration tests run at once. They wait more than they compute. -->
     <test.classes-at-once>6</test.classes-at-once>
+    <!-- The launcher's record of classes costs more than it saves the four node processes of mvn verify. The longer runs set this to nothing. -->
+    <test.no-recording>1</test.no-recording>
   </properties>
 
   <dependencyManagement>
@@ -1068,8 +1072,8 @@
       </build>
     </profile>
     <!--
-      Error Prone on all code, and NullAway on all but the tests: mvn -Plint test-compile. It takes several times as long as
-      the compiler alone, and writes to a directory of its own, so that it can run beside the tests.
+      Error Prone, and NullAway on all but the tests, for .ci/lint. It compiles the files of lint.includes against the classes of an earlier
+      build, and leaves those classes as they are.
     -->
     <profile>
       <id>lint</id>
@@ -1086,12 +1090,14 @@
         <error-prone.arg>-Xplugin:ErrorProne -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF</error-prone.arg>
       </properties>
       <build>
-        <directory>${project.basedir}/target/lint</directory>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
+              <testIncludes>${lint.includes}</testIncludes>
+              <outputDirectory>${project.build.directory}/lint</outputDirectory>
+              <implicit>none</implicit>
               <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
@@ -1112,14 +1118,32 @@
             <executions>
               <execution>
                 <id>default-compile</id>
+                <phase>none</phase>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <phase>none</phase>
+              </execution>
+              <!-- The goal compile would make its output the module's artifact. -->
+              <execution>
+                <id>lint</id>
+                <phase>compile</phase>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
                 <configuration>
+                  <compileSourceRoots>${project.build.sourceDirectory}</compileSourceRoots>
                   <compilerArgs combine.children="append">
                     <arg>${error-prone.arg} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=${nullaway.jspecify-mode}</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
               <execution>
-                <id>default-testCompile</id>
+                <id>lint-tests</id>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
                 <configuration>
                   <compilerArgs combine.children="append">
                     <arg>${error-prone.arg} -Xep:NullAway:OFF</arg>
@@ -1131,14 +1155,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Small runs of the long benchmarks too. -->
-    <profile>
-      <id>benchmarks</id>
-      <properties>
-        <test.excluded-tags>browser, deploy, faults, peers, sinks, slow</test.excluded-tags>
-      </properties>
-    </profile>
-    <!-- Only the longest tests, and those that need more than a JDK, Maven and Node.js. -->
+    <!-- Only the longest tests, and those that need more than a JDK, Maven and Node.js. -Dgroups chooses other tags instead. -->
     <profile>
       <id>slow</id>
       <modules>
@@ -1148,6 +1165,7 @@
         <!-- Some slow classes have single tests with this tag, which measure time. -->
         <test.excluded-tags>faults</test.excluded-tags>
         <test.classes-at-once>4</test.classes-at-once>
+        <test.no-recording/>
         <groups>slow</groups>
       </properties>
     </profile>
@@ -1156,31 +1174,12 @@
       <id>faults</id>
       <properties>
         <test.excluded-tags/>
+        <test.no-recording/>
         <groups>faults</groups>
         <surefire.printSummary>true</surefire.printSummary>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
     </profile>
-    <!-- Only the tests that need a browser. -->
-    <profile>
-      <id>browser</id>
-      <properties>
-        <test.excluded-tags/>
-        <groups>browser</groups>
-      </properties>
-    </profile>
-    <!-- Only the tests of packages and monitoring that need other programs. -->
-    <profile>
-      <id>deploy</id>
-      <modules>
-        <module>deploy</module>
-      </modules>
-      <properties>
-        <test.excluded-tags/>
-        <groups>deploy</groups>
-      </properties>
-    </profile>
-
     <!-- Only the tests of sinks that need a server of their own. -->
     <profile>
       <id>sinks</id>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.penstock</groupId>
     <artifactId>penstock-parent</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
   </parent>
 
   <artifactId>penstock-base</artifactId>
@@ -22,11 +22,6 @@
     <dependency>
       <groupId>dev.penstock</groupId>
       <artifactId>penstock-storage</artifactId>
-    </dependency>
-    <!-- The settings of a source refer to its keys. -->
-    <dependency>
-      <groupId>dev.penstock</groupId>
-      <artifactId>penstock-replicator</artifactId>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>

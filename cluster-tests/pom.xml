@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.penstock</groupId>
     <artifactId>penstock-parent</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
   </parent>
 
   <artifactId>penstock-cluster-tests</artifactId>
@@ -15,8 +15,8 @@
   <description>Black-box tests of real processes and a real Postgres; the demo and bench commands</description>
 
   <properties>
-    <!-- The clusters take most of the machine. -->
-    <test.classes-at-once>1</test.classes-at-once>
+    <!-- Clusters of processes run beside these. With more, they would get so little time that they ran on alone at the end. -->
+    <test.classes-at-once>2</test.classes-at-once>
     <!-- Nodes that live for seconds do not repay the optimizing compiler. -->
     <test.node.jvm.args>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.node.jvm.args>
     <!-- The jar of the broker names it already, and it refuses to be on the class path twice. -->
@@ -158,6 +158,30 @@
   <build>
     <finalName>penstock-demo</finalName>
     <plugins>
+      <!-- The launcher records classes at its first start after a build. On a busy machine that takes longer than a test waits. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>record-classes</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${project.basedir}/../penstock</executable>
+              <commandlineArgs>start --help</commandlineArgs>
+              <outputFile>${project.build.directory}/record-classes.log</outputFile>
+              <environmentVariables>
+                <JAVA_HOME>${java.home}</JAVA_HOME>
+                <PENSTOCK_NO_BUILD>1</PENSTOCK_NO_BUILD>
+                <PENSTOCK_NO_RECORDING>${test.no-recording}</PENSTOCK_NO_RECORDING>
+              </environmentVariables>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- The jar names the libraries beside it; with them the embedded Postgres would be on the class path twice. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -168,6 +192,7 @@
             <!-- Otherwise the launcher would take the newest Java, and record its classes for that one too. -->
             <JAVA_HOME>${java.home}</JAVA_HOME>
             <PENSTOCK_JAVA_OPTS>${test.node.jvm.args}</PENSTOCK_JAVA_OPTS>
+            <PENSTOCK_NO_RECORDING>${test.no-recording}</PENSTOCK_NO_RECORDING>
           </environmentVariables>
         </configuration>
       </plugin>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.penstock</groupId>
     <artifactId>penstock-parent</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
   </parent>
 
   <artifactId>penstock-deploy</artifactId>
@@ -190,4 +190,30 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- A plain mvn verify does not build this module, so the linters read its main classes from their sources. -->
+    <profile>
+      <id>lint</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>lint-tests</id>
+                <configuration>
+                  <compileSourceRoots>
+                    <root>${project.build.sourceDirectory}</root>
+                    <root>${project.build.testSourceDirectory}</root>
+                  </compileSourceRoots>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

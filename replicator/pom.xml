@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.penstock</groupId>
     <artifactId>penstock-parent</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
   </parent>
 
   <artifactId>penstock-replicator</artifactId>
@@ -33,6 +33,11 @@
     <dependency>
       <groupId>dev.penstock</groupId>
       <artifactId>penstock-storage</artifactId>
+    </dependency>
+    <!-- It defines the settings of a source. LayersTest in broker keeps the replicator away from the rest of it. -->
+    <dependency>
+      <groupId>dev.penstock</groupId>
+      <artifactId>penstock-base</artifactId>
     </dependency>
     <dependency>
       <groupId>org.postgresql</groupId>
