@@ -1,5 +1,7 @@
 package dev.penstock.broker;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -27,6 +29,7 @@ class LayersTest {
             .importPackages("dev.penstock");
 
     private static final String BASE = "dev.penstock.base.";
+    private static final String REPLICATOR = "dev.penstock.replicator..";
     private static final String RAFT = "dev.penstock.raft..";
     private static final String TYPES = "dev.penstock.sinks.types.";
     private static final String BROKER = "dev.penstock.broker.";
@@ -114,7 +117,7 @@ class LayersTest {
                         BROKER + "http..",
                         BASE + "config",
                         BASE + "httpclient",
-                        "dev.penstock.replicator..",
+                        REPLICATOR,
                         "dev.penstock.storage.kv..",
                         "dev.penstock.storage.table..")
                 .check(CLASSES);
@@ -141,7 +144,7 @@ class LayersTest {
     void shouldKeepTheReplicatorAndTheSinksAwayFromEverythingButTheModel() {
         noClasses()
                 .that()
-                .resideInAnyPackage("dev.penstock.replicator..", "dev.penstock.sinks")
+                .resideInAnyPackage(REPLICATOR, "dev.penstock.sinks")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
@@ -149,6 +152,16 @@ class LayersTest {
                         "dev.penstock.storage.kv..",
                         "dev.penstock.storage.table..",
                         "dev.penstock.storage.machine..")
+                .check(CLASSES);
+    }
+
+    @Test
+    void shouldShowTheReplicatorOnlyTheSettingsOfBase() {
+        noClasses()
+                .that()
+                .resideInAPackage(REPLICATOR)
+                .should()
+                .dependOnClassesThat(resideInAPackage(BASE + ".").and(resideOutsideOfPackage(BASE + "settings")))
                 .check(CLASSES);
     }
 
@@ -172,7 +185,11 @@ class LayersTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(
-                        RAFT, BROKER + "engine.delivery", BROKER + "engine.planning", BROKER + "engine.events")
+                        REPLICATOR,
+                        RAFT,
+                        BROKER + "engine.delivery",
+                        BROKER + "engine.planning",
+                        BROKER + "engine.events")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("com.fasterxml.jackson..")

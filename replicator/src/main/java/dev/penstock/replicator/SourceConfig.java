@@ -1,7 +1,7 @@
 package dev.penstock.replicator;
 
+import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.render.NumberForms;
-import dev.penstock.replicator.settings.SourceOptions;
 import dev.penstock.storage.model.TablePattern;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ public record SourceConfig(
 
         Limits limits,
         boolean adoptsSlot,
-        SourceOptions options) {
+        SettingValues options) {
 
     private static final int DEFAULT_PORT = 5432;
     private static final Pattern STANDBYS = Pattern.compile("[?&]targetServerType=(?!primary(&|$)|master(&|$))");
@@ -125,7 +125,7 @@ public record SourceConfig(
     }
 
     /** The same source with these settings changed. */
-    public SourceConfig withOptions(SourceOptions change) {
+    public SourceConfig withOptions(SettingValues change) {
         return new SourceConfig(
                 name,
                 jdbcUrl,

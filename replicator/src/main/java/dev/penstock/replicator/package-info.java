@@ -1,4 +1,7 @@
-/** The Postgres side: slot, pgoutput, rendering, batches, backfill. Knows nothing of Raft, RocksDB, HTTP. */
+/**
+ * The Postgres side: slot, pgoutput, rendering, batches, backfill. It knows nothing of Raft, RocksDB or HTTP, and uses only the settings
+ * of the module {@code base}.
+ */
 @NullMarked
 package dev.penstock.replicator;
 

@@ -2,7 +2,7 @@ package dev.penstock.replicator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.replicator.settings.SourceOptions;
+import dev.penstock.base.settings.SettingValues;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,7 +28,7 @@ class SourceConfigTest {
                 "n1",
                 SourceConfig.Limits.defaults(),
                 false,
-                SourceOptions.DEFAULTS);
+                SettingValues.NONE);
 
         assertThat(config.host()).isEqualTo(host);
         assertThat(config.readsStandbys()).isEqualTo(readsStandbys);

@@ -1,19 +1,11 @@
 package dev.penstock.base.settings;
 
-import dev.penstock.replicator.doctor.ServerChecks;
-import dev.penstock.replicator.log.EventLimit;
-import dev.penstock.replicator.render.NumberForms;
-import dev.penstock.replicator.settings.SettingKey;
-import dev.penstock.replicator.settings.SourceOptions;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.TaggedFields;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * The settings of a source, whether it is added or stands in the configuration. A new one is a constant in {@link #ALL}: CONTRIBUTING.md
@@ -21,39 +13,42 @@ import java.util.function.Function;
  */
 public final class CaptureSettings {
 
-    public static final Setting<String> NUMERIC = tagged(
+    public static final Setting<String> NUMERIC = Setting.tagged(
                     1,
                     Feature.FIRST_RELEASE,
-                    NumberForms.NUMERIC,
+                    "numeric",
                     oneOf("string or number", "string", "number"),
                     "Format of numeric values. A string keeps every digit in every parser.")
+            .byDefault("string")
             .safe();
 
-    public static final Setting<String> BIGINT = tagged(
+    public static final Setting<String> BIGINT = Setting.tagged(
                     2,
                     Feature.BIGINT_FORM,
-                    NumberForms.BIGINT,
+                    "bigint",
                     oneOf("number, text or safe", "number", "text", "safe"),
                     "Format of bigint values. JavaScript rounds large numbers: text writes all values as strings, safe"
                             + " only those beyond 2^53.")
+            .byDefault("number")
             .safe();
 
-    public static final Setting<String> LARGE_VALUES = tagged(
+    public static final Setting<String> LARGE_VALUES = Setting.tagged(
                     3,
                     Feature.LARGE_VALUES,
-                    EventLimit.LARGE_VALUES,
+                    "large_values",
                     oneOf("omit or stop", "omit", "stop"),
                     "What a change above 16 MiB does: omit leaves out its largest values, and stop stops the source. By default a"
                             + " new source omits them.")
             .safe();
 
-    public static final Setting<Boolean> ACCEPT_DECODING_BUGS = tagged(
+    public static final Setting<Boolean> ACCEPT_DECODING_BUGS = Setting.tagged(
                     4,
                     Feature.ACCEPTED_DECODING_BUGS,
-                    ServerChecks.ACCEPT_DECODING_BUGS,
+                    "accept_decoding_bugs",
                     ValueType.flag(),
                     "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop"
                             + " sending them, when a publication or a table is altered beside an open transaction.")
+            .byDefault(false)
             .safe();
 
     public static final List<Setting<?>> ALL = List.of(NUMERIC, BIGINT, LARGE_VALUES, ACCEPT_DECODING_BUGS);
@@ -64,19 +59,6 @@ public final class CaptureSettings {
     private static final String BIGINT_SEPARATOR = " bigint=";
 
     private CaptureSettings() {}
-
-    private static <T> Setting<T> tagged(
-            int tag, Feature feature, SettingKey<T> key, ValueType<T> type, String description) {
-        Setting<T> setting = Setting.tagged(tag, feature, key.name(), type, description);
-        return key.defaultValue().map(setting::byDefault).orElse(setting);
-    }
-
-    /** Returns the values in the form that the replicator reads. */
-    public static SourceOptions options(Function<Setting<?>, Optional<?>> values) {
-        Map<String, Object> given = new HashMap<>();
-        ALL.forEach(setting -> values.apply(setting).ifPresent(value -> given.put(setting.name(), value)));
-        return new SourceOptions(given);
-    }
 
     /** Returns the name to which the secrets of a source are bound. */
     public static String owner(String source) {

@@ -61,6 +61,11 @@ public final class SettingValues {
                 .map(setting::read);
     }
 
+    /** Returns the value, or the default if the value is missing or null. The setting must have a default. */
+    public <T> T getOrDefault(Setting<T> setting) {
+        return get(setting).or(setting::defaultValue).orElseThrow();
+    }
+
     public <T> SettingValues with(Setting<T> setting, T value) {
         Map<Setting<?>, JsonNode> more = new LinkedHashMap<>(given);
         more.put(setting, setting.type().writer().apply(value));

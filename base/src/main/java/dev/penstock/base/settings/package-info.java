@@ -1,4 +1,4 @@
-/** How a setting is defined, and the settings of sources, which the configuration has too. */
+/** How a setting is defined, and the settings of sources, which both the configuration and the replicator use. */
 @NullMarked
 package dev.penstock.base.settings;
 

@@ -164,7 +164,7 @@ public final class NodeSettings {
                         source.walSenderTimeoutMillis(),
                         config.delivery().grantsWithAppends()),
                 source.adoptsSlot(),
-                CaptureSettings.options(source.capture()::get));
+                source.capture());
     }
 
     static List<ApiKey> keys(NodeConfig config) {

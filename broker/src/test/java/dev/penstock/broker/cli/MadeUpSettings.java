@@ -8,13 +8,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.base.config.ConfigLoader;
 import dev.penstock.base.config.ConfigRefused;
 import dev.penstock.base.config.NodeConfig;
+import dev.penstock.base.settings.CaptureSettings;
+import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.features.documents.DocumentRequest;
 import dev.penstock.broker.features.documents.DocumentSettings;
 import dev.penstock.broker.node.Node;
 import dev.penstock.broker.node.NodeSettings;
 import dev.penstock.client.PenstockClient;
-import dev.penstock.replicator.settings.SettingKey;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -58,9 +59,14 @@ record MadeUpSettings(Path home, URI node) {
         NodeConfig config = ConfigLoader.load(
                         file, Map.of("PENSTOCK_SOURCE__URL", database, "PENSTOCK_SOURCE__MADE_UP", "40"))
                 .config();
+        Setting<?> madeUp = CaptureSettings.ALL.stream()
+                .filter(setting -> setting.name().equals("made_up"))
+                .findFirst()
+                .orElseThrow();
 
-        assertThat(NodeSettings.sources(config).get(0).options().get(SettingKey.of("made_up", 3)))
-                .isEqualTo(40);
+        Object value = NodeSettings.sources(config).get(0).options().getOrDefault(madeUp);
+
+        assertThat(value).isEqualTo(40);
     }
 
     private static void checkLevel() {

@@ -8,6 +8,7 @@ import dev.penstock.base.ports.InMemoryCommits;
 import dev.penstock.base.ports.LocalLog;
 import dev.penstock.base.ports.SourceView;
 import dev.penstock.base.secrets.MasterKey;
+import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.engine.events.EventReader;
 import dev.penstock.broker.engine.events.EventSearch;
 import dev.penstock.broker.engine.events.EventSelector;
@@ -51,6 +52,7 @@ import dev.penstock.broker.features.verification.Verifications;
 import dev.penstock.broker.features.verification.Verifier;
 import dev.penstock.broker.features.verification.api.VerificationApi;
 import dev.penstock.broker.features.verification.compare.Comparison;
+import dev.penstock.broker.features.verification.compare.LargeRowTurn;
 import dev.penstock.broker.http.audit.AuditTrail;
 import dev.penstock.broker.http.auth.ApiKey;
 import dev.penstock.broker.http.auth.Authenticator;
@@ -91,7 +93,6 @@ import dev.penstock.broker.protocols.sqs.query.QueryProtocol;
 import dev.penstock.expressions.settings.SettingCodec;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.flow.AcceptedGap;
-import dev.penstock.replicator.settings.SourceOptions;
 import dev.penstock.sinks.types.SinkTypes;
 import dev.penstock.storage.backup.StoreSnapshot;
 import dev.penstock.storage.kv.InMemoryStore;
@@ -376,6 +377,7 @@ public final class TestNode implements AutoCloseable {
                 source -> SourceView.Published.UNKNOWN,
                 waits,
                 counters.responseMemory().turn(),
+                new LargeRowTurn(),
                 Path.of("target"));
         routes.addAll(
                 new VerificationApi(new Verifier(new Verifications(service, compared), stored), readers).routes());
@@ -474,7 +476,7 @@ public final class TestNode implements AutoCloseable {
                 "n1",
                 SourceConfig.Limits.defaults(),
                 false,
-                SourceOptions.DEFAULTS);
+                SettingValues.NONE);
     }
 
     public int port() {

@@ -1,12 +1,10 @@
 package dev.penstock.replicator.doctor;
 
+import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.replicator.doctor.DatabaseState.Server;
-import dev.penstock.replicator.settings.SettingKey;
 
 /** Checks version, recovery, settings that need a restart, clock and encoding. Pure. */
-public final class ServerChecks {
-
-    public static final SettingKey<Boolean> ACCEPT_DECODING_BUGS = SettingKey.of("accept_decoding_bugs", false);
+final class ServerChecks {
 
     /** Limit of the clock skew: ages of events are the difference of two machines' clocks. */
     private static final long MAX_SKEW_MILLIS = 5_000;
@@ -23,7 +21,7 @@ public final class ServerChecks {
             return Finding.ok(Check.SERVER_VERSION, found);
         }
         boolean isReadable = ServerVersion.isReadable(server.version());
-        if (isReadable && target.options().get(ACCEPT_DECODING_BUGS)) {
+        if (isReadable && target.options().getOrDefault(CaptureSettings.ACCEPT_DECODING_BUGS)) {
             return Finding.warn(
                     Check.SERVER_VERSION,
                     found + ", whose decoding bugs are accepted",

@@ -1,6 +1,6 @@
 package dev.penstock.replicator.doctor;
 
-import dev.penstock.replicator.settings.SourceOptions;
+import dev.penstock.base.settings.SettingValues;
 import dev.penstock.storage.model.TablePattern;
 import java.util.List;
 
@@ -19,7 +19,7 @@ public record Target(
         List<String> tables,
         String cluster,
         long walSenderTimeoutMillis,
-        SourceOptions options) {
+        SettingValues options) {
 
     public Target {
         tables = tables.stream().map(TablePattern::normalized).toList();

@@ -1,7 +1,7 @@
 package dev.penstock.replicator.log;
 
+import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.replicator.SourceConfig;
-import dev.penstock.replicator.settings.SettingKey;
 import dev.penstock.storage.json.Omissions;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventSubject;
@@ -24,12 +24,10 @@ public record EventLimit(int maxBytes, Optional<Boolean> setting, ReplicatedLog 
                     "set the source's large_values to omit, which leaves out the largest values")
             .coded(Failure.Code.VALUES_NOT_OMITTED);
 
-    public static final SettingKey<String> LARGE_VALUES = SettingKey.withoutDefault("large_values");
-
     public static EventLimit of(SourceConfig config, ReplicatedLog log) {
         return new EventLimit(
                 config.limits().maxEventBytes(),
-                config.options().find(LARGE_VALUES).map("omit"::equals),
+                config.options().get(CaptureSettings.LARGE_VALUES).map("omit"::equals),
                 log);
     }
 

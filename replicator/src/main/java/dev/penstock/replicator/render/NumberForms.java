@@ -1,21 +1,18 @@
 package dev.penstock.replicator.render;
 
-import dev.penstock.replicator.settings.SettingKey;
-import dev.penstock.replicator.settings.SourceOptions;
+import dev.penstock.base.settings.CaptureSettings;
+import dev.penstock.base.settings.SettingValues;
 import java.util.Locale;
 
 /** Forms of the number types that readers may round. */
 public record NumberForms(NumberForm numeric, NumberForm bigint) {
 
-    public static final SettingKey<String> NUMERIC = SettingKey.of("numeric", "string");
-    public static final SettingKey<String> BIGINT = SettingKey.of("bigint", "number");
-
     /** Default of a source. */
-    public static final NumberForms USUAL = of(SourceOptions.DEFAULTS);
+    public static final NumberForms USUAL = of(SettingValues.NONE);
 
-    public static NumberForms of(SourceOptions options) {
+    public static NumberForms of(SettingValues options) {
         return new NumberForms(
-                options.get(NUMERIC).equals("number") ? NumberForm.NUMBER : NumberForm.TEXT,
-                NumberForm.valueOf(options.get(BIGINT).toUpperCase(Locale.ROOT)));
+                options.getOrDefault(CaptureSettings.NUMERIC).equals("number") ? NumberForm.NUMBER : NumberForm.TEXT,
+                NumberForm.valueOf(options.getOrDefault(CaptureSettings.BIGINT).toUpperCase(Locale.ROOT)));
     }
 }

@@ -2,6 +2,7 @@ package dev.penstock.replicator.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.doctor.DatabaseState.DryRun;
 import dev.penstock.replicator.doctor.DatabaseState.Link;
 import dev.penstock.replicator.doctor.DatabaseState.OpenTransaction;
@@ -10,7 +11,6 @@ import dev.penstock.replicator.doctor.DatabaseState.Replication;
 import dev.penstock.replicator.doctor.DatabaseState.Role;
 import dev.penstock.replicator.doctor.DatabaseState.StandbySlot;
 import dev.penstock.replicator.doctor.Finding.Status;
-import dev.penstock.replicator.settings.SourceOptions;
 import dev.penstock.storage.model.Failure;
 import java.util.List;
 import java.util.Optional;
@@ -50,14 +50,14 @@ class ExaminationTest {
     void shouldSeePoolersByHostAndByAnswer() {
         // given
         made.target = new Target(
-                "ep-cool-1-pooler.eu.aws.neon.tech", "app", "s", "p", List.of(), "", 15_000, SourceOptions.DEFAULTS);
+                "ep-cool-1-pooler.eu.aws.neon.tech", "app", "s", "p", List.of(), "", 15_000, SettingValues.NONE);
 
         // then
         assertThat(bad(Check.CONNECTION, Status.FAIL).fix().text()).contains("ep-cool-1.eu.aws.neon.tech");
         made.target = new Target(
-                "aws-0-eu.pooler.supabase.com", "app.abcd", "s", "p", List.of(), "", 15_000, SourceOptions.DEFAULTS);
+                "aws-0-eu.pooler.supabase.com", "app.abcd", "s", "p", List.of(), "", 15_000, SettingValues.NONE);
         assertThat(bad(Check.CONNECTION, Status.FAIL).fix().text()).contains("db.abcd.supabase.co:5432, as role app");
-        made.target = new Target("db.example", "app", "s", "p", List.of(), "", 15_000, SourceOptions.DEFAULTS);
+        made.target = new Target("db.example", "app", "s", "p", List.of(), "", 15_000, SettingValues.NONE);
         made.link = new Link(List.of("10.0.0.1"), Optional.empty(), "PostgreSQL 18.6", "4.5.1", "TLSv1.3");
         assertThat(bad(Check.CONNECTION, Status.FAIL).found()).contains("4.5.1");
     }
@@ -105,7 +105,7 @@ class ExaminationTest {
     void shouldWarnOfAnUnencryptedConnection() {
         made.link = new Link(List.of("10.0.0.1"), Optional.empty(), "PostgreSQL 18.6", "", "");
         assertThat(bad(Check.CONNECTION, Status.WARN).fix().text()).contains("sslmode=verify-full");
-        made.target = new Target("localhost", "app", "s", "p", List.of(), "", 15_000, SourceOptions.DEFAULTS);
+        made.target = new Target("localhost", "app", "s", "p", List.of(), "", 15_000, SettingValues.NONE);
         assertThat(made.of(Check.CONNECTION).status()).isEqualTo(Status.OK);
     }
 
@@ -247,7 +247,7 @@ class ExaminationTest {
     void shouldEvaluateTheEffectiveTimeout() {
         made.replication = new Replication(Optional.empty(), "7", 1, OptionalLong.of(0));
         assertThat(bad(Check.WAL_SENDER_TIMEOUT, Status.FAIL).found()).contains("we set 15000 ms");
-        made.target = new Target("db.example", "app", "s", "penstock", List.of(), "", 2_000, SourceOptions.DEFAULTS);
+        made.target = new Target("db.example", "app", "s", "penstock", List.of(), "", 2_000, SettingValues.NONE);
         made.replication = new Replication(Optional.empty(), "7", 1, OptionalLong.of(2_000));
         bad(Check.WAL_SENDER_TIMEOUT, Status.WARN);
     }

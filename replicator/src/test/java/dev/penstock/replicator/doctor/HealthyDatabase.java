@@ -1,11 +1,11 @@
 package dev.penstock.replicator.doctor;
 
+import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.doctor.DatabaseState.OpenTransaction;
 import dev.penstock.replicator.doctor.DatabaseState.OtherSlot;
 import dev.penstock.replicator.doctor.DatabaseState.Publication;
 import dev.penstock.replicator.doctor.DatabaseState.Slot;
 import dev.penstock.replicator.doctor.DatabaseState.Table;
-import dev.penstock.replicator.settings.SourceOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +16,7 @@ import java.util.Set;
 final class HealthyDatabase {
 
     Target target = new Target(
-            "db.example", "app", "penstock", "penstock", List.of("public.orders"), "", 15_000, SourceOptions.DEFAULTS);
+            "db.example", "app", "penstock", "penstock", List.of("public.orders"), "", 15_000, SettingValues.NONE);
     DatabaseState.Link link =
             new DatabaseState.Link(List.of("10.0.0.1"), Optional.empty(), "PostgreSQL 18.6 on x86_64", "", "TLSv1.3");
     int version = 180_006;

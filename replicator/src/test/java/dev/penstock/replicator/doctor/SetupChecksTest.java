@@ -2,9 +2,10 @@ package dev.penstock.replicator.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.base.settings.CaptureSettings;
+import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.doctor.DatabaseState.Role;
 import dev.penstock.replicator.doctor.DatabaseState.Slot;
-import dev.penstock.replicator.settings.SourceOptions;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -62,7 +63,7 @@ class SetupChecksTest {
                 List.of(),
                 "",
                 15_000,
-                SourceOptions.of(ServerChecks.ACCEPT_DECODING_BUGS, true));
+                SettingValues.NONE.with(CaptureSettings.ACCEPT_DECODING_BUGS, true));
 
         assertThat(made.of(Check.SERVER_VERSION).status()).isEqualTo(status);
         assertThat(codes(false).contains("server_version")).isEqualTo(status == Finding.Status.FAIL);

@@ -2,13 +2,13 @@ package dev.penstock.replicator.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.base.settings.CaptureSettings;
+import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.doctor.DatabaseState.Publication;
 import dev.penstock.replicator.doctor.DatabaseState.Role;
 import dev.penstock.replicator.doctor.DatabaseState.Slot;
 import dev.penstock.replicator.doctor.DatabaseState.Table;
 import dev.penstock.replicator.doctor.Finding.Status;
-import dev.penstock.replicator.render.NumberForms;
-import dev.penstock.replicator.settings.SourceOptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -174,7 +174,7 @@ class TableAndSlotChecksTest {
                 was.tables(),
                 was.cluster(),
                 was.walSenderTimeoutMillis(),
-                SourceOptions.of(NumberForms.BIGINT, "safe"));
+                SettingValues.NONE.with(CaptureSettings.BIGINT, "safe"));
 
         // then
         assertThat(made.of(Check.TABLES).status()).isEqualTo(Status.OK);
@@ -284,7 +284,7 @@ class TableAndSlotChecksTest {
                 true,
                 List.of()));
         made.target =
-                new Target("db.example", "app", "penstock", "penstock", List.of(), "", 15_000, SourceOptions.DEFAULTS);
+                new Target("db.example", "app", "penstock", "penstock", List.of(), "", 15_000, SettingValues.NONE);
         Finding finding = made.of(Check.SELECT_PRIVILEGE);
         assertThat(finding.status()).isEqualTo(Status.WARN);
         assertThat(finding.fix())
@@ -307,10 +307,10 @@ class TableAndSlotChecksTest {
         made.slot = Optional.of(HealthyDatabase.slotOf("penstock:c1u5ter-:n1:4"));
         assertThat(made.of(Check.SLOT).status()).isEqualTo(Status.OK);
         made.target =
-                new Target("db", "app", "penstock", "penstock", List.of(), "c1u5ter-", 15_000, SourceOptions.DEFAULTS);
+                new Target("db", "app", "penstock", "penstock", List.of(), "c1u5ter-", 15_000, SettingValues.NONE);
         assertThat(made.of(Check.SLOT).status()).isEqualTo(Status.OK);
         made.target =
-                new Target("db", "app", "penstock", "penstock", List.of(), "another-", 15_000, SourceOptions.DEFAULTS);
+                new Target("db", "app", "penstock", "penstock", List.of(), "another-", 15_000, SettingValues.NONE);
         assertThat(made.of(Check.SLOT).status()).isEqualTo(Status.FAIL);
         made.slot = Optional.of(HealthyDatabase.slotOf("debezium"));
         assertThat(made.of(Check.SLOT).found()).contains("application_name 'debezium', pid 77");

@@ -3,13 +3,13 @@ package dev.penstock.replicator.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Check;
 import dev.penstock.replicator.doctor.Finding;
 import dev.penstock.replicator.doctor.Finding.Status;
 import dev.penstock.replicator.doctor.Fix;
 import dev.penstock.replicator.doctor.Report;
-import dev.penstock.replicator.settings.SourceOptions;
 import dev.penstock.replicator.setup.Doctor;
 import dev.penstock.replicator.setup.FixResult;
 import dev.penstock.replicator.setup.SetupProblem;
@@ -381,7 +381,7 @@ class DoctorIT {
                 "doctor",
                 config.limits(),
                 false,
-                SourceOptions.DEFAULTS);
+                SettingValues.NONE);
         Report unreachable = Doctor.examine(nowhere);
         assertThat(unreachable.unreachable()).isTrue();
         assertThat(unreachable.findings()).hasSize(20);

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.penstock.base.settings.SettingValues;
+import dev.penstock.local.process.FileTrees;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.RowReader;
@@ -11,11 +13,9 @@ import dev.penstock.replicator.feed.SnapshotGate;
 import dev.penstock.replicator.feed.SourceProbe;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.replicator.postgres.PgServer;
-import dev.penstock.replicator.settings.SourceOptions;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.Lsn;
-import dev.penstock.testkit.Directories;
 import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -137,7 +137,7 @@ class FailoverIT {
                 "n1",
                 SourceConfig.Limits.defaults(),
                 false,
-                SourceOptions.DEFAULTS);
+                SettingValues.NONE);
     }
 
     private Replicator lead(long term) {
@@ -244,7 +244,7 @@ class FailoverIT {
         primary.stop();
 
         // when: the copy has further writes, beyond the log's position, before the replicator connects
-        Directories.delete(primary.dataDirectory());
+        FileTrees.delete(primary.dataDirectory());
         Files.move(standby.dataDirectory(), primary.dataDirectory());
         primary.start();
         primary.execute("insert into t select g from generate_series(100, 3000) g", "insert into t values (4000)");

@@ -1,7 +1,7 @@
 package dev.penstock.replicator.flow;
 
+import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.SourceConfig;
-import dev.penstock.replicator.settings.SourceOptions;
 import dev.penstock.testkit.TestPostgres;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
@@ -29,7 +29,8 @@ public final class ReplicatorBenchmark {
     private ReplicatorBenchmark() {}
 
     public static void main(String[] arguments) throws Exception {
-        try (TestPostgres postgres = TestPostgres.started("max_wal_size=4GB")) {
+        try (TestPostgres postgres =
+                TestPostgres.started("max_wal_size=4GB", "ssl_tls13_ciphers=TLS_AES_256_GCM_SHA384")) {
             String url = "jdbc:postgresql://localhost:" + postgres.port() + "/postgres";
             try (Connection connection = DriverManager.getConnection(url, "postgres", "");
                     Statement statement = connection.createStatement()) {
@@ -111,7 +112,7 @@ public final class ReplicatorBenchmark {
                 "n1",
                 SourceConfig.Limits.defaults(),
                 false,
-                SourceOptions.DEFAULTS);
+                SettingValues.NONE);
         try (Replicator replicator = new Replicator(config, log, 1)) {
             replicator.start();
             SourceHarness.awaitState(replicator, SourceStatus.State.STREAMING);

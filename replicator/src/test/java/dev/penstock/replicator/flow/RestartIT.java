@@ -3,8 +3,8 @@ package dev.penstock.replicator.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.SourceConfig;
-import dev.penstock.replicator.settings.SourceOptions;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
@@ -260,6 +260,6 @@ class RestartIT {
                 "n1",
                 SourceConfig.Limits.defaults(),
                 false,
-                SourceOptions.DEFAULTS);
+                SettingValues.NONE);
     }
 }

@@ -1,8 +1,8 @@
 package dev.penstock.replicator.flow;
 
+import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.log.ReplicatedLog;
-import dev.penstock.replicator.settings.SourceOptions;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.Lsn;
 import java.time.Clock;
@@ -103,7 +103,7 @@ public final class SimulatedSource {
                         15_000,
                         true),
                 false,
-                SourceOptions.DEFAULTS);
+                SettingValues.NONE);
         String name = ReaderName.of(config.clusterId(), nodeId, term).toString();
         return new Reader(new SourceLoop(
                 config,

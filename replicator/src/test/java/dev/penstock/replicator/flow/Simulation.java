@@ -2,9 +2,9 @@ package dev.penstock.replicator.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.log.ReplicatedLog;
-import dev.penstock.replicator.settings.SourceOptions;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventSubject;
@@ -178,7 +178,7 @@ final class Simulation {
                         15_000,
                         true),
                 false,
-                SourceOptions.DEFAULTS);
+                SettingValues.NONE);
         String name = ReaderName.of(config.clusterId(), config.nodeId(), term).toString();
         leaders.add(new SourceLoop(
                 config,

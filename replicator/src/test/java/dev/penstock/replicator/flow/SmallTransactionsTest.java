@@ -2,8 +2,8 @@ package dev.penstock.replicator.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.SourceConfig;
-import dev.penstock.replicator.settings.SourceOptions;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -40,7 +40,7 @@ class SmallTransactionsTest {
                     "n1",
                     SourceConfig.Limits.defaults(),
                     false,
-                    SourceOptions.DEFAULTS),
+                    SettingValues.NONE),
             log,
             walsender.serverFor("penstock:cluster:n1:1"),
             Runnable::run,

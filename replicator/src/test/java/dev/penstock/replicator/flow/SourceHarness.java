@@ -3,9 +3,9 @@ package dev.penstock.replicator.flow;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.log.ReplicatedLog;
-import dev.penstock.replicator.settings.SourceOptions;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.testkit.DelayRelay;
 import dev.penstock.testkit.TestPostgres;
@@ -124,7 +124,7 @@ final class SourceHarness implements AutoCloseable {
                 "n1",
                 limits,
                 false,
-                SourceOptions.DEFAULTS);
+                SettingValues.NONE);
     }
 
     /** Opens a way to the server with a round trip of 20 ms. */

@@ -2,8 +2,8 @@ package dev.penstock.replicator.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.SourceConfig;
-import dev.penstock.replicator.settings.SourceOptions;
 import dev.penstock.storage.model.Lsn;
 import java.time.Clock;
 import java.time.Instant;
@@ -71,7 +71,7 @@ abstract class SourceLoopFixture {
                 "n1",
                 new SourceConfig.Limits(1 << 20, 64, 8, 0, 64, 15_000, true),
                 false,
-                SourceOptions.DEFAULTS);
+                SettingValues.NONE);
     }
 
     void stream() {

@@ -3,13 +3,13 @@ package dev.penstock.replicator.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.feed.ChangeFeed;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceServer;
 import dev.penstock.replicator.feed.SourceSession;
 import dev.penstock.replicator.postgres.PgServer;
-import dev.penstock.replicator.settings.SourceOptions;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.testkit.TestPostgres;
 import java.lang.reflect.InvocationTargetException;
@@ -57,7 +57,7 @@ final class SteppedSource implements AutoCloseable {
                 "n1",
                 new SourceConfig.Limits(1 << 20, 512 << 10, 2, 1, 8 << 20, 60_000, true),
                 false,
-                SourceOptions.DEFAULTS);
+                SettingValues.NONE);
         lead();
     }
 

@@ -3,8 +3,8 @@ package dev.penstock.replicator.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.SourceConfig;
-import dev.penstock.replicator.settings.SourceOptions;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BackfillState.Phase;
 import dev.penstock.storage.model.ChangeEvent;
@@ -73,7 +73,7 @@ class WorkloadIT {
                 "n1",
                 SourceConfig.Limits.defaults(),
                 false,
-                SourceOptions.DEFAULTS);
+                SettingValues.NONE);
         Replicator replicator = new Replicator(config, log, term);
         replicator.start();
         return replicator;

@@ -3,13 +3,13 @@ package dev.penstock.broker.cli.sources;
 import dev.penstock.base.config.ConfigLoader;
 import dev.penstock.base.config.ConfigProblem;
 import dev.penstock.base.config.ConfigRefused;
+import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.cli.common.CliEnvironment;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.PasswordFile;
 import dev.penstock.broker.node.NodeSettings;
 import dev.penstock.replicator.SourceConfig;
-import dev.penstock.replicator.settings.SourceOptions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +57,7 @@ public final class DatabaseOptions {
      * @param command name of the command, for the error message
      * @param options the settings of the source, unless {@code --config} has them
      */
-    public SourceConfig source(CliEnvironment cli, String command, SourceOptions options) {
+    public SourceConfig source(CliEnvironment cli, String command, SettingValues options) {
         if (url != null && config == null) {
             return named(url, cli, options);
         }
@@ -70,7 +70,7 @@ public final class DatabaseOptions {
                 "penstock " + command + " postgresql://user@host:5432/database");
     }
 
-    private SourceConfig named(String text, CliEnvironment cli, SourceOptions options) {
+    private SourceConfig named(String text, CliEnvironment cli, SettingValues options) {
         DatabaseArgument target = DatabaseArgument.parse(text, user, cli);
         return new SourceConfig(
                 "main",

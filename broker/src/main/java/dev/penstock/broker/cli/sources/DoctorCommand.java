@@ -14,7 +14,6 @@ import dev.penstock.broker.http.bind.RecordWriter;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Fix;
 import dev.penstock.replicator.doctor.Report;
-import dev.penstock.replicator.settings.SourceOptions;
 import dev.penstock.replicator.setup.Doctor;
 import dev.penstock.replicator.setup.FixResult;
 import java.io.PrintWriter;
@@ -158,8 +157,7 @@ public final class DoctorCommand implements Callable<Integer> {
     private SourceConfig source() {
         PlannedSource.checkTables(tables);
         SettingValues given = SettingValues.of(CaptureSettings.ALL, settings.given());
-        SourceConfig source =
-                database.source(cli, "doctor", SourceOptions.DEFAULTS).withOptions(CaptureSettings.options(given::get));
+        SourceConfig source = database.source(cli, "doctor", SettingValues.NONE).withOptions(given);
         return source.withNames(
                         slot == null ? source.slot() : slot,
                         source.publication(),

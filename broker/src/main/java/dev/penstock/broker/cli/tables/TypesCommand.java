@@ -1,6 +1,8 @@
 package dev.penstock.broker.cli.tables;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.penstock.base.settings.CaptureSettings;
+import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
@@ -11,8 +13,6 @@ import dev.penstock.client.TableVersions;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.flow.NotAccepted;
 import dev.penstock.replicator.postgres.inspection.ColumnFinder.Column;
-import dev.penstock.replicator.render.NumberForms;
-import dev.penstock.replicator.settings.SourceOptions;
 import dev.penstock.replicator.setup.PublishedColumns;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,8 @@ import picocli.CommandLine.Option;
 public final class TypesCommand extends ClientCommand implements Runnable {
 
     /** Settings that {@code penstock init} writes. */
-    private static final SourceOptions NUMBERS = SourceOptions.of(NumberForms.BIGINT, SettingOptions.NEW_BIGINT);
+    private static final SettingValues NUMBERS =
+            SettingValues.NONE.with(CaptureSettings.BIGINT, SettingOptions.NEW_BIGINT);
 
     @Option(names = "--typescript", description = "Print types for the TypeScript client.")
     private boolean typescript;

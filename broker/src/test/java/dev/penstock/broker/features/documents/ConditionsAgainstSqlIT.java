@@ -9,7 +9,6 @@ import dev.penstock.expressions.SqlCondition;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.flow.DocumentPages;
 import dev.penstock.replicator.postgres.connection.Queries;
-import dev.penstock.replicator.settings.SourceOptions;
 import dev.penstock.replicator.setup.RelatedTables;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.DocumentDefinition;
@@ -114,7 +113,7 @@ class ConditionsAgainstSqlIT {
                     "n1",
                     new SourceConfig.Limits(1 << 20, 512 << 10, 20_000, 10, 8 << 20, 15_000, true),
                     false,
-                    SourceOptions.DEFAULTS);
+                    SettingValues.NONE);
             for (int i = 0; i < TABLES; i++) {
                 List<Column> columns = createTable(postgres);
                 try (RelatedTables catalog = new RelatedTables(source)) {

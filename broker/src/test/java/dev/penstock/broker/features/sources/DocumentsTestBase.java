@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.base.ports.LocalLog;
+import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.flow.Replicator;
 import dev.penstock.replicator.flow.SourceStatus;
-import dev.penstock.replicator.settings.SourceOptions;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.DocumentCommand;
@@ -129,7 +129,7 @@ abstract class DocumentsTestBase {
                 "n1",
                 new SourceConfig.Limits(1 << 20, 512 << 10, 20_000, 10, 8 << 20, 15_000, true),
                 false,
-                SourceOptions.DEFAULTS);
+                SettingValues.NONE);
         events = new ArrayList<>();
         readTo = 0;
         taken = 0;

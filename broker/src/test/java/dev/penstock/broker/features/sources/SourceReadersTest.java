@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.penstock.base.ports.LocalLog;
+import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.SourceConfig;
-import dev.penstock.replicator.settings.SourceOptions;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.HistoryCommand;
 import dev.penstock.storage.kv.InMemoryStore;
@@ -39,7 +39,7 @@ class SourceReadersTest {
                     "n1",
                     SourceConfig.Limits.defaults(),
                     false,
-                    SourceOptions.DEFAULTS);
+                    SettingValues.NONE);
             SourceReaders readers = new SourceReaders(
                     log, log, new ClusterSources(List.of(shop), log, added -> shop), SlotGuard.NONE, any -> 1);
             readers.follow(1);

@@ -2,6 +2,7 @@ package dev.penstock.broker.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.broker.node.cluster.SourceReachTransfer.Reach;
 import dev.penstock.raft.disk.DataDirectory;
@@ -9,7 +10,6 @@ import dev.penstock.raft.skip.EntryId;
 import dev.penstock.raft.skip.FailedEntries;
 import dev.penstock.raft.skip.SkipReport;
 import dev.penstock.replicator.SourceConfig;
-import dev.penstock.replicator.settings.SourceOptions;
 import dev.penstock.testkit.FreePorts;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -108,6 +108,6 @@ class SkipPeersIT {
                 "n1",
                 SourceConfig.Limits.defaults(),
                 false,
-                SourceOptions.DEFAULTS);
+                SettingValues.NONE);
     }
 }
