@@ -4,6 +4,7 @@ import dev.penstock.client.ClientContext;
 import dev.penstock.local.postgres.BinariesPlace;
 import dev.penstock.local.postgres.DemoDatabase;
 import dev.penstock.local.postgres.EmbeddedServer;
+import dev.penstock.local.process.FileTrees;
 import dev.penstock.local.process.Ports;
 import dev.penstock.local.process.Watchdog;
 import java.io.IOException;
@@ -14,14 +15,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,7 +95,7 @@ public final class Workspace implements AutoCloseable {
         if (dataDir.isEmpty()) {
             Path scratch = Files.createTempDirectory("penstock-" + command + "-");
             watchdog().watchScratch(scratch);
-            undo.push(() -> deleteTree(scratch));
+            undo.push(() -> FileTrees.delete(scratch));
             return scratch;
         }
         Path kept = dataDir.get().toAbsolutePath().normalize();
@@ -209,20 +208,6 @@ public final class Workspace implements AutoCloseable {
         }
         if (interrupted) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    private static void deleteTree(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        List<Path> paths;
-        try (Stream<Path> walk = Files.walk(directory)) {
-            paths = new ArrayList<>(walk.toList());
-        }
-        paths.sort(java.util.Comparator.reverseOrder());
-        for (Path path : paths) {
-            Files.deleteIfExists(path);
         }
     }
 }

@@ -68,6 +68,24 @@ class EmbeddedServerIT {
     }
 
     @Test
+    void shouldGiveEachCopyOfTheTemplateAnIdentityOfItsOwn(@TempDir Path copies) throws Exception {
+        Set<String> identifiers = new HashSet<>();
+        for (String copy : List.of("one", "other")) {
+            server.stop();
+            server = new EmbeddedServer(
+                    copies.resolve(copy), Path.of("target/penstock/postgres"), server.port(), Map.of());
+            server.start();
+            DemoDatabase.createDatabase(server);
+            identifiers.add(query("select system_identifier from pg_control_system()"));
+            // Without a template the server would have started once more, for initdb.
+            assertThat(server.log()).content().containsOnlyOnce("ready to accept connections");
+        }
+        server.stop();
+
+        assertThat(identifiers).hasSize(2);
+    }
+
+    @Test
     void shouldPrepareTheDatabaseTwiceAndTakeItBack() throws Exception {
         DemoDatabase database = new DemoDatabase(server, NAMES);
 
