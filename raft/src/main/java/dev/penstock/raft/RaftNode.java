@@ -65,6 +65,7 @@ public final class RaftNode implements AutoCloseable, AppliedState {
     private final LeaderRequests leaderRequests = new LeaderRequests();
 
     private @Nullable RaftServer server;
+    private volatile boolean abandoned;
     private volatile @Nullable RaftTls tls;
     private volatile @Nullable RaftAdmin admin;
     private volatile @Nullable RatisStateMachine adapter;
@@ -372,15 +373,7 @@ public final class RaftNode implements AutoCloseable, AppliedState {
     /** In order: leadership handed over, log and store closed. Bounded in time. */
     @Override
     public void close() {
-        close(true);
-    }
-
-    /** Stops like a crash, as far as that is possible within one process: nothing is handed over or marked. */
-    void closeAbruptly() {
-        close(false);
-    }
-
-    private void close(boolean inOrder) {
+        boolean inOrder = !abandoned;
         if (inOrder && leaderWatch.leadership().leads() && status().members().size() > 1) {
             boolean handedOver = RaftStop.await(
                     transferLeadership(any -> true), config.timeouts().closeMillis() / 2);
@@ -402,5 +395,11 @@ public final class RaftNode implements AutoCloseable, AppliedState {
         } catch (IOException e) {
             LOG.warn("The stop could not be noted; the next start checks the log's tail", e);
         }
+    }
+
+    /** Begins a crash within this process. The node proposes nothing more, and {@link #close} then neither hands over nor marks the stop. */
+    public void abandon() {
+        abandoned = true;
+        proposer.close();
     }
 }

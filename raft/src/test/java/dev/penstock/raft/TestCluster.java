@@ -150,7 +150,8 @@ final class TestCluster implements AutoCloseable {
         }
 
         void kill() {
-            node.closeAbruptly();
+            node.abandon();
+            node.close();
             release();
         }
 

@@ -114,7 +114,14 @@ public final class Node implements AutoCloseable {
 
     /** Opens a node beside others in this process, for a {@code rehearsal}; the caller closes it. */
     public static Node open(NodeConfig config) throws StartRefused {
-        return open(config, UnaryOperator.identity());
+        return open(config, false);
+    }
+
+    /** @param join an empty data directory joins the cluster that the peers already form */
+    public static Node open(NodeConfig config, boolean join) throws StartRefused {
+        Node node = new Node(config, FailStop.process(), UnaryOperator.identity(), DiskGuard::probe);
+        node.openOrClose(join);
+        return node;
     }
 
     /** The same, with other limits of Raft than the configuration gives, for a {@code soak}. */
@@ -357,6 +364,16 @@ public final class Node implements AutoCloseable {
         if (closing.compareAndSet(false, true)) {
             open.close();
         }
+    }
+
+    /**
+     * Ends an open node like a crash, as far as that is possible within one process. Requests in flight get no response, and neither
+     * leases, positions nor the leadership are handed over.
+     */
+    public void crash() {
+        Objects.requireNonNull(http).abort();
+        raft().abandon();
+        close();
     }
 
     /** Logs the request to stop and the end of the process, so that a stop and a crash can be distinguished. */

@@ -279,6 +279,10 @@ final class NodeHttp implements AutoCloseable {
                 System::nanoTime);
     }
 
+    void abort() {
+        server.abort();
+    }
+
     @Override
     public void close() {
         server.close();

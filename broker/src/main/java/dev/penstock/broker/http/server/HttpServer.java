@@ -153,6 +153,12 @@ public final class HttpServer implements AutoCloseable {
         connections.close().awaitUninterruptibly(2, TimeUnit.SECONDS);
     }
 
+    /** Stops listening, and closes all connections without a response to the requests in flight. */
+    public void abort() {
+        channel.close().awaitUninterruptibly(2, TimeUnit.SECONDS);
+        connections.close().awaitUninterruptibly(2, TimeUnit.SECONDS);
+    }
+
     /** Has the connection end after its requests. Returns false if it is of a kind that carries none. */
     private static boolean drain(Channel connection) {
         HttpConnection http = connection.pipeline().get(HttpConnection.class);
