@@ -41,6 +41,7 @@ import dev.penstock.broker.features.streams.StreamRetention;
 import dev.penstock.broker.features.verification.Verifications;
 import dev.penstock.broker.features.verification.Verifier;
 import dev.penstock.broker.features.verification.compare.Comparison;
+import dev.penstock.broker.features.verification.compare.LargeRowTurn;
 import dev.penstock.broker.http.audit.AuditTrail;
 import dev.penstock.broker.http.auth.KeyCatchUp;
 import dev.penstock.broker.http.auth.KeyRing;
@@ -189,6 +190,7 @@ final class NodeServices {
                                 readers,
                                 waits,
                                 network.counters().responseMemory().turn(),
+                                new LargeRowTurn(),
                                 directory.root())),
                 ports);
         status = open.add("status", openStatus(config, disk, network));

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +68,10 @@ final class CopyingSink implements Sink {
     public CompletableFuture<List<Outcome>> send(SinkBatch batch) throws Exception {
         Known now = known(batch.generation());
         TargetLosses losses = new TargetLosses(
-                service, now.status, now.withheld.names(), (table, state) -> reliesOnRows(table, state, batch));
+                service,
+                now.status,
+                now.withheld.names(),
+                reliesOnRows(batch.tables(), batch.events().get(0).offset()));
         GroupState stored = now.status.plan().sink();
         // A batch of former settings says nothing about the targets of the present ones.
         if (StoredSink.definition(group, batch.generation()).equals(StoredSink.definition(stored, stored.generation()))
@@ -98,9 +102,12 @@ final class CopyingSink implements Sink {
         return sent;
     }
 
-    /** A backfill that is yet to begin brings all rows, and nobody has asked for those of a partial table. */
-    private boolean reliesOnRows(TableVersion table, TableState state, SinkBatch batch) {
-        return batch.tables().backfilling(batch.events().get(0).offset()).contains(table.name())
+    /**
+     * A backfill that is yet to begin brings all rows, and nobody has asked for those of a partial table. A sink may keep the result after
+     * the memory of its batch is given back, so it must not refer to the events.
+     */
+    private BiPredicate<TableVersion, TableState> reliesOnRows(SourceTables tables, long firstOffset) {
+        return (table, state) -> tables.backfilling(firstOffset).contains(table.name())
                 ? begun.contains(table.tableId())
                 : state.phase() != TableState.Phase.PARTIAL;
     }

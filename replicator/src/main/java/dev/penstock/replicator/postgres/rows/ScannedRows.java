@@ -68,6 +68,10 @@ public final class ScannedRows {
         return lines.size();
     }
 
+    public boolean hasLarge() {
+        return !large.isEmpty();
+    }
+
     public Snapshot snapshot() {
         return seen.snapshot();
     }

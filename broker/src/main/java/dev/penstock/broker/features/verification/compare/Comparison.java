@@ -52,6 +52,7 @@ public final class Comparison {
             SourceView sources,
             GroupWaits waits,
             LargeEventTurn turn,
+            LargeRowTurn largeRows,
             Path scratch) {
 
         public AppliedState state() {

@@ -178,8 +178,19 @@ final class SourceRows implements AutoCloseable {
             lockPauses = 0;
             if (isBulk()) {
                 next.acceptLines(rows);
-                return;
+            } else if (rows.hasLarge()) {
+                ports.largeRows().take(pace);
+                try {
+                    render(rows);
+                } finally {
+                    ports.largeRows().leave();
+                }
+            } else {
+                render(rows);
             }
+        }
+
+        private void render(ScannedRows rows) throws BackfillRefused {
             List<ChangeEvent> events = new ArrayList<>(rows.size());
             for (int i = 0; i < rows.size(); i++) {
                 events.add(rows.event(i));

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.cli.CliRun;
 import dev.penstock.broker.cli.common.CliEnvironment;
-import dev.penstock.testkit.Directories;
+import dev.penstock.local.process.FileTrees;
 import dev.penstock.testkit.InProcessCluster;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -306,7 +306,7 @@ final class World implements AutoCloseable {
         source("update posts set v = 'lost'");
         new Verdict(this).require();
         cluster.replaceNodes(config -> cli(home, "backup", "restore", backups, "--config", config.toString()));
-        Directories.delete(home);
+        FileTrees.delete(home);
         mayAskAboutRepeats = true;
         isNewerThanBackup = table -> !filled.contains(table);
         gap(step);

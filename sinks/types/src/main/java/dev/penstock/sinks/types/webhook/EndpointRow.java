@@ -134,9 +134,7 @@ public final class EndpointRow implements StoredForm {
         given.get(SECRET)
                 .filter(secret -> !decrypt(name, present).equals(Optional.of(secret)))
                 .ifPresent(secret -> {
-                    long overlap = present.length == 0
-                            ? 0
-                            : given.get(OVERLAP).or(OVERLAP::defaultValue).orElseThrow();
+                    long overlap = present.length == 0 ? 0 : given.getOrDefault(OVERLAP);
                     row.secret(encrypt(name, secret))
                             .previousSecret(overlap > 0 ? present : new byte[0])
                             .previousUntilWallMillis(overlap > 0 ? wallClock.millis() + overlap : 0);
