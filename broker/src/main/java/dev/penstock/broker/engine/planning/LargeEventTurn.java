@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A thread runs each task through this class. The task waits for the turn when it first comes to a large {@link LogBatch}, and
  * keeps it to its end, so it covers all that it makes of the events. A task that meets only ordinary batches takes no lock.
+ *
+ * <p>A lock under which a task reads events must be taken before that task reads any. Otherwise the task in turn can wait for the lock while
+ * its owner waits for the turn.
  */
 public final class LargeEventTurn {
 

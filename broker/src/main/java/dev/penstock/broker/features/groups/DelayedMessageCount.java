@@ -13,6 +13,13 @@ final class DelayedMessageCount {
     /** The delay of the queue for which that holds. */
     private long queueDelayMillis;
 
+    DelayedMessageCount copy() {
+        DelayedMessageCount copy = new DelayedMessageCount();
+        copy.dueUntil = dueUntil;
+        copy.queueDelayMillis = queueDelayMillis;
+        return copy;
+    }
+
     /**
      * Estimated from the share among those that there was time for, if not for all.
      *

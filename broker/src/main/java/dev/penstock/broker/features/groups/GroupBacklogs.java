@@ -8,15 +8,18 @@ import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.SendOptions;
 import dev.penstock.storage.model.StreamState;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
  * Counts the events that wait for a first delivery to each group. The log is counted once, in pieces: each call
- * continues where the one before stopped, and estimates the rest from what was counted. Thread-safe.
+ * continues where the one before stopped, and estimates the rest from what was counted.
+ *
+ * <p>Thread-safe. A call may wait for the turn for large events, so it holds no lock: it continues a copy of the counts, and the call
+ * that ends last leaves its own.
  */
 final class GroupBacklogs {
     private static final long MAX_DELAY_MILLIS = SendOptions.MAX_SQL_DELAY_SECONDS * 1_000L;
@@ -24,7 +27,7 @@ final class GroupBacklogs {
     private final BatchCache batches;
     private final LongSupplier nanoTime;
     private final CompiledFilters filters = new CompiledFilters();
-    private final Map<Integer, Counts> counts = new HashMap<>();
+    private final Map<Integer, Counts> counts = new ConcurrentHashMap<>();
 
     GroupBacklogs(BatchCache batches, LongSupplier nanoTime) {
         this.batches = batches;
@@ -51,6 +54,10 @@ final class GroupBacklogs {
         boolean isOf(GroupState group) {
             return generation == group.generation() && planVersion == group.planVersion();
         }
+
+        Counts copy() {
+            return new Counts(generation, planVersion, all.copy(), delayed.copy(), ownDelays.copy());
+        }
     }
 
     CompiledFilters filters() {
@@ -58,7 +65,7 @@ final class GroupBacklogs {
     }
 
     /** Drops the counts of deleted groups. */
-    synchronized void keepOnly(Set<Integer> groupIds) {
+    void keepOnly(Set<Integer> groupIds) {
         counts.keySet().retainAll(groupIds);
     }
 
@@ -68,33 +75,33 @@ final class GroupBacklogs {
      * @param untilNanos when to stop counting
      * @param nowMillis log time
      */
-    synchronized Backlog of(MachineView view, GroupState group, long untilNanos, long nowMillis) {
+    Backlog of(MachineView view, GroupState group, long untilNanos, long nowMillis) {
         StreamState stream = view.stream(group.streamId()).orElseThrow();
         GroupFilter filter = filters.of(group).orElse(null);
         if (filter == null) {
             return new Backlog(stream.end() - group.readPosition(), 0, OptionalLong.of(group.readPosition()));
         }
-        Counts count = counts.get(group.id());
-        if (count == null || !count.isOf(group)) {
-            count = new Counts(
-                    group.generation(),
-                    group.planVersion(),
-                    new WantedEvents(filter),
-                    new WantedEvents(filter),
-                    new DelayedMessageCount());
-            counts.put(group.id(), count);
-        }
+        Counts before = counts.get(group.id());
+        Counts count = before != null && before.isOf(group)
+                ? before.copy()
+                : new Counts(
+                        group.generation(),
+                        group.planVersion(),
+                        new WantedEvents(filter),
+                        new WantedEvents(filter),
+                        new DelayedMessageCount());
         var log = new WantedEvents.Log(view, stream, batches, () -> nanoTime.getAsLong() - untilNanos >= 0);
         long keptMillis = group.config().queue().map(QueueConfig::keptMillis).orElse(Long.MAX_VALUE);
         count.all.count(log, group.readPosition(), nowMillis - keptMillis + 1);
         long delayed = count.all.first().isEmpty() ? 0 : delayed(count, log, group, filter, nowMillis);
+        counts.put(group.id(), count);
         long blocked = group.blocked() == 0 ? 0 : BlockedEventCount.of(log, group, filter, view.blocked(group));
         long events = count.all.events(stream.end());
         return new Backlog(events + blocked, Math.min(delayed, events), count.all.first());
     }
 
     /** Returns how long the message at this offset is hidden before its first delivery. */
-    synchronized long delayMillis(MachineView view, GroupState group, long offset) {
+    long delayMillis(MachineView view, GroupState group, long offset) {
         long ofGroup = group.config().delayMillis();
         return filters.of(group)
                 .filter(filter -> !filter.hasSingleDelay())

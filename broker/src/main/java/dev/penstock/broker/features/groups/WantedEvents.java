@@ -24,6 +24,16 @@ final class WantedEvents {
         this.filter = filter;
     }
 
+    WantedEvents copy() {
+        WantedEvents copy = new WantedEvents(filter);
+        copy.from = from;
+        copy.to = to;
+        copy.events = events;
+        copy.seen = seen;
+        copy.seenWanted = seenWanted;
+        return copy;
+    }
+
     /** @param isTimeOver asked between two batches; each count takes one batch at least */
     record Log(MachineView view, StreamState stream, BatchCache batches, BooleanSupplier isTimeOver) {
 

@@ -1,12 +1,14 @@
 package dev.penstock.broker.features.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.penstock.base.ports.LocalLog;
 import dev.penstock.broker.engine.delivery.ReceiveRequest;
 import dev.penstock.broker.engine.delivery.ReceiveResult;
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.engine.planning.LargeEventTurn;
 import dev.penstock.broker.features.groups.GroupBacklogs.Backlog;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
@@ -18,8 +20,10 @@ import dev.penstock.storage.model.GroupConfig.Ordering;
 import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.SendOptions;
 import dev.penstock.storage.model.StartPosition;
+import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -138,6 +142,27 @@ class GroupBacklogsTest {
         assertThat(counted(backlogs, "customers", 40).events()).isBetween(150L, 250L);
         assertThat(counted(backlogs, "customers", nanos[0] + 200).events()).isBetween(190L, 210L);
         assertThat(counted(backlogs, "customers", WITHOUT_LIMIT).events()).isEqualTo(200);
+    }
+
+    @Test
+    void shouldNotKeepTheTaskInTurnWaitingForACountThatWaitsForTheTurn() {
+        create("g", "");
+        events.insert(Events.ORDERS, "{\"note\":\"" + "x".repeat(LargeEventTurn.LARGE_BYTES) + "\"}");
+        GroupBacklogs backlogs = new GroupBacklogs(new BatchCache(8 << 20), () -> 0);
+        LargeEventTurn turn = new LargeEventTurn();
+        Runnable count =
+                () -> assertThat(counted(backlogs, "g", WITHOUT_LIMIT).events()).isEqualTo(1);
+        FutureTask<Void> second = new FutureTask<>(() -> turn.run(() -> {}, count), null);
+        Thread other = new Thread(second);
+
+        turn.runUrgent(() -> {
+            count.run();
+            other.start();
+            await().until(() -> other.getState() == Thread.State.TIMED_WAITING);
+            count.run();
+        });
+
+        assertThat(second).succeedsWithin(Duration.ofSeconds(40));
     }
 
     @Test
