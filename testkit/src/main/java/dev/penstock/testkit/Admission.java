@@ -23,7 +23,7 @@ public final class Admission implements BeforeAllCallback, TestInstancePreConstr
             return context.getRoot()
                     .getStore(PLACE)
                     .getOrComputeIfAbsent(
-                            Lanes.class, key -> new Lanes(new Lane(light), new Lane(1), new Lane(2)), Lanes.class);
+                            Lanes.class, key -> new Lanes(new Lane(light), new Lane(2), new Lane(2)), Lanes.class);
         }
     }
 
@@ -33,7 +33,7 @@ public final class Admission implements BeforeAllCallback, TestInstancePreConstr
         public void close() throws IOException {
             leave.run();
             if (weight != Weight.Kind.BY_METHOD) {
-                ClassTimes.add(type, Duration.ofNanos(System.nanoTime() - startNanos));
+                TestRecords.addTime(type, Duration.ofNanos(System.nanoTime() - startNanos));
             }
         }
     }
@@ -48,7 +48,7 @@ public final class Admission implements BeforeAllCallback, TestInstancePreConstr
             case BY_METHOD -> () -> {};
             case SHARED_CLUSTER -> {
                 Runnable cluster = enter(lanes.sharedCluster, 1, order);
-                // It keeps other classes waiting for the cluster, so it goes first.
+                // It keeps other classes waiting for a cluster, so it goes first.
                 Runnable light = enter(lanes.light, 1, Integer.MIN_VALUE);
                 yield () -> {
                     cluster.run();

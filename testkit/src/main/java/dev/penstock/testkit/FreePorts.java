@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  * belongs to the caller too, because a node has its Raft port there. Thread-safe.
  */
 public final class FreePorts {
-    private static final int LOWEST = 10_000;
+    /** Browsers and the {@code fetch} of Node.js refuse to connect to some ports, of which 10080 is the highest. */
+    private static final int LOWEST = 10_200;
 
     /** The tests of the console and the launcher's rehearsal take higher ones. */
     private static final int HIGHEST = 20_000;

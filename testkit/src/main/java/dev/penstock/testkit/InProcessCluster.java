@@ -5,12 +5,13 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Three nodes in the test's JVM, and a new Postgres as their source. Most classes get theirs from {@link OnSharedCluster}. One that changes
- * the members, or needs its source in the configuration, starts its {@link #own}.
+ * Nodes in the test's JVM, and a new Postgres as their source. Most classes get three from {@link OnSharedCluster}. One that changes
+ * the members, or needs its source or other settings in the configuration, starts its {@link #own}.
  */
 public final class InProcessCluster extends TestCluster implements AutoCloseable {
     /** The secret of both keys: {@code ADMIN}, and {@code STRANGER}, which may only send to a queue that does not exist. */
@@ -28,23 +29,36 @@ public final class InProcessCluster extends TestCluster implements AutoCloseable
         this.isShared = isShared;
     }
 
-    /** Starts new nodes on the schema {@link Schema.Notes}. The caller closes them. */
+    /** What a test does just before a crash, so that the crash meets work in flight. */
+    public interface LastStep {
+        void take() throws Exception;
+    }
+
+    /** Starts three new nodes on the schema {@link Schema.Notes}. The caller closes them. */
     public static InProcessCluster own() throws IOException, SQLException {
-        TestPostgres postgres = TestPostgres.started();
-        new Schema.Notes().create(postgres);
-        String source = "source: { url: '%s', password: { file: source.password }, slot: penstock, publication: %s }"
-                .formatted(postgres.url(ROLE, TestPostgres.DATABASE), PUBLICATION);
-        InProcessCluster cluster = new InProcessCluster(new InProcessNodes(source), postgres, false);
+        return own(3, TestPostgres.started(), new Schema.Notes());
+    }
+
+    /**
+     * Starts new nodes. Closing them closes the Postgres too.
+     *
+     * @param settings further lines of each configuration. One that begins with {@code http.} goes into that section.
+     */
+    public static InProcessCluster own(int nodes, TestPostgres postgres, Schema schema, String... settings)
+            throws IOException, SQLException {
+        schema.create(postgres);
+        List<String> lines = new ArrayList<>(List.of(settings));
+        lines.add("source: { url: '%s', password: { file: source.password }, slot: %s, publication: %s }"
+                .formatted(postgres.url(ROLE, TestPostgres.DATABASE), schema.slot(), PUBLICATION));
+        InProcessCluster cluster = new InProcessCluster(new InProcessNodes(nodes, lines), postgres, false);
         cluster.leader();
         return cluster;
     }
 
-    /** Gives nodes that have no source a new one. Closing the result leaves them without a source again. */
+    /** Gives nodes that have no source a new Postgres, which they do not read yet. Closing the result leaves them without a source again. */
     static InProcessCluster borrowing(InProcessNodes nodes, Schema schema) throws IOException, SQLException {
         InProcessCluster cluster = new InProcessCluster(nodes, TestPostgres.started(), true);
         schema.create(cluster.postgres);
-        cluster.addSource();
-        cluster.leader();
         return cluster;
     }
 
@@ -68,15 +82,70 @@ public final class InProcessCluster extends TestCluster implements AutoCloseable
         nodes.stop(node);
     }
 
-    /** Loses all data, and starts a new cluster at the same addresses. The callback gets each configuration file before that. */
-    public void replaceNodes(Consumer<Path> restore) throws IOException {
-        nodes.replace(restore);
-        // A source whose slot has moved since the backup stops at a gap, so perhaps none is read.
-        awaitElection();
+    /** Stops all nodes in order, at the same time. */
+    public void stopAll() {
+        nodes.stopAll();
+    }
+
+    /** Ends a node without a handover. Its requests in flight get no response, and its leases are left to the next leader. */
+    public void crash(int node) throws ReflectiveOperationException {
+        nodes.crash(node);
+    }
+
+    public void crashAll() {
+        nodes.crashAll();
+    }
+
+    /** Starts the nodes that are down, takes the step, and crashes the leader. Returns its number. It stays down until the next call. */
+    public int crashLeader(LastStep lastStep) throws Exception {
+        startStopped();
+        awaitReady();
+        lastStep.take();
+        int leader = electedLeader();
+        crash(leader);
+        return leader;
+    }
+
+    public boolean isRunning(int node) {
+        return nodes.isRunning(node);
     }
 
     public void startStopped() {
         nodes.startStopped();
+    }
+
+    /** Crashes a node, deletes its data, and starts it as {@code start --join} does. */
+    public void rejoinEmpty(int node) throws IOException, ReflectiveOperationException {
+        nodes.crash(node);
+        nodes.deleteData(node);
+        nodes.start(node, true);
+    }
+
+    /** Crashes all nodes, and deletes their data. */
+    public void loseAll() throws IOException {
+        nodes.crashAll();
+        for (int node = 0; node < urls().size(); node++) {
+            nodes.deleteData(node);
+        }
+    }
+
+    /** Starts only the first node, as a cluster of one with the old id. All nodes must be lost. */
+    public void startFirstAlone() throws IOException {
+        nodes.place(nodes.ports().subList(0, 1));
+        nodes.startStopped();
+    }
+
+    /** Loses all data, and starts a new cluster at the same addresses. The callback gets each configuration file before that. */
+    public void replaceNodes(Consumer<Path> restore) throws IOException {
+        replaceNodes(nodes.ports(), restore);
+    }
+
+    /** The same with a node at each of these HTTP ports. */
+    public void replaceNodes(List<Integer> ports, Consumer<Path> restore) throws IOException {
+        loseAll();
+        nodes.restore(ports, restore);
+        // A source whose slot has moved since the backup stops at a gap, so perhaps none is read.
+        awaitElection();
     }
 
     /** Starts a further node that waits to be added, and returns its HTTP address. The first one has the number 3. */

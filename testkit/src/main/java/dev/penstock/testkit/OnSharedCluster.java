@@ -7,9 +7,9 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Lends the class the three nodes that this JVM shares, with a new Postgres as their only source. A constructor or a method gets them
- * through a parameter of the type {@link TestCluster} or {@link InProcessCluster}. Such classes run one after the other, and what one has
- * created is deleted before the next begins.
+ * Lends the class three nodes that run in this JVM, with a new Postgres as their only source. A constructor or a method gets them
+ * through a parameter of the type {@link TestCluster} or {@link InProcessCluster}. The class has the nodes for itself, and what it has
+ * created is deleted before they are lent again.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -17,4 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Weight(Weight.Kind.SHARED_CLUSTER)
 public @interface OnSharedCluster {
     Class<? extends Schema> value() default Schema.Notes.class;
+
+    /** If true, each test has a loan and a Postgres of its own, and calls {@link TestCluster#addSource} when it has prepared that. */
+    boolean perTest() default false;
 }

@@ -14,13 +14,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Ends a run of the CI, in the root of the checkout. It prints the slowest classes and then all that went wrong, and exits with 1 if
- * something did. With the argument {@code --part} it requires no test to have run.
+ * Ends a run of the CI, in the root of the checkout. It prints what {@link RunMeter} has measured, the slowest classes and then all that
+ * went wrong, and exits with 1 if something did. With the argument {@code --part} it requires no test to have run.
  */
 public final class RunReport {
     /** A test gives this reason, followed by the commit, if it skips itself because the tree has no history. */
     public static final String MISSING_RELEASE = "this tree lacks the commit of the release ";
 
+    /** A test gives this reason, followed by the commit, if another release has the turn for the upgrade of a running cluster. */
+    public static final String RESTING_RELEASE = "another run upgrades the release ";
+
+    private static final Path MEASURED = Path.of("target", "run-meter.txt");
     private static final int SLOWEST = 20;
     private static final int MAX_PROBLEM_CHARS = 3_000;
     private static final List<Path> PAGES_OF_PROMISES =
@@ -29,6 +33,7 @@ public final class RunReport {
     private final List<TestResult> results = new ArrayList<>();
     private final Map<String, Long> millis = new HashMap<>();
     private final List<String> classes = new ArrayList<>();
+    private int nodeStarts;
 
     private RunReport() {}
 
@@ -70,8 +75,10 @@ public final class RunReport {
             results.addAll(TestResult.read(file));
         } else if (name.endsWith(".java")) {
             classes.add(name.replace(".java", ""));
-        } else if (file.endsWith(ClassTimes.FILE)) {
-            Path module = file.subpath(0, file.getNameCount() - ClassTimes.FILE.getNameCount());
+        } else if (file.endsWith(TestRecords.NODE_STARTS)) {
+            nodeStarts += Files.readAllLines(file).size();
+        } else if (file.endsWith(TestRecords.CLASS_TIMES)) {
+            Path module = file.subpath(0, file.getNameCount() - TestRecords.CLASS_TIMES.getNameCount());
             for (String line : Files.readAllLines(file)) {
                 String[] words = line.split(" ", 2);
                 millis.merge(module + " " + words[0], Long.valueOf(words[1]), Long::sum);
@@ -79,7 +86,11 @@ public final class RunReport {
         }
     }
 
-    private void print(List<String> problems) {
+    private void print(List<String> problems) throws IOException {
+        if (Files.exists(MEASURED)) {
+            System.out.print("\n" + Files.readString(MEASURED));
+            System.out.printf("%6d             nodes in the JVMs of the tests%n", nodeStarts);
+        }
         System.out.println("\nThe " + SLOWEST + " slowest classes:");
         millis.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))

@@ -14,7 +14,8 @@ final class RunVerdict {
     private static final Pattern ALLOWED_SKIP = Pattern.compile(
             "no Docker engine gives a container|needs Postgres \\d+ for|root may write anywhere|a small disk can be mounted");
 
-    private static final Pattern MISSING_RELEASE = Pattern.compile(RunReport.MISSING_RELEASE + "\\w+");
+    private static final Pattern UNTESTED_RELEASE =
+            Pattern.compile("(" + RunReport.MISSING_RELEASE + "|" + RunReport.RESTING_RELEASE + ")\\w+");
     private static final Pattern NAMED_TEST = Pattern.compile("`([A-Z]\\w+(?:Test|IT)(?:\\.\\w+)?)`");
     private static final Pattern TEST_OF_A_RELEASE = Pattern.compile("(Released|Golden|Upgrade)\\w*(Test|IT)");
 
@@ -45,12 +46,12 @@ final class RunVerdict {
         Stream<String> missing = required.stream()
                 .filter(name -> results.stream()
                         .noneMatch(result -> (result.outcome() == Outcome.PASSED
-                                        || missingRelease(result).isPresent())
+                                        || untestedRelease(result).isPresent())
                                 && (result.type().equals(name) || result.name().equals(name))))
                 .map(name -> "NOT PASSED " + name + ", which holds a promise or a release");
         Stream<String> skipped = results.stream()
                 .filter(result -> result.outcome() == Outcome.SKIPPED
-                        && missingRelease(result).isEmpty()
+                        && untestedRelease(result).isEmpty()
                         && !ALLOWED_SKIP.matcher(result.reason()).find())
                 .map(RunVerdict::describe);
         Stream<String> failed = results.stream()
@@ -59,19 +60,19 @@ final class RunVerdict {
         return Stream.concat(Stream.concat(missing, skipped), failed).toList();
     }
 
-    /** Returns a text for each test that has skipped itself because the tree lacks the commit of its release. */
+    /** Returns a text for each test that has skipped itself because the tree lacks the commit of its release, or another has the turn. */
     static List<String> untestedReleases(List<TestResult> results) {
         return results.stream()
                 .flatMap(result ->
-                        missingRelease(result)
+                        untestedRelease(result)
                                 .map(reason -> "NOT TESTED " + result.name() + ", because " + reason)
                                 .stream())
                 .toList();
     }
 
-    private static Optional<String> missingRelease(TestResult result) {
+    private static Optional<String> untestedRelease(TestResult result) {
         return result.outcome() == Outcome.SKIPPED
-                ? MISSING_RELEASE
+                ? UNTESTED_RELEASE
                         .matcher(result.reason())
                         .results()
                         .map(MatchResult::group)

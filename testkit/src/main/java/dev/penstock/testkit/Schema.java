@@ -6,6 +6,11 @@ import java.sql.SQLException;
 public interface Schema {
     void create(TestPostgres postgres) throws SQLException;
 
+    /** Returns the name of the slot of a source that stands in the configuration. */
+    default String slot() {
+        return "penstock";
+    }
+
     /** One published table, which the role may not select from. */
     final class Notes implements Schema {
         @Override

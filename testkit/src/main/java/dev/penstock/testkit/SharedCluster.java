@@ -2,29 +2,33 @@ package dev.penstock.testkit;
 
 import java.io.IOException;
 import java.sql.SQLException;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/** The extension behind {@link OnSharedCluster}. {@link Admission} lets one class at a time get here. */
+/** The extension behind {@link OnSharedCluster}. {@link Admission} limits how many classes get here at once, and so the number of clusters. */
 final class SharedCluster implements ParameterResolver {
     private static final Namespace PLACE = Namespace.create(SharedCluster.class);
 
-    /** Holds the nodes between two classes. Nodes that a class could not clean up are not lent again. */
+    /** Holds the nodes between two loans. Nodes that a class could not clean up are not lent again. */
     private static final class Lender implements AutoCloseable {
-        private volatile @Nullable InProcessNodes idle;
+        private final Queue<InProcessNodes> idle = new ConcurrentLinkedQueue<>();
 
-        Loan lend(Class<? extends Schema> schema) {
+        Loan lend(OnSharedCluster terms) {
             try {
-                InProcessNodes nodes = idle == null ? new InProcessNodes("") : idle;
-                idle = null;
-                return new Loan(
-                        this,
-                        nodes,
-                        InProcessCluster.borrowing(
-                                nodes, schema.getConstructor().newInstance()));
+                InProcessNodes returned = idle.poll();
+                InProcessNodes nodes = returned == null ? new InProcessNodes(3, List.of()) : returned;
+                InProcessCluster cluster = InProcessCluster.borrowing(
+                        nodes, terms.value().getConstructor().newInstance());
+                if (!terms.perTest()) {
+                    cluster.addSource();
+                    cluster.leader();
+                }
+                return new Loan(this, nodes, cluster);
             } catch (IOException | SQLException | ReflectiveOperationException e) {
                 throw new IllegalStateException("the shared cluster does not start", e);
             }
@@ -32,8 +36,8 @@ final class SharedCluster implements ParameterResolver {
 
         @Override
         public void close() throws IOException {
-            if (idle != null) {
-                idle.close();
+            for (InProcessNodes nodes : idle) {
+                nodes.close();
             }
         }
     }
@@ -42,7 +46,7 @@ final class SharedCluster implements ParameterResolver {
         @Override
         public void close() throws IOException {
             cluster.close();
-            lender.idle = nodes;
+            lender.idle.add(nodes);
         }
     }
 
@@ -52,19 +56,23 @@ final class SharedCluster implements ParameterResolver {
         return type == TestCluster.class || type == InProcessCluster.class;
     }
 
+    /** A constructor gets the same cluster as the test that it is called for. */
+    @Override
+    public ExtensionContextScope getTestInstantiationExtensionContextScope(ExtensionContext root) {
+        return ExtensionContextScope.TEST_METHOD;
+    }
+
     @Override
     public InProcessCluster resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        ExtensionContext ofClass = context;
-        while (ofClass.getTestMethod().isPresent()) {
-            ofClass = ofClass.getParent().orElseThrow();
+        OnSharedCluster terms = context.getRequiredTestClass().getAnnotation(OnSharedCluster.class);
+        ExtensionContext borrower = context;
+        while (!terms.perTest() && borrower.getTestMethod().isPresent()) {
+            borrower = borrower.getParent().orElseThrow();
         }
         Lender lender =
                 context.getRoot().getStore(PLACE).getOrComputeIfAbsent(Lender.class, key -> new Lender(), Lender.class);
-        Class<? extends Schema> schema = context.getRequiredTestClass()
-                .getAnnotation(OnSharedCluster.class)
-                .value();
-        return ofClass.getStore(PLACE)
-                .getOrComputeIfAbsent(Loan.class, key -> lender.lend(schema), Loan.class)
+        return borrower.getStore(PLACE)
+                .getOrComputeIfAbsent(Loan.class, key -> lender.lend(terms), Loan.class)
                 .cluster();
     }
 }

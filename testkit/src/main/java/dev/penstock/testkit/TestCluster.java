@@ -3,6 +3,7 @@ package dev.penstock.testkit;
 import static org.awaitility.Awaitility.await;
 
 import dev.penstock.client.ClientOptions;
+import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.PenstockException;
 import dev.penstock.client.Sources;
@@ -55,8 +56,13 @@ public abstract class TestCluster {
     public abstract TestPostgres postgres();
 
     /** Returns the name of the test's source, and of its stream. */
-    public String stream() {
+    public final String stream() {
         return STREAM;
+    }
+
+    /** Returns a group on that stream. */
+    public final GroupSpec group(String name) {
+        return GroupSpec.named(name).on(STREAM);
     }
 
     public final String keyId() {
@@ -111,7 +117,7 @@ public abstract class TestCluster {
         return await("a leader that reads its source")
                 .atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
-                .until(this::streamingLeader, OptionalInt::isPresent)
+                .until(() -> leaderWhoseReportHas("\"state\":\"streaming\""), OptionalInt::isPresent)
                 .orElseThrow();
     }
 
@@ -125,16 +131,38 @@ public abstract class TestCluster {
         }
     }
 
+    /** Waits until each node says that it is ready. */
+    public final void awaitReady() {
+        for (int node = 0; node < urls().size(); node++) {
+            int asked = node;
+            await("the readiness of n" + (node + 1))
+                    .atMost(TIMEOUT)
+                    .pollDelay(Duration.ZERO)
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .until(() -> send(asked, "GET", "/health/ready", "").statusCode() == 200);
+        }
+    }
+
+    /** Waits until a node says that it leads, whether or not it reads a source. */
+    public final int electedLeader() {
+        return await("a leader")
+                .atMost(TIMEOUT)
+                .pollDelay(Duration.ZERO)
+                .until(() -> leaderWhoseReportHas(""), OptionalInt::isPresent)
+                .orElseThrow();
+    }
+
     public final int follower() {
         return (leader() + 1) % urls().size();
     }
 
-    private OptionalInt streamingLeader() throws InterruptedException {
+    /** Only a node's own word counts, because the others go on naming a leader that has just ended. */
+    private OptionalInt leaderWhoseReportHas(String text) throws InterruptedException {
         for (int node = 0; node < urls().size(); node++) {
             String report = getIfUp(node, "/v1/cluster");
             Matcher leader = LEADER.matcher(report);
-            if (report.contains("\"state\":\"streaming\"") && leader.find()) {
-                return OptionalInt.of(Integer.parseInt(leader.group(1)) - 1);
+            if (report.contains(text) && leader.find() && Integer.parseInt(leader.group(1)) == node + 1) {
+                return OptionalInt.of(node);
             }
         }
         return OptionalInt.empty();
@@ -177,7 +205,7 @@ public abstract class TestCluster {
     }
 
     /** Adds the source, and waits until it captures changes. */
-    protected final void addSource() {
+    public final void addSource() {
         client().sources()
                 .add(new Sources.NewSource(stream(), sourceUrl(), PASSWORD, null, stream(), PUBLICATION, List.of()));
         await("the source " + stream())

@@ -1,5 +1,7 @@
 package dev.penstock.testkit;
 
+import dev.penstock.local.postgres.DataTemplate;
+import dev.penstock.local.process.FileTrees;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import io.zonky.test.db.postgres.embedded.PgBinaryResolver;
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +57,13 @@ public final class TestPostgres implements AutoCloseable {
             "listen_addresses=127.0.0.1",
             "unix_socket_directories=");
 
+    /**
+     * For Postgres 18 and later, and for JVMs without the optimizing compiler. These handle 9 MB a second with AES-GCM and 43 with this
+     * cipher, and the usual 4,096 iterations of each login would take a third of their time.
+     */
+    private static final Map<String, String> CHEAP_CRYPTOGRAPHY =
+            Map.of("ssl_tls13_ciphers", "TLS_CHACHA20_POLY1305_SHA256", "scram_iterations", "16");
+
     private final Path directory = Files.createTempDirectory("penstock-postgres-");
     private final int port = FreePorts.one();
     private final @Nullable PgBinaryResolver binaries;
@@ -86,13 +96,20 @@ public final class TestPostgres implements AutoCloseable {
                 .setDataDirectory(dataDirectory())
                 .setCleanDataDirectory(false)
                 .setPort(port)
-                .setServerConfig("hba_file", rules.toString())
-                .setPGStartupWait(TIMEOUT)
-                .setOutputRedirector(ProcessBuilder.Redirect.appendTo(log().toFile()))
-                .setErrorRedirector(ProcessBuilder.Redirect.appendTo(log().toFile()));
+                .setPGStartupWait(TIMEOUT);
         if (binaries != null) {
             builder.setPgBinaryResolver(binaries);
+        } else {
+            new DataTemplate(Checkout.resolve("target/postgres")).create(dataDirectory(), builder);
+            if (Integer.parseInt(Files.readString(dataDirectory().resolve("PG_VERSION"))
+                            .strip())
+                    >= 18) {
+                CHEAP_CRYPTOGRAPHY.forEach(builder::setServerConfig);
+            }
         }
+        builder.setServerConfig("hba_file", rules.toString())
+                .setOutputRedirector(ProcessBuilder.Redirect.appendTo(log().toFile()))
+                .setErrorRedirector(ProcessBuilder.Redirect.appendTo(log().toFile()));
         settings.stream().map(one -> one.split("=", 2)).forEach(pair -> builder.setServerConfig(pair[0], pair[1]));
         try {
             server = builder.start();
@@ -106,7 +123,7 @@ public final class TestPostgres implements AutoCloseable {
         try {
             Path scratch = Files.createTempDirectory("penstock-certificate-");
             TestCertificate made = TestCertificate.make(scratch, "EC", "dns:localhost");
-            Directories.delete(scratch);
+            FileTrees.delete(scratch);
             return made;
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalStateException("cannot make a certificate for Postgres", e);
@@ -228,6 +245,6 @@ public final class TestPostgres implements AutoCloseable {
     @Override
     public void close() throws IOException {
         stop();
-        Directories.delete(directory);
+        FileTrees.delete(directory);
     }
 }

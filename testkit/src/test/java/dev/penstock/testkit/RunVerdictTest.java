@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RunVerdictTest {
     @Test
@@ -18,9 +20,10 @@ class RunVerdictTest {
                 .containsExactly("OtherTest", "ReleasedApiTest", "SomeIT.shouldHold", "UpgradeClusterIT");
     }
 
-    @Test
-    void shouldReportAReleaseWithoutItsCommitAndNotFailForIt() {
-        String reason = RunReport.MISSING_RELEASE + "0070a35a";
+    @ParameterizedTest
+    @ValueSource(strings = {RunReport.MISSING_RELEASE, RunReport.RESTING_RELEASE})
+    void shouldReportAnUntestedReleaseAndNotFailForIt(String why) {
+        String reason = why + "0070a35a";
         List<TestResult> results = List.of(
                 new TestResult("UpgradeIT", "shouldWork", TestResult.Outcome.SKIPPED, "Assumption failed: " + reason),
                 new TestResult("OtherIT", "shouldWork", TestResult.Outcome.FAILED, reason));
@@ -37,7 +40,7 @@ class RunVerdictTest {
     void shouldNameWhatFailedWasSkippedOrDidNotRun(@TempDir Path directory) throws IOException {
         Path report = Files.writeString(directory.resolve("TEST-a.xml"), """
                 <testsuite>
-                  <testcase classname="a.SomeIT(slow)" name="shouldPass(Witness)"/>
+                  <testcase classname="a.SomeIT(slow)" name="shouldPass(TestCluster)"/>
                   <testcase classname="a.SomeIT" name="shouldFail"><failure message="one was lost"/></testcase>
                   <testcase classname="a.MatrixIT" name="shouldHold"><skipped message="it needs Linux and root"/></testcase>
                   <testcase classname="a.OldIT" name="shouldWait"><skipped>needs Postgres 15 for filters</skipped></testcase>
