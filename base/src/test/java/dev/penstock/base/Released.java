@@ -20,7 +20,7 @@ public final class Released {
 
     private static final Path DIRECTORY = Checkout.resolve("broker/src/test/resources/released");
     private static final List<String> RELEASES =
-            List.of("0ae78f2", "38d1fe27", "56aa7724", "ecf96aaf", "0070a35a", "0308c177");
+            List.of("0ae78f2", "38d1fe27", "56aa7724", "ecf96aaf", "0070a35a", "0308c177", "96ef670a");
     private static final String NEEDS = "needs ";
 
     private Released() {}

@@ -134,7 +134,7 @@ class HelmChartIT {
      * @param differences the values in which the defaults of that release differ from today's
      */
     @ParameterizedTest
-    @CsvSource({"56aa7724, nodeFiles: []", "ecf96aaf, {}", "0070a35a, {}", "0308c177, {}"})
+    @CsvSource({"56aa7724, nodeFiles: []", "ecf96aaf, {}", "0070a35a, {}", "0308c177, {}", "96ef670a, {}"})
     void shouldHaveItsDefaultsWithTheValuesOfTheReleasedChart(String release, String differences) throws Exception {
         shell.run("cp -R \"$DEPLOY/helm\" reused; cp \"$DEPLOY/src/test/resources/values-" + release
                 + ".yaml\" reused/values.yaml");

@@ -9,12 +9,14 @@ import dev.penstock.cluster.rig.ClusterRig;
 import dev.penstock.local.process.BrokerProgram;
 import dev.penstock.local.process.ClusterPlan;
 import dev.penstock.local.process.NodeSpec;
+import dev.penstock.testkit.RunReport;
 import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestPostgres;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Assumptions;
 
 /** A cluster that an earlier release has formed, on a Postgres of its own. Each node can change between it and this version. */
 final class ReleasedCluster implements AutoCloseable {
@@ -31,8 +33,14 @@ final class ReleasedCluster implements AutoCloseable {
         this.cluster = cluster;
     }
 
-    /** @param settings further lines of each node's configuration */
+    /**
+     * Skips the test if {@code .ci/run} has named the release among those that another run upgrades.
+     *
+     * @param settings further lines of each node's configuration
+     */
     static ReleasedCluster start(String commit, String... settings) throws Exception {
+        String resting = System.getenv().getOrDefault("PENSTOCK_RESTING_RELEASES", "");
+        Assumptions.assumeFalse(List.of(resting.split(" ", -1)).contains(commit), RunReport.RESTING_RELEASE + commit);
         PreviousRelease release = PreviousRelease.of(BrokerProgram.home(), commit);
         // Up to version 0.4.0 a source reads only some hundred rows a second over TLS.
         ProcessCluster cluster = new ProcessCluster(TestPostgres.started("ssl=off"), settings);

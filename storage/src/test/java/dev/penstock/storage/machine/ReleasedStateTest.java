@@ -81,7 +81,8 @@ class ReleasedStateTest {
         "56aa7724, 5, 35",
         "ecf96aaf, 6, 43",
         "0070a35a, 7, 45",
-        "0308c177, 8, 45"
+        "0308c177, 8, 45",
+        "96ef670a, 9, 45"
     })
     void shouldOpenWhatAReleaseStoredAndGoOnWithItsLog(String release, int level, int tables) throws IOException {
         unpack(release + "/state.zip");

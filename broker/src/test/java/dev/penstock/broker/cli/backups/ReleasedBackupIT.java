@@ -16,6 +16,7 @@ import dev.penstock.client.ReceiveOptions;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,6 +93,24 @@ class ReleasedBackupIT {
                     .extracting(Event::action)
                     .hasSize(10)
                     .containsOnly("read");
+        });
+    }
+
+    @Test
+    void shouldRestoreABackupWithHeldRowsAnSqlConditionAndAnExpiredLease() throws Exception {
+        assertRestored("96ef670a", client -> {
+            assertThat(receive(client, "dunning"))
+                    .as("the only invoice that is neither paid, dismissed nor held back")
+                    .extracting(event -> event.row().path("id").asInt())
+                    .containsExactly(4);
+            ReceiveOptions options = ReceiveOptions.upTo(10)
+                    .visibleAfter(Duration.ofMinutes(1))
+                    .withholdingAbove(1)
+                    .withholdingOnlyExpired();
+            assertThat(client.receive("crashed", options).messages())
+                    .as("the message that has failed, without the next one, whose lease has run out")
+                    .extracting(message -> message.event().row().path("id").asInt())
+                    .containsExactly(1);
         });
     }
 

@@ -74,7 +74,14 @@ class ReleasedTextsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"status-56aa7724.txt", "status-ecf96aaf.txt", "status-0070a35a.txt", "status-0308c177.txt"})
+    @ValueSource(
+            strings = {
+                "status-56aa7724.txt",
+                "status-ecf96aaf.txt",
+                "status-0070a35a.txt",
+                "status-0308c177.txt",
+                "status-96ef670a.txt"
+            })
     void shouldReadTheReleasedStatusAndAlertsOfALeaderAndWriteThemUnchanged(String file) throws IOException {
         Map<String, String> released =
                 KeyValueLines.decode(Files.readAllBytes(Path.of("src/test/resources/golden", file)));

@@ -1,0 +1,189 @@
+package dev.penstock.cluster.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.penstock.client.Backfill;
+import dev.penstock.client.ClusterInfo;
+import dev.penstock.client.GroupSpec;
+import dev.penstock.client.Message;
+import dev.penstock.client.PenstockClient;
+import dev.penstock.client.ReceiveOptions;
+import dev.penstock.client.Timers;
+import dev.penstock.storage.model.Feature;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestPostgres;
+import dev.penstock.testkit.Weight;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A cluster of the release 96ef670a becomes one of this version node by node. It keeps the decisions about its timer, the checkpoint of its
+ * backfill, and the record of which leases have run out.
+ */
+@Tag("slow")
+@Order(3)
+@Weight(Weight.Kind.BUSY_PROCESSES)
+class UpgradeFromLevel9ClusterIT {
+    private static final String RELEASE = "96ef670a";
+    private static final int LEVEL = 9;
+
+    /** Far more rows than a paced backfill stores for a group without consumers. */
+    private static final int BOOKS = 500;
+
+    @Test
+    void shouldUpgradeNodeByNodeUnderLoadAndGoBackUntilItIsFinished() throws Exception {
+        try (ReleasedCluster cluster = ReleasedCluster.start(RELEASE)) {
+            // given
+            PenstockClient client = cluster.client();
+            TestPostgres postgres = cluster.postgres();
+            await().until(() -> client.cluster().featureLevel() == LEVEL);
+            assertThat(client.cluster().nodes())
+                    .extracting(ClusterInfo.Node::commit)
+                    .contains(RELEASE);
+            createTables(postgres);
+            failOneJobAndAbandonAnother(postgres, client);
+            beginPacedBackfill(client);
+            holdOldInvoiceAndPause(postgres, client);
+
+            // when
+            assertThat(cluster.upgradeUnderLoad(LEVEL)).isEqualTo(Feature.LATEST_LEVEL);
+
+            // then
+            assertThat(client.cluster().nodes())
+                    .extracting(ClusterInfo.Node::commit)
+                    .doesNotContain(RELEASE);
+            assertOnlyAbandonedJobIsWithheld(client);
+            assertThat(backfill(client).rows())
+                    .as("the rows of a backfill without consumers")
+                    .isLessThan(BOOKS);
+            assertThat(consume(client, "paced", BOOKS))
+                    .as("each row once, because the backfill goes on from its checkpoint")
+                    .map(UpgradeFromLevel9ClusterIT::id)
+                    .containsExactlyInAnyOrderElementsOf(
+                            IntStream.rangeClosed(1, BOOKS).boxed().toList());
+            assertTimerGoesOn(postgres, client);
+            cluster.assertSameState();
+        }
+    }
+
+    private static void createTables(TestPostgres postgres) throws Exception {
+        postgres.execute(
+                "create table jobs (id int primary key)",
+                "create table books (id int primary key)",
+                "create table payers (id int primary key, name text)",
+                """
+                create table invoices (
+                    id int primary key, due timestamptz, "payState" text default 'OPEN', payer int default 1 references payers)""",
+                "insert into books select generate_series(1, " + BOOKS + ")",
+                "insert into payers values (1, 'Ann')",
+                "alter publication " + TestCluster.PUBLICATION + " add table jobs, books, payers, invoices");
+    }
+
+    private static void failOneJobAndAbandonAnother(TestPostgres postgres, PenstockClient client) throws Exception {
+        client.createGroup(GroupSpec.named("jobs").ofTables(List.of("public.jobs")));
+        postgres.execute("insert into jobs values (1), (2)");
+        Message failed = receive(client, "jobs", ReceiveOptions.upTo(1)).get(0);
+        receive(client, "jobs", ReceiveOptions.upTo(1).visibleAfter(Duration.ofSeconds(1)));
+        client.nack("jobs", List.of(failed.receipt()), Duration.ZERO);
+        await("the end of the lease")
+                .atMost(TestCluster.TIMEOUT)
+                .until(() -> client.group("jobs").json().path("ready").asInt() == 2);
+    }
+
+    private static void assertOnlyAbandonedJobIsWithheld(PenstockClient client) {
+        ReceiveOptions options = ReceiveOptions.upTo(2)
+                .visibleAfter(Duration.ofMinutes(1))
+                .withholdingAbove(1)
+                .withholdingOnlyExpired();
+        assertThat(receive(client, "jobs", options))
+                .as("the job that has failed, without the one whose lease has run out")
+                .map(UpgradeFromLevel9ClusterIT::id)
+                .containsExactly(1);
+    }
+
+    private static void beginPacedBackfill(PenstockClient client) {
+        client.createGroup(GroupSpec.named("paced").ofTables(List.of("public.books")));
+        client.sources().backfillPaced(TestCluster.STREAM, "paced", "public.books", null, null);
+        await().atMost(TestCluster.TIMEOUT).until(() -> backfill(client).rows() > 0);
+    }
+
+    /** Invoice 1 is dismissed, 2 is held back, 3 is paid, and 4 becomes due during the pause. */
+    private static void holdOldInvoiceAndPause(TestPostgres postgres, PenstockClient client) throws Exception {
+        // Read as a filter, this condition would compare two texts, and so select the paid invoice too.
+        Timers.Rule rule = Timers.Rule.of("public.invoices", "due", "\"payState\" <> 'PAID'", "payers (name)");
+        client.timers().add("unpaid", null, rule.withMaxOverdue(Duration.ofDays(1)));
+        client.createGroup(GroupSpec.named("unpaid").ofTables(List.of("timers.unpaid")));
+        insertOldInvoice(postgres, client, 1);
+        client.timers().dismissHeld("unpaid");
+        insertOldInvoice(postgres, client, 2);
+        client.timers().pause("unpaid");
+        postgres.execute("insert into invoices values (3, now(), 'PAID'), (4, now(), 'OPEN')");
+    }
+
+    private static void assertTimerGoesOn(TestPostgres postgres, PenstockClient client) throws Exception {
+        Timers.Timer timer = client.timers().describe("unpaid");
+        assertThat(timer.state()).isEqualTo("paused");
+        assertThat(timer.held()).isEqualTo(1);
+
+        client.timers().resume("unpaid");
+        assertThat(consume(client, "unpaid", 1))
+                .as("the open invoice that has become due during the pause")
+                .singleElement()
+                .satisfies(firing -> {
+                    assertThat(id(firing)).isEqualTo(4);
+                    assertThat(firing.event().row().findValuesAsText("name")).containsExactly("Ann");
+                });
+
+        client.timers().fireHeld("unpaid");
+        assertThat(consume(client, "unpaid", 1))
+                .as("the invoice that was held back, without the dismissed one")
+                .map(UpgradeFromLevel9ClusterIT::id)
+                .containsExactly(2);
+
+        insertOldInvoice(postgres, client, 5);
+        assertThat(client.receive("unpaid", ReceiveOptions.upTo(10)).messages()).isEmpty();
+    }
+
+    /** Returns when this invoice is the only one that the timer holds back. */
+    private static void insertOldInvoice(TestPostgres postgres, PenstockClient client, int id) throws Exception {
+        postgres.execute("insert into invoices values (" + id + ", '2020-01-10')");
+        await().atMost(TestCluster.TIMEOUT)
+                .untilAsserted(
+                        () -> assertThat(client.timers().describe("unpaid").heldKeys())
+                                .singleElement()
+                                .asString()
+                                .contains(Integer.toString(id)));
+    }
+
+    /** Acknowledges the group's messages until it has had at least this many. */
+    private static List<Message> consume(PenstockClient client, String group, int count) {
+        List<Message> all = new ArrayList<>();
+        while (all.size() < count) {
+            List<Message> messages = receive(client, group, ReceiveOptions.upTo(BOOKS));
+            all.addAll(messages);
+            client.ack(group, messages.stream().map(Message::receipt).toList());
+        }
+        return all;
+    }
+
+    private static List<Message> receive(PenstockClient client, String group, ReceiveOptions options) {
+        ReceiveOptions waiting = options.waiting(Duration.ofSeconds(5));
+        return await("messages of " + group)
+                .atMost(TestCluster.TIMEOUT)
+                .until(() -> client.receive(group, waiting).messages(), messages -> !messages.isEmpty());
+    }
+
+    private static Backfill backfill(PenstockClient client) {
+        return client.sources().backfills(TestCluster.STREAM).get(0);
+    }
+
+    private static int id(Message message) {
+        return message.event().row().path("id").asInt();
+    }
+}
