@@ -160,6 +160,7 @@ class DemoCommandIT {
 
     @Test
     @Tag("nightly")
+    @Tag("third-2")
     void shouldLeaveNothingRunningWhenItIsKilledAndGoOnFromItsDataDirectory() throws Exception {
         Path data = directory.resolve("data");
         ManagedProcess first = demo("--no-load", "--data-dir", data.toString(), "--info-file", info().toString());

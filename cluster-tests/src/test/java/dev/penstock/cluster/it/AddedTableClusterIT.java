@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.Sources;
 import dev.penstock.testkit.DelayRelay;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
 import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestPostgres;
 import dev.penstock.testkit.Weight;
@@ -34,6 +36,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
 @Tag("slow")
 @Order(3)
 @Weight(Weight.Kind.BUSY_PROCESSES)
+@OnSharedCluster(value = SampleTables.class, perTest = true)
 class AddedTableClusterIT {
     private static final String SOURCE = "far";
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -71,13 +74,12 @@ class AddedTableClusterIT {
 
     /** Promise 11: A reader that asks for existing rows gets every row that its filter selects, and never an older state of a row after a newer one. */
     @Test
-    void shouldGiveAnSdkEveryRowWhileTheLeaderIsKilled() throws Exception {
-        try (TestPostgres postgres = TestPostgres.started().createReader();
-                DelayRelay relay = new DelayRelay(postgres.port(), Duration.ofMillis(20));
+    void shouldGiveAnSdkEveryRowWhileTheLeaderIsKilled(InProcessCluster cluster) throws Exception {
+        TestPostgres postgres = cluster.postgres().createReader();
+        try (DelayRelay relay = new DelayRelay(postgres.port(), Duration.ofMillis(20));
                 Connection connection = postgres.connect();
                 Statement job = connection.createStatement();
-                ProcessCluster cluster = ProcessCluster.start();
-                SqsClient sqs = SdkDrains.client(cluster.uri(cluster.follower(), ""), cluster)) {
+                SqsClient sqs = SdkDrains.client(cluster.uri((cluster.electedLeader() + 1) % 3, ""), cluster)) {
             addSource(postgres, relay, cluster.client());
             Future<?> load = threads.submit(() -> {
                 postgres.execute(LOAD);
@@ -98,7 +100,7 @@ class AddedTableClusterIT {
                 byGroup.keySet().forEach(name -> consumers.add(threads.submit(() -> consume(sqs, name))));
             }
             until(() -> backfills(cluster).findValue("rows").asInt() >= ROWS / 2);
-            cluster.rig().process(cluster.rig().leader()).kill();
+            cluster.crash(cluster.leader());
             byGroup.keySet().forEach(name -> cluster.client().waitFor(name, TIMEOUT));
             postgres.execute("insert into stop default values");
             load.get();

@@ -3,7 +3,9 @@ package dev.penstock.cluster.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.penstock.client.StartAt;
 import dev.penstock.cluster.api.BrokerApi;
+import dev.penstock.cluster.api.ClientBrokerApi;
 import dev.penstock.cluster.check.Delivery;
 import dev.penstock.cluster.check.Settlement;
 import dev.penstock.cluster.load.Consumer;
@@ -11,9 +13,7 @@ import dev.penstock.cluster.load.ConsumerRecord;
 import dev.penstock.cluster.load.Ledger;
 import dev.penstock.cluster.load.LogReader;
 import dev.penstock.cluster.load.Workload;
-import dev.penstock.cluster.rig.ClusterRig;
-import dev.penstock.local.process.NodeSpec;
-import dev.penstock.testkit.Directories;
+import dev.penstock.testkit.TestCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,7 +54,7 @@ class BackupClusterIT extends OnBackedUpCluster {
     void shouldLoseNoChangeWithNoGapWhenAllNodesAreLost() throws Exception {
         // given
         start("backup: { target: '" + target() + "', no_gap: true }");
-        Trial.createGroup(rig, GROUP, "earliest", Trial.VISIBILITY);
+        client().createGroup(cluster.group(GROUP).from(StartAt.earliest()).visibleAfter(Trial.VISIBILITY));
         OracleSlot oracle = OracleSlot.create(postgres, "oracle");
         workload.start();
         ConsumerRecord before = consume();
@@ -63,30 +63,31 @@ class BackupClusterIT extends OnBackedUpCluster {
         String slot = slotPosition();
         penstock("backup", "create", target());
         Set<Long> maybeAcknowledged = delivered(before);
-        client().members().transferLeader(rig.followers().get(0));
+        client().members().transferLeader("n" + (cluster.follower() + 1));
         await("the new leader confirms the backup")
                 .atMost(TIMEOUT)
                 .until(() -> !slotPosition().equals(slot));
         long end = awaitMoreEvents();
-        LogReader.Stretch old = read(rig.nodes().get(0), end);
+        LogReader.Stretch old = read(nodes().get(0), end);
 
         // when
         loseAllAndRestore(3);
-        rig.awaitReady();
+        cluster.awaitReady();
+        cluster.leader();
         ConsumerRecord after = consume();
         workload.stop(TIMEOUT);
-        rig.awaitLogEnd(ledger.committedChanges(), TIMEOUT);
+        cluster.awaitLogEnd(ledger.committedChanges());
 
         // then
-        LogReader.Stretch log = read(rig.nodes().get(0), rig.logEnd());
+        LogReader.Stretch log = read(nodes().get(0), cluster.logEnd());
         TrialCheck check = new TrialCheck(log, ledger.transactions());
         check.compareWithPostgres(oracle.take());
-        for (BrokerApi node : rig.nodes()) {
-            check.compareWithNode(node.url(), read(node, rig.logEnd()));
+        for (BrokerApi node : nodes()) {
+            check.compareWithNode(node.url(), read(node, cluster.logEnd()));
             assertThat(read(node, end).firstDifference(old)).isEmpty();
         }
         assertThat(check.violations()).isEmpty();
-        List<Long> due = LongStream.range(0, rig.logEnd())
+        List<Long> due = LongStream.range(0, cluster.logEnd())
                 .boxed()
                 .filter(offset -> !maybeAcknowledged.contains(offset))
                 .toList();
@@ -97,13 +98,13 @@ class BackupClusterIT extends OnBackedUpCluster {
 
     /** The Raft log of a restored cluster does not begin at 0, so a new node needs a snapshot. */
     private void replaceTheLeader() throws Exception {
-        NodeSpec lost = rig.cluster().spec(rig.leader());
-        LogReader.Stretch log = read(rig.node(lost.id()), rig.logEnd());
-        rig.process(lost.id()).kill();
-        Directories.delete(lost.dataDirectory());
-        rig.cluster().start(lost, List.of("--join"));
-        rig.awaitReady();
-        assertThat(read(rig.node(lost.id()), rig.logEnd()).firstDifference(log)).isEmpty();
+        int lost = cluster.leader();
+        LogReader.Stretch log = read(nodes().get(lost), cluster.logEnd());
+        cluster.rejoinEmpty(lost);
+        cluster.awaitReady();
+        cluster.leader();
+        assertThat(read(nodes().get(lost), cluster.logEnd()).firstDifference(log))
+                .isEmpty();
     }
 
     @Test
@@ -112,7 +113,7 @@ class BackupClusterIT extends OnBackedUpCluster {
         start();
         workload.start();
         long end = awaitMoreEvents();
-        LogReader.Stretch old = read(rig.nodes().get(0), end);
+        LogReader.Stretch old = read(nodes().get(0), end);
         penstock("backup", "create", target());
         awaitMoreEvents();
 
@@ -121,12 +122,12 @@ class BackupClusterIT extends OnBackedUpCluster {
 
         // then
         awaitAlerts(alerts -> alerts.contains("slot_advanced") && alerts.contains("sources resync main"));
-        assertThat(read(rig.nodes().get(0), end).firstDifference(old)).isEmpty();
-        assertThat(client().json("/v1/streams/main/events?offset=" + (rig.logEnd() - 1)))
+        assertThat(read(nodes().get(0), end).firstDifference(old)).isEmpty();
+        assertThat(client().json("/v1/streams/main/events?offset=" + (cluster.logEnd() - 1)))
                 .contains("\"action\":\"gap\"");
         penstock("sources", "resync", "main", "--yes");
-        rig.process("n1").kill();
-        rig.start();
+        cluster.crash(0);
+        cluster.startStopped();
         awaitMoreEvents();
     }
 
@@ -142,7 +143,7 @@ class BackupClusterIT extends OnBackedUpCluster {
         awaitAlerts(alerts -> alerts.contains("backup_failed"));
         String held = slotPosition();
         postgres.query("select pg_logical_emit_message(true, 'app', 'held')");
-        rig.awaitLogEnd(1, TIMEOUT);
+        cluster.awaitLogEnd(1);
         assertThat(slotPosition()).isEqualTo(held);
 
         // when
@@ -160,31 +161,38 @@ class BackupClusterIT extends OnBackedUpCluster {
         Files.delete(locks);
         awaitAlerts(alerts -> !alerts.contains("backup_"));
         assertThat(penstock("backup", "status")).contains("no gap");
-        assertThat(rig.logEnd()).isEqualTo(1);
+        assertThat(cluster.logEnd()).isEqualTo(1);
     }
 
     private void loseAllAndRestore(int nodes) throws Exception {
-        loseAll();
+        cluster.loseAll();
         stopConsumers();
         restore(nodes);
-        client().sources().takeSlot(ClusterRig.STREAM);
+        client().sources().takeSlot(TestCluster.STREAM);
     }
 
     private long awaitMoreEvents() throws InterruptedException {
-        long end = rig.logEnd() + 500;
-        rig.awaitLogEnd(end, TIMEOUT);
+        long end = cluster.logEnd() + 500;
+        cluster.awaitLogEnd(end);
         return end;
     }
 
+    private List<BrokerApi> nodes() {
+        return cluster.urls().stream()
+                .<BrokerApi>map(url -> new ClientBrokerApi(url.toString(), cluster.token()))
+                .toList();
+    }
+
     private LogReader.Stretch read(BrokerApi node, long end) throws Exception {
-        return LogReader.read(node, ClusterRig.STREAM, 0, end, workload::owns);
+        return LogReader.read(node, TestCluster.STREAM, 0, end, workload::owns);
     }
 
     private ConsumerRecord consume() {
         ConsumerRecord record = new ConsumerRecord(true);
+        List<BrokerApi> nodes = nodes();
         for (int node = 0; node < 2; node++) {
             Consumer consumer =
-                    new Consumer(rig::nodes, node, GROUP, 100, Duration.ofSeconds(1), new Ledger(false), record);
+                    new Consumer(() -> nodes, node, GROUP, 100, Duration.ofSeconds(1), new Ledger(false), record);
             consumers.put(consumer, new Thread(consumer, "backup-consumer-" + node));
             consumers.get(consumer).start();
         }

@@ -3,62 +3,33 @@ package dev.penstock.cluster.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.penstock.client.Backups;
-import dev.penstock.client.ClientOptions;
 import dev.penstock.client.PenstockClient;
-import dev.penstock.cluster.rig.ClusterRig;
-import dev.penstock.local.process.NodeSpec;
-import dev.penstock.testkit.Directories;
+import dev.penstock.local.process.FileTrees;
 import dev.penstock.testkit.TestPostgres;
-import dev.penstock.testkit.Weight;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.SQLException;
-import java.time.Duration;
-import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A single node with {@code no_gap} that loses its volume or its target. */
 @Tag("slow")
-@Weight(Weight.Kind.PROCESSES)
-class BackupGuardsClusterIT {
-
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
-
+class BackupGuardsClusterIT extends OnBackedUpCluster {
     private Path target;
-    private TestPostgres postgres;
-    private ProcessCluster cluster;
-    private ClusterRig rig;
-    private NodeSpec node;
     private PenstockClient client;
 
     @BeforeEach
-    void backUpAndKillANode(@TempDir Path directory) throws Exception {
-        target = directory.resolve("share");
-        postgres = TestPostgres.started("max_slot_wal_keep_size=128MB");
-        cluster = new ProcessCluster(postgres, "backup: { target: '" + target + "', no_gap: true, keep: 1 }");
-        rig = cluster.rig();
-        node = rig.plan().nodes().get(0);
-        rig.configure(List.of(node));
-        rig.start();
-        client = new PenstockClient(
-                List.of(URI.create(node.http())), rig.plan().key().token(), ClientOptions.defaults());
-        awaitCovered();
-        rig.process(node.id()).kill();
+    void backUpAndCrashANode() throws Exception {
+        target = Path.of(target());
+        startCluster(
+                1,
+                TestPostgres.started("max_slot_wal_keep_size=128MB"),
+                "backup: { target: '" + target + "', no_gap: true, keep: 1 }");
+        client = client();
+        await().atMost(TIMEOUT).until(this::isCovered);
+        cluster.crash(0);
         // A prune follows each backup. The lock of a killed one keeps another history out until an operator deletes it.
-        Directories.delete(target.resolve("locks"));
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        if (cluster != null) {
-            cluster.close();
-        }
+        FileTrees.delete(target.resolve("locks"));
     }
 
     @Test
@@ -67,11 +38,11 @@ class BackupGuardsClusterIT {
         await().atMost(TIMEOUT).until(() -> slot("active::text").equals("false"));
         String held = slot("confirmed_flush_lsn");
         String[] backups = backups();
-        Directories.delete(node.dataDirectory());
+        cluster.loseAll();
 
         // when
-        rig.cluster().startAll();
-        rig.cluster().awaitReady(TIMEOUT);
+        cluster.startStopped();
+        cluster.awaitReady();
 
         // then
         awaitAlert("is not read (backup_foreign)");
@@ -86,7 +57,8 @@ class BackupGuardsClusterIT {
     void shouldMissItsBackupsAndGiveUpTheHoldBeforePostgresGivesUpTheSlot() throws Exception {
         // given
         Path unmounted = Files.move(target, target.resolveSibling("unmounted"));
-        rig.start();
+        cluster.startStopped();
+        cluster.leader();
         awaitAlert("backup_missing");
         String held = slot("confirmed_flush_lsn");
 
@@ -105,16 +77,7 @@ class BackupGuardsClusterIT {
         return target.resolve("backups").toFile().list();
     }
 
-    private void awaitCovered() {
-        await().atMost(TIMEOUT)
-                .until(() -> client.backups().status().sources().stream().anyMatch(Backups.Slot::covered));
-    }
-
     private void awaitAlert(String words) {
-        await().atMost(TIMEOUT).until(() -> client.json("/v1/alerts"), alerts -> alerts.contains(words));
-    }
-
-    private String slot(String column) throws SQLException {
-        return postgres.query("select " + column + " from pg_replication_slots").get(0);
+        awaitAlerts(alerts -> alerts.contains(words));
     }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.StartAt;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
 import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,25 +19,24 @@ import org.junit.jupiter.api.Test;
 
 /** The exactly-once helpers of both clients, in the application of {@code examples/typescript} and its twin in Java. */
 @Tag("slow")
-@OnSharedProcesses
+@OnSharedCluster(value = SampleTables.class, perTest = true)
 class BalancesClusterIT {
-    private final Witness cluster;
+    private final InProcessCluster cluster;
     private final TestPostgres postgres;
     private final PenstockClient client;
 
-    BalancesClusterIT(Witness cluster) {
+    BalancesClusterIT(InProcessCluster cluster) {
         this.cluster = cluster;
         this.postgres = cluster.postgres();
         this.client = cluster.client();
     }
 
     @Test
-    @WitnessOf(WitnessOf.Name.CONSUMERS)
     void shouldAddUpBalancesExactlyWhileConsumersAndTheLeaderAreKilled() throws Exception {
         NpmProject.missing().ifPresent(reason -> Assumptions.abort(reason));
         NpmProject.TYPESCRIPT_EXAMPLE.installWithClient();
         NpmProject.TYPESCRIPT_EXAMPLE.run("npm", "run", "build");
-        cluster.openSource();
+        cluster.addSource();
         postgres.execute("create table balances (customer_id bigint primary key, total numeric not null)");
         client.createGroup(
                 cluster.group(Balances.GROUP).ofTables(List.of("public.orders")).visibleAfter(Duration.ofSeconds(5)));
@@ -51,7 +52,7 @@ class BalancesClusterIT {
         try (Application java = java(variables, -1);
                 Application typescript = typescript(variables)) {
             awaitBookings(java, typescript);
-            cluster.killLeader(() -> order(100));
+            cluster.crashLeader(() -> order(100));
             awaitBookings(java, typescript);
         }
 

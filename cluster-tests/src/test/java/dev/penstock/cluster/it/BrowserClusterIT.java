@@ -3,21 +3,14 @@ package dev.penstock.cluster.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.penstock.cluster.rig.ClusterRig;
-import dev.penstock.local.process.NodeSpec;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestPostgres;
-import dev.penstock.testkit.Weight;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -26,10 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A page with an {@code EventSource} for each node, in Chromium. */
 @Tag("browser")
-@Weight(Weight.Kind.PROCESSES)
 class BrowserClusterIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int ROWS_AT_ONCE = 100;
+    private static final List<Integer> NODES = List.of(0, 1, 2);
 
     /** Reports the node and the number in the row of each event. */
     private static final String SCRIPT = """
@@ -49,38 +42,36 @@ class BrowserClusterIT {
     @Test
     void shouldBringEachEventOnceOverAChangeOfTheLeaderAndARollingRestart() throws Exception {
         try (BrowserPage page = new BrowserPage();
-                ProcessCluster cluster = ProcessCluster.prepare()) {
+                InProcessCluster cluster = InProcessCluster.own(
+                        3,
+                        TestPostgres.started(),
+                        new SampleTables(),
+                        "http.cors_origins: ['" + page.origin() + "']")) {
             TestPostgres postgres = cluster.postgres();
-            ClusterRig rig = cluster.rig();
-            for (NodeSpec node : rig.plan().nodes()) {
-                String config = Files.readString(node.config());
-                Files.writeString(
-                        node.config(),
-                        config.replace("\nhttp:\n", "\nhttp:\n  cors_origins: ['" + page.origin() + "']\n"));
-            }
-            rig.start();
-            page.open(SCRIPT.formatted(new ObjectMapper().writeValueAsString(streams(rig))), directory);
-            for (NodeSpec node : rig.plan().nodes()) {
-                await(node.id() + " open", page);
+            cluster.awaitReady();
+            page.open(SCRIPT.formatted(new ObjectMapper().writeValueAsString(streams(cluster))), directory);
+            for (int node : NODES) {
+                await(node + " open", page);
             }
 
             write(postgres);
-            rig.process(rig.leader()).kill();
+            cluster.crash(cluster.leader());
             write(postgres);
-            rig.start();
-            for (NodeSpec node : rig.plan().nodes()) {
+            for (int node : NODES) {
+                cluster.startStopped();
+                cluster.awaitReady();
                 write(postgres);
-                rig.process(node.id()).stop(PATIENCE);
+                cluster.stop(node);
                 write(postgres);
-                rig.start();
             }
+            cluster.startStopped();
             write(postgres);
 
-            for (NodeSpec node : rig.plan().nodes()) {
-                await(node.id() + " " + written, page);
-                assertThat(page.lines().stream().filter(line -> line.startsWith(node.id()) && !line.endsWith("open")))
+            for (int node : NODES) {
+                await(node + " " + written, page);
+                assertThat(page.lines().stream().filter(line -> line.startsWith(node + " ") && !line.endsWith("open")))
                         .containsExactlyElementsOf(IntStream.rangeClosed(1, written)
-                                .mapToObj(number -> node.id() + " " + number)
+                                .mapToObj(number -> node + " " + number)
                                 .toList());
             }
         }
@@ -97,27 +88,16 @@ class BrowserClusterIT {
                 .toArray(String[]::new));
     }
 
-    /** URL of the stream on each node, by node id. */
-    private static Map<String, String> streams(ClusterRig rig) throws IOException, InterruptedException {
-        String path = "/v1/streams/" + ClusterRig.STREAM;
-        List<String> urls = rig.nodes().stream().map(node -> node.url() + path).toList();
-        HttpResponse<String> response = HttpClient.newHttpClient()
-                .send(
-                        HttpRequest.newBuilder(URI.create(urls.get(0) + "/tokens"))
-                                .header(
-                                        "authorization",
-                                        "Bearer " + rig.plan().key().token())
-                                .header("content-type", "application/json")
-                                .POST(HttpRequest.BodyPublishers.ofString(
-                                        "{\"filter\":{\"tables\":[\"public.orders\"]}}"))
-                                .build(),
-                        HttpResponse.BodyHandlers.ofString());
+    /** URL of the stream on each node. */
+    private static List<String> streams(TestCluster cluster) throws IOException, InterruptedException {
+        String path = "/v1/streams/" + TestCluster.STREAM;
+        HttpResponse<String> response =
+                cluster.send(0, "POST", path + "/tokens", "{\"filter\":{\"tables\":[\"public.orders\"]}}");
         assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
         String token =
                 new ObjectMapper().readTree(response.body()).path("token").asText();
-        return IntStream.range(0, urls.size())
-                .boxed()
-                .collect(Collectors.toMap(
-                        i -> rig.plan().nodes().get(i).id(), i -> urls.get(i) + "?live=sse&offset=now&token=" + token));
+        return cluster.urls().stream()
+                .map(url -> url + path + "?live=sse&offset=now&token=" + token)
+                .toList();
     }
 }

@@ -38,7 +38,10 @@ final class BrowserPage implements AutoCloseable {
         String page = """
                 <!doctype html><title>Penstock</title><script>
                 let sent = Promise.resolve();
-                const report = (line) => { sent = sent.then(() => fetch('/lines', {method: 'POST', body: line})); };
+                const unsent = [];
+                // A request takes all lines that wait, because a busy machine manages only a few dozen requests in a second.
+                const send = () => fetch('/lines', {method: 'POST', body: unsent.splice(0).join('\\n')});
+                const report = (line) => { if (unsent.push(line) === 1) sent = sent.then(send); };
                 %s
                 </script>""".formatted(script);
         server.createContext("/", exchange -> answer(exchange, page));
@@ -71,15 +74,17 @@ final class BrowserPage implements AutoCloseable {
                 .flatMap(directory -> PROGRAMS.stream().map(name -> Path.of(directory, name)))
                 .filter(Files::isExecutable)
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("expected one of " + String.join(", ", PROGRAMS)
-                        + " in the PATH, but found none; the profile 'browser' needs it (apt-get install chromium)"));
+                .orElseThrow(
+                        () -> new IllegalStateException(
+                                "expected one of " + String.join(", ", PROGRAMS)
+                                        + " in the PATH, but found none; the tests with the tag 'browser' need it (apt-get install chromium)"));
     }
 
     private void answer(HttpExchange exchange, String page) throws IOException {
-        String line = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+        String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
         if (exchange.getRequestMethod().equals("POST")) {
             synchronized (this) {
-                lines.add(line);
+                lines.addAll(body.lines().toList());
             }
             exchange.sendResponseHeaders(204, -1);
         } else {

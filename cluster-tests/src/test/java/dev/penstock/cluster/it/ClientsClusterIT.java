@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.local.process.Balancer;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
 import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
@@ -30,7 +32,7 @@ import software.amazon.awssdk.services.sqs.SqsAsyncClient;
  * after its delete, each row in order, and no error reaches the application. They know one address, a balancer's.
  */
 @Tag("slow")
-@OnSharedProcesses
+@OnSharedCluster(value = SampleTables.class, perTest = true)
 class ClientsClusterIT {
     private static final org.slf4j.Logger LOG = org.slf4j.LoggerFactory.getLogger(ClientsClusterIT.class);
 
@@ -43,17 +45,17 @@ class ClientsClusterIT {
     private static final Duration LEASE = Duration.ofSeconds(8);
 
     private final TestPostgres postgres;
-    private final Witness cluster;
+    private final InProcessCluster cluster;
     private Balancer balancer;
 
-    ClientsClusterIT(Witness cluster) {
+    ClientsClusterIT(InProcessCluster cluster) {
         this.cluster = cluster;
         this.postgres = cluster.postgres();
     }
 
     @BeforeEach
     void startBalancer() throws Exception {
-        cluster.openSource();
+        cluster.addSource();
         balancer = Balancer.before(cluster.urls());
     }
 
@@ -64,7 +66,6 @@ class ClientsClusterIT {
 
     /** The AWS SDK in its three forms, the listener of Spring Cloud AWS, and our own client. */
     @Test
-    @WitnessOf(WitnessOf.Name.CONSUMERS)
     void shouldServeTheClientsForJavaOverAChangeOfTheLeader() throws Exception {
         List<DrainedQueue> queues = queues("sync", "async", "batches", "loops", SpringDrains.STANDARD);
         JavaLoops loops = new JavaLoops(cluster.urls(), cluster.token());
@@ -90,7 +91,6 @@ class ClientsClusterIT {
 
     /** Two clients for SQS, and ours: it reads the stream from each node, so that one stream loses its node. */
     @Test
-    @WitnessOf(WitnessOf.Name.CONSUMERS)
     void shouldServeTheClientsForNodeJsOverAChangeOfTheLeader() throws Exception {
         NpmProject.missing().ifPresent(reason -> Assumptions.abort(reason));
         NpmProject.SQS_CLIENTS.install();
@@ -181,7 +181,7 @@ class ClientsClusterIT {
             String update = "update orders set note = 'round " + round + "'";
             if (round == ROUNDS / 2) {
                 Awaitility.await("each client at work").atMost(PATIENCE).until(atWork);
-                cluster.killLeader(() -> postgres.execute(update));
+                cluster.crashLeader(() -> postgres.execute(update));
             } else {
                 postgres.execute(update);
             }

@@ -2,12 +2,14 @@ package dev.penstock.cluster.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.client.StartAt;
 import dev.penstock.cluster.api.BrokerApi;
 import dev.penstock.cluster.api.BrokerApi.Message;
 import dev.penstock.cluster.api.BrokerApi.Received;
 import dev.penstock.cluster.api.ClientBrokerApi;
 import dev.penstock.cluster.api.Event;
-import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
 import dev.penstock.testkit.TestCluster;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -35,9 +37,9 @@ import software.amazon.awssdk.services.sqs.model.ReceiveMessageRequest;
 
 /** What consumers are promised, through every node, over a change of the leader. */
 @Tag("slow")
-@OnSharedProcesses
+@OnSharedCluster(value = SampleTables.class, perTest = true)
 class ConsumersClusterIT {
-    /** Outlasts the last steps of the other witnesses and an election. */
+    /** Outlasts a crash and an election. */
     private static final Duration LEASE = Duration.ofSeconds(20);
 
     /** Repeats a receive until a node answers, as any client does while there is no leader. */
@@ -62,9 +64,8 @@ class ConsumersClusterIT {
      * <p>Promise 6: Unsettled comes back.
      */
     @Test
-    @WitnessOf(WitnessOf.Name.CONSUMERS)
-    void shouldKeepLeasesAndAcksOverAChangeOfTheLeader(Witness cluster) throws Exception {
-        cluster.openSource();
+    void shouldKeepLeasesAndAcksOverAChangeOfTheLeader(InProcessCluster cluster) throws Exception {
+        cluster.addSource();
         cluster.client().createGroup(cluster.group("leases").visibleAfter(LEASE));
         cluster.client().createGroup(cluster.group("line").inOrder().visibleAfter(TestCluster.TIMEOUT));
         Rows.insert(cluster, 20);
@@ -73,7 +74,7 @@ class ConsumersClusterIT {
         List<software.amazon.awssdk.services.sqs.model.Message> unheard = new ArrayList<>();
         AtomicLong leasedNanos = new AtomicLong();
 
-        int killed = cluster.killLeader(() -> {
+        int killed = cluster.crashLeader(() -> {
             BrokerApi follower = node(cluster, cluster.follower());
             unheard.addAll(attempt(cluster, follower));
             leasedNanos.set(System.nanoTime());
@@ -127,22 +128,24 @@ class ConsumersClusterIT {
 
     /** Promise 5: Settled stays settled. */
     @Test
-    void shouldGiveAConsumerThatReturnsAllThatItMissed(ProcessCluster cluster) throws Exception {
-        ClusterRig rig = cluster.rig();
-        Trial.createGroup(rig, "returning", "latest", LEASE);
+    void shouldGiveAConsumerThatReturnsAllThatItMissed(InProcessCluster cluster) throws Exception {
+        cluster.addSource();
+        cluster.client()
+                .createGroup(cluster.group("returning").from(StartAt.latest()).visibleAfter(LEASE));
         long from = Rows.insert(cluster, 10);
-        assertThat(drain(rig.nodes().get(0), "returning", 10)).hasSize(10);
+        assertThat(drain(node(cluster, 0), "returning", 10)).hasSize(10);
 
         // The consumer is away; the cluster is not spared a restart meanwhile.
         Rows.insert(cluster, 3_000);
-        rig.cluster().stopAll();
-        rig.start();
+        cluster.stopAll();
+        cluster.startStopped();
+        cluster.awaitReady();
         long end = Rows.insert(cluster, 3_000) + 3_000;
 
-        List<Long> offsets = drain(rig.nodes().get(1), "returning", 6_000);
+        List<Long> offsets = drain(node(cluster, 1), "returning", 6_000);
         assertThat(offsets).doesNotHaveDuplicates().hasSize(6_000);
         assertThat(offsets).allMatch(offset -> offset >= from + 10 && offset < end);
-        assertThat(receive(rig.nodes().get(2), "returning", 10).messages()).isEmpty();
+        assertThat(receive(node(cluster, 2), "returning", 10).messages()).isEmpty();
     }
 
     private static List<Long> drain(BrokerApi node, String group, int count) throws Exception {
@@ -164,13 +167,13 @@ class ConsumersClusterIT {
 
     /** Promise 8: Replay is identical. */
     @Test
-    void shouldReadTheSameBytesFromEveryNodeAgainAndAgain(ProcessCluster cluster) throws Exception {
-        ClusterRig rig = cluster.rig();
+    void shouldReadTheSameBytesFromEveryNodeAgainAndAgain(InProcessCluster cluster) throws Exception {
+        cluster.addSource();
         long from = Rows.insert(cluster, 2_000);
-        List<byte[]> first = events(rig.nodes().get(0), from, 2_000);
+        List<byte[]> first = events(node(cluster, 0), from, 2_000);
 
-        for (BrokerApi node : rig.nodes()) {
-            List<byte[]> again = events(node, from, 2_000);
+        for (int node = 0; node < cluster.urls().size(); node++) {
+            List<byte[]> again = events(node(cluster, node), from, 2_000);
             assertThat(again).hasSize(2_000);
             for (int i = 0; i < 2_000; i++) {
                 assertThat(again.get(i)).isEqualTo(first.get(i));
@@ -182,8 +185,8 @@ class ConsumersClusterIT {
         List<byte[]> events = new ArrayList<>();
         long next = from;
         while (events.size() < count) {
-            BrokerApi.Page page =
-                    node.events(ClusterRig.STREAM, next, Math.min(1_000, count - events.size()), Duration.ofSeconds(5));
+            BrokerApi.Page page = node.events(
+                    TestCluster.STREAM, next, Math.min(1_000, count - events.size()), Duration.ofSeconds(5));
             assertThat(page.events()).isNotEmpty();
             page.events().stream().map(Event::bytes).forEach(events::add);
             next = page.next();
@@ -197,13 +200,14 @@ class ConsumersClusterIT {
      * <p>Promise 6: Unsettled comes back.
      */
     @Test
-    void shouldGiveNothingToAClientThatHungUp(ProcessCluster cluster) throws Exception {
-        ClusterRig rig = cluster.rig();
-        Trial.createGroup(rig, "hung-up", "latest", Duration.ofMinutes(10));
-        URI url = URI.create(rig.node(rig.followers().get(0)).url());
+    void shouldGiveNothingToAClientThatHungUp(InProcessCluster cluster) throws Exception {
+        cluster.addSource();
+        cluster.client()
+                .createGroup(cluster.group("hung-up").from(StartAt.latest()).visibleAfter(Duration.ofMinutes(10)));
+        URI url = cluster.uri(cluster.follower(), "");
         String body = "{\"max\":10,\"wait\":\"20s\"}";
         String request = "POST /v1/groups/hung-up/receive HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer "
-                + rig.plan().key().token() + "\r\nContent-Type: application/json\r\nContent-Length: "
+                + cluster.token() + "\r\nContent-Type: application/json\r\nContent-Length: "
                 + body.length() + "\r\n\r\n" + body;
         for (int i = 0; i < 5; i++) {
             try (Socket socket = new Socket(url.getHost(), url.getPort())) {
@@ -216,11 +220,11 @@ class ConsumersClusterIT {
             }
         }
         // A hang-up travels; a receive of our own behind it does not overtake it.
-        assertThat(receive(rig.nodes().get(0), "hung-up", 10).messages()).isEmpty();
+        assertThat(receive(node(cluster, 0), "hung-up", 10).messages()).isEmpty();
 
         Rows.insert(cluster, 10);
 
-        assertThat(drain(rig.nodes().get(0), "hung-up", 10)).hasSize(10);
+        assertThat(drain(node(cluster, 0), "hung-up", 10)).hasSize(10);
     }
 
     private static boolean readNothing(Socket socket) throws IOException {
@@ -233,10 +237,10 @@ class ConsumersClusterIT {
 
     /** The unmodified AWS SDK, configured with nothing but the endpoint. */
     @Test
-    void shouldServeAnUnmodifiedAwsSdkFromAnyNode(ProcessCluster cluster) throws Exception {
-        ClusterRig rig = cluster.rig();
+    void shouldServeAnUnmodifiedAwsSdkFromAnyNode(InProcessCluster cluster) throws Exception {
+        cluster.addSource();
         int count = 2_000;
-        Trial.createGroup(rig, "sdk", "latest", Duration.ofMinutes(5));
+        cluster.client().createGroup(cluster.group("sdk").from(StartAt.latest()).visibleAfter(Duration.ofMinutes(5)));
         long from = Rows.insert(cluster, count);
         Set<String> seen = ConcurrentHashMap.newKeySet();
         List<SqsClient> clients = cluster.urls().stream()
@@ -263,8 +267,8 @@ class ConsumersClusterIT {
             clients.forEach(SqsClient::close);
         }
         assertThat(seen.size()).isEqualTo(count);
-        assertThat(receive(rig.nodes().get(0), "sdk", 10).messages()).isEmpty();
-        assertThat(rig.logEnd()).isEqualTo(from + count);
+        assertThat(receive(node(cluster, 0), "sdk", 10).messages()).isEmpty();
+        assertThat(cluster.logEnd()).isEqualTo(from + count);
     }
 
     private static void receiveAndDelete(SqsClient client, String queueUrl, Set<String> seen) {

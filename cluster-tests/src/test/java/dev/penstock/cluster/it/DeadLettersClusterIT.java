@@ -11,6 +11,8 @@ import dev.penstock.client.PenstockClient;
 import dev.penstock.client.PenstockException;
 import dev.penstock.client.ReceiveOptions;
 import dev.penstock.client.Received;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,17 +27,16 @@ import org.junit.jupiter.api.Test;
 
 /** A group whose consumer fails on everything, over a change of the leader, and what becomes of it afterwards. */
 @Tag("slow")
-@OnSharedProcesses
+@OnSharedCluster(value = SampleTables.class, perTest = true)
 class DeadLettersClusterIT {
     private static final int ROWS = 300;
     private static final String GROUP = "poisoned";
 
     /** Promise 6: Unsettled comes back. Until it is dead: then its event is kept, once, and delivered again when it is put back. */
     @Test
-    @WitnessOf(WitnessOf.Name.CONSUMERS)
-    void shouldKeepEveryDeadLetterOnceOverAChangeOfTheLeader(Witness cluster) throws Exception {
+    void shouldKeepEveryDeadLetterOnceOverAChangeOfTheLeader(InProcessCluster cluster) throws Exception {
         // given
-        cluster.openSource();
+        cluster.addSource();
         PenstockClient client = cluster.client();
         client.createGroup(cluster.group(GROUP)
                 .visibleAfter(Duration.ofSeconds(5))
@@ -51,7 +52,7 @@ class DeadLettersClusterIT {
         while (client.group(GROUP).deadLetters() <= ROWS / 4) {
             failAll(client, deliveries);
         }
-        cluster.killLeader(() -> {
+        cluster.crashLeader(() -> {
             assertThat(client.group(GROUP).deadLetters()).isLessThan(ROWS);
             failAll(client, deliveries);
         });

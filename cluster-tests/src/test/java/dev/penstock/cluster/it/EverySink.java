@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
-import dev.penstock.testkit.Directories;
+import dev.penstock.local.process.FileTrees;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,7 +84,7 @@ final class EverySink implements AutoCloseable {
         Path directory = Files.createTempDirectory("penstock-queue-");
         QueueDestination queue = QueueDestination.start(type, directory, false);
         destinations.add(queue);
-        destinations.add(() -> Directories.delete(directory));
+        destinations.add(() -> FileTrees.delete(directory));
         SinkDestination.Sink sink = new SinkDestination.Sink(type, type, queue.settings());
         return queue instanceof RedisQueue redis
                 ? List.of(sink, new SinkDestination.Sink("cache", type, redis.cacheSettings()))

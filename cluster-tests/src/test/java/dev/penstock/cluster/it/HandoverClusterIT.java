@@ -9,21 +9,23 @@ import dev.penstock.client.ReceiveOptions;
 import dev.penstock.client.Received;
 import dev.penstock.client.StartAt;
 import dev.penstock.client.Webhooks;
-import dev.penstock.cluster.rig.ClusterRig;
-import dev.penstock.local.process.ManagedProcess;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
 import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestEndpoint;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A leader that stops in order leaves no lease of its own to the next one. */
 @Tag("slow")
-@OnSharedProcesses
+@OnSharedCluster(value = SampleTables.class, perTest = true)
 class HandoverClusterIT {
 
     private static final int ROWS = 1_000;
@@ -31,20 +33,19 @@ class HandoverClusterIT {
     private static final int ROUNDS = 4;
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    private final ProcessCluster cluster;
-    private final ClusterRig rig;
+    private final InProcessCluster cluster;
     private final PenstockClient client;
 
     private final CompletableFuture<Void> stopping = new CompletableFuture<>();
 
-    HandoverClusterIT(ProcessCluster cluster) {
+    HandoverClusterIT(InProcessCluster cluster) {
         this.cluster = cluster;
-        this.rig = cluster.rig();
         this.client = cluster.client();
     }
 
     @Test
     void shouldSendNoEventTwiceAndKeepNoPrefetchedMessage() throws Exception {
+        cluster.addSource();
         TestEndpoint endpoint = new TestEndpoint(this::accept);
         try {
             // given: a webhook with requests on their way, and consumers that have just acknowledged
@@ -53,15 +54,19 @@ class HandoverClusterIT {
                     .create(group("handover-hook"), new Webhooks.Settings(url, null, null, null, null, null, Map.of()));
             client.createGroup(group("handover").visibleAfter(Duration.ofMinutes(10)));
             Rows.insert(cluster, ROWS);
-            ManagedProcess leader = rig.process(rig.leader());
+            int leader = cluster.leader();
             await().atMost(PATIENCE).until(() -> endpoint.requests().size() > ROWS / 10);
             for (int round = 0; round < ROUNDS; round++) {
                 receiveAndAcknowledgeTogether();
             }
             // when
-            leader.terminate();
+            FutureTask<Void> stop = new FutureTask<>(() -> {
+                cluster.stop(leader);
+                return null;
+            });
+            new Thread(stop, "stop-of-the-leader").start();
             stopping.complete(null);
-            assertThat(leader.awaitExit(PATIENCE)).isTrue();
+            stop.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
             // then
             assertThat(client.group("handover").inFlight()).isZero();
             await().atMost(PATIENCE).until(() -> OrderClusterIT.isDone(client.group("handover-hook")));

@@ -13,7 +13,6 @@ import dev.penstock.testkit.SecondSlot;
 import dev.penstock.testkit.Seed;
 import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestPostgres;
-import dev.penstock.testkit.Weight;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +27,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,8 +35,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
 
 /** Three nodes read a Postgres that accepts only TLS, beside {@link Neighbours}. {@code -Dpenstock.workload.seconds=60} makes the load longer. */
 @Tag("slow")
-@Order(3)
-@Weight(Weight.Kind.BUSY_PROCESSES)
+@OnSharedProcesses
 class HostedPostgresClusterIT {
 
     private static final String NAME = "hosted";
@@ -66,11 +63,11 @@ class HostedPostgresClusterIT {
 
     /** Promise 1: Nothing committed is lost. */
     @Test
-    void shouldDeliverEveryChangeToAnSdkWhileTheLeaderIsKilled(@TempDir Path directory) throws Exception {
+    void shouldDeliverEveryChangeToAnSdkWhileTheLeaderIsKilled(ProcessCluster cluster, @TempDir Path directory)
+            throws Exception {
         Path rules = Files.writeString(directory.resolve("pg_hba.conf"), RULES);
         try (TestPostgres postgres = TestPostgres.started("hba_file=" + rules).createReader();
                 Neighbours neighbours = new Neighbours(postgres, Seed.VALUE);
-                ProcessCluster cluster = ProcessCluster.start();
                 SqsClient sqs = SdkDrains.client(cluster.uri(cluster.follower(), ""), cluster)) {
             addSource(postgres, cluster.client());
             SecondSlot judge = new SecondSlot(postgres);
@@ -102,6 +99,7 @@ class HostedPostgresClusterIT {
                     .until(() -> postgres.query(
                                     "select slot_name from pg_replication_slots where confirmed_flush_lsn = pg_current_wal_flush_lsn()")
                             .contains(NAME));
+            cluster.deleteSource(NAME);
         }
     }
 

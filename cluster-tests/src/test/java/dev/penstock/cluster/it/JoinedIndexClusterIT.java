@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.client.Documents;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.StartAt;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
 import dev.penstock.testkit.TestPostgres;
 import java.time.Duration;
 import java.util.HashMap;
@@ -20,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A search index of documents ends equal to the same join in SQL, although leaders are killed. {@code -Dseed} gives another workload. */
 @Tag("sinks")
-@OnSharedProcesses
+@OnSharedCluster(value = SampleTables.class, perTest = true)
 class JoinedIndexClusterIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -31,14 +33,13 @@ class JoinedIndexClusterIT {
     private static final int SLOW = 4;
 
     @Test
-    @WitnessOf(WitnessOf.Name.COPIES)
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    void shouldEndWithAnIndexThatEqualsTheJoin(Witness cluster) throws Exception {
+    void shouldEndWithAnIndexThatEqualsTheJoin(InProcessCluster cluster) throws Exception {
         TestPostgres postgres = cluster.postgres();
         try (SinkDestination index = SearchDestination.meilisearch()) {
 
             LibraryWorkload library = new LibraryWorkload(postgres, Long.getLong("seed", 1));
-            cluster.openSource();
+            cluster.addSource();
             PenstockClient client = cluster.client();
             client.documents().add(NAME, cluster.stream(), LibraryWorkload.TREE, SLOW);
             Map<String, Object> settings = Map.copyOf(index.sinks().get(0).settings());
@@ -50,16 +51,16 @@ class JoinedIndexClusterIT {
                             "meilisearch",
                             settings);
 
-            killLeaderDuringScan(cluster, client, library);
+            crashLeaderDuringScan(cluster, client, library);
             assertEqual(client, postgres, index);
 
             limitRate(client, SLOW);
             postgres.execute("update library.publishers set name = 'renamed' where id < 2");
-            killLeaderDuringScan(cluster, client, library);
+            crashLeaderDuringScan(cluster, client, library);
             assertEqual(client, postgres, index);
 
             // No scan follows these changes, so none can hide a lost one.
-            killLeaderUnderLoad(cluster, library);
+            crashLeaderUnderLoad(cluster, library);
             assertEqual(client, postgres, index);
 
             postgres.execute("truncate library.loans");
@@ -72,16 +73,16 @@ class JoinedIndexClusterIT {
         }
     }
 
-    private static void killLeaderDuringScan(Witness cluster, PenstockClient client, LibraryWorkload library)
+    private static void crashLeaderDuringScan(InProcessCluster cluster, PenstockClient client, LibraryWorkload library)
             throws Exception {
         await().atMost(TIMEOUT).until(() -> client.documents().describe(NAME).done() > 0);
-        killLeaderUnderLoad(cluster, library);
+        crashLeaderUnderLoad(cluster, library);
         limitRate(client, 10_000);
     }
 
-    private static void killLeaderUnderLoad(Witness cluster, LibraryWorkload library) throws Exception {
+    private static void crashLeaderUnderLoad(InProcessCluster cluster, LibraryWorkload library) throws Exception {
         library.commit(180);
-        cluster.killLeader(() -> library.commit(20));
+        cluster.crashLeader(() -> library.commit(20));
         library.commit(200);
     }
 

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.cluster.rig.KafkaProcess;
-import dev.penstock.testkit.Directories;
+import dev.penstock.local.process.FileTrees;
 import dev.penstock.testkit.FreePorts;
 import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
@@ -169,6 +169,6 @@ final class KafkaDestination implements SinkDestination {
     @Override
     public void close() throws IOException {
         kafka.close();
-        Directories.delete(directory);
+        FileTrees.delete(directory);
     }
 }

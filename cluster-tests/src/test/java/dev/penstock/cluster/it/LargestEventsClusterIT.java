@@ -44,6 +44,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Tag("sinks")
 @Tag("nightly")
+@Tag("third-1")
 @SuppressWarnings("FutureReturnValueIgnored") // the completion service has each future
 @Order(3)
 @Weight(Weight.Kind.BUSY_PROCESSES)

@@ -4,8 +4,8 @@ import dev.penstock.client.ClientOptions;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.ReceiveOptions;
-import dev.penstock.cluster.rig.ClusterRig;
-import dev.penstock.local.process.NodeSpec;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
 import dev.penstock.testkit.TestCluster;
 import java.net.URI;
 import java.time.Duration;
@@ -18,21 +18,20 @@ import org.junit.jupiter.api.Test;
 
 /** Counts the requests that all nodes forward, so no other test may use them meanwhile. */
 @Tag("slow")
-@OnSharedProcesses
+@OnSharedCluster(value = SampleTables.class, perTest = true)
 class LeaderDiscoveryClusterIT {
     private static final String FORWARDED = "penstock_http_forwarded_total ";
 
-    private final ProcessCluster cluster;
-    private final ClusterRig rig;
+    private final InProcessCluster cluster;
 
-    LeaderDiscoveryClusterIT(ProcessCluster cluster) {
+    LeaderDiscoveryClusterIT(InProcessCluster cluster) {
         this.cluster = cluster;
-        this.rig = cluster.rig();
     }
 
     /** Whichever URL a client begins with, no node has to forward its requests for long. */
     @Test
     void shouldSendRequestsAboutGroupsToTheLeaderAlsoWhenItChanges() throws Exception {
+        cluster.addSource();
         List<URI> urls = new ArrayList<>(cluster.urls());
         List<PenstockClient> clients = new ArrayList<>();
         for (int i = 0; i < urls.size(); i++) {
@@ -42,7 +41,7 @@ class LeaderDiscoveryClusterIT {
         cluster.client().createGroup(GroupSpec.named("direct").on(TestCluster.STREAM));
 
         awaitNothingForwarded(clients);
-        rig.process(rig.leader()).kill();
+        cluster.crash(cluster.leader());
         awaitNothingForwarded(clients);
     }
 
@@ -61,10 +60,10 @@ class LeaderDiscoveryClusterIT {
     /** Requests that all running nodes have forwarded. */
     private double forwarded() {
         double sum = 0;
-        for (NodeSpec node : rig.plan().nodes()) {
-            if (rig.process(node.id()).isAlive()) {
-                PenstockClient client = new PenstockClient(URI.create(node.http()), cluster.token());
-                sum += client.json("/metrics")
+        for (int node = 0; node < cluster.urls().size(); node++) {
+            if (cluster.isRunning(node)) {
+                sum += cluster.client(node)
+                        .json("/metrics")
                         .lines()
                         .filter(line -> line.startsWith(FORWARDED))
                         .mapToDouble(line -> Double.parseDouble(line.substring(FORWARDED.length())))

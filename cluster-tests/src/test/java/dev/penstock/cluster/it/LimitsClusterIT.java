@@ -7,42 +7,26 @@ import dev.penstock.cluster.api.Event;
 import dev.penstock.cluster.rig.ClusterRig;
 import dev.penstock.local.process.NodeSpec;
 import dev.penstock.testkit.TestPostgres;
-import dev.penstock.testkit.Weight;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /** Rows and transactions far above the usual size. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
-@Order(3)
-@Weight(Weight.Kind.BUSY_PROCESSES)
+@OnSharedProcesses
 class LimitsClusterIT {
     /** A node's resident memory, also at its peak: the heap it is started with plus what is outside of it. */
     private static final long PEAK_BYTES = 1L << 30;
 
-    private TestPostgres postgres;
-    private ProcessCluster cluster;
+    private final TestPostgres postgres;
+    private final ProcessCluster cluster;
 
-    @BeforeAll
-    void startCluster() throws Exception {
-        cluster = ProcessCluster.start();
-        postgres = cluster.postgres();
-    }
-
-    @AfterAll
-    void stopCluster() throws Exception {
-        cluster.close();
+    LimitsClusterIT(ProcessCluster cluster) {
+        this.cluster = cluster;
+        this.postgres = cluster.postgres();
     }
 
     private ClusterRig rig() {
@@ -50,7 +34,6 @@ class LimitsClusterIT {
     }
 
     @Test
-    @Order(1)
     void shouldPassATransactionOfAMillionRowsInBoundedMemory() throws Exception {
         int rows = 1_000_000;
         long from = rig().logEnd();
@@ -73,7 +56,6 @@ class LimitsClusterIT {
 
     /** Promise 1: Nothing committed is lost.  */
     @Test
-    @Order(2)
     void shouldPassTenMegabytesAndOmitAValueAboveTheLimit() throws Exception {
         long from = rig().logEnd();
         postgres.execute("insert into orders (status, note) values ('large', repeat('x', 10 * 1024 * 1024))");

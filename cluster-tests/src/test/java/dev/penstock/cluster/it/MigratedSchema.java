@@ -11,6 +11,7 @@ import dev.penstock.client.ReceiveOptions;
 import dev.penstock.client.Received;
 import dev.penstock.client.TableVersions;
 import dev.penstock.client.Transform;
+import dev.penstock.testkit.InProcessCluster;
 import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestPostgres;
 import java.sql.SQLException;
@@ -28,7 +29,7 @@ final class MigratedSchema {
 
     static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private final Witness cluster;
+    private final InProcessCluster cluster;
     private final TestPostgres source;
     private final PenstockClient client;
     private final String schema;
@@ -39,7 +40,7 @@ final class MigratedSchema {
     /** For each group, the number of messages that it has delivered. */
     private final Map<String, Integer> delivered = new TreeMap<>();
 
-    MigratedSchema(long seed, Witness cluster) {
+    MigratedSchema(long seed, InProcessCluster cluster) {
         this.cluster = cluster;
         this.source = cluster.postgres();
         this.client = cluster.client();

@@ -1,6 +1,6 @@
 package dev.penstock.cluster.it;
 
-import dev.penstock.testkit.Directories;
+import dev.penstock.local.process.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,7 +112,7 @@ final class NpmProject {
     private void copySources() throws IOException {
         Files.createDirectories(directory);
         for (Path old : children(directory)) {
-            Directories.delete(old);
+            FileTrees.delete(old);
         }
         for (Path child : children(sources)) {
             try (Stream<Path> files = Files.walk(child)) {

@@ -3,49 +3,42 @@ package dev.penstock.cluster.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.penstock.broker.cli.PenstockCommand;
+import dev.penstock.broker.cli.common.CliEnvironment;
 import dev.penstock.client.Backups;
-import dev.penstock.client.ClientOptions;
 import dev.penstock.client.PenstockClient;
-import dev.penstock.cluster.rig.ClusterRig;
-import dev.penstock.local.process.BrokerProgram;
-import dev.penstock.local.process.ClusterPlan;
-import dev.penstock.local.process.ManagedProcess;
-import dev.penstock.local.process.NodeSpec;
-import dev.penstock.testkit.Directories;
 import dev.penstock.testkit.FreePorts;
+import dev.penstock.testkit.InProcessCluster;
 import dev.penstock.testkit.TestPostgres;
-import dev.penstock.testkit.Weight;
-import java.net.URI;
-import java.nio.file.Files;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes and a Postgres of their own, which a test backs up, loses and restores. */
-@Weight(Weight.Kind.PROCESSES)
+/** Nodes and a Postgres of their own, which a test backs up, loses and restores. */
 abstract class OnBackedUpCluster {
-
     static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @TempDir
     Path directory;
 
     TestPostgres postgres;
-    ProcessCluster cluster;
-    ClusterRig rig;
+    InProcessCluster cluster;
 
     void startCluster(String... settings) throws Exception {
-        postgres = TestPostgres.started("log_connections=on");
-        cluster = new ProcessCluster(postgres, settings);
-        rig = cluster.rig();
-        rig.start();
+        startCluster(3, TestPostgres.started("log_connections=on"), settings);
+    }
+
+    void startCluster(int nodes, TestPostgres source, String... settings) throws Exception {
+        postgres = source;
+        cluster = InProcessCluster.own(nodes, postgres, new SampleTables(), settings);
+        cluster.awaitReady();
     }
 
     @AfterEach
@@ -55,43 +48,15 @@ abstract class OnBackedUpCluster {
         }
     }
 
-    void loseAll() throws Exception {
-        rig.cluster().killAll();
-        for (NodeSpec lost : rig.plan().nodes()) {
-            rig.process(lost.id()).kill();
-            Directories.delete(lost.dataDirectory());
-        }
-    }
-
     /** Starts a new cluster on other ports. */
     void restore(int nodes, String... options) throws Exception {
-        List<String> program = BrokerProgram.command();
-        rig.configure(IntStream.rangeClosed(1, nodes)
-                .mapToObj(i -> ClusterPlan.node(
-                        "n" + i,
-                        FreePorts.one(),
-                        FreePorts.one(),
-                        cluster.directory().resolve("new" + i),
-                        program))
-                .toList());
-        for (NodeSpec node : rig.plan().nodes()) {
-            Files.writeString(
-                    node.config(),
-                    Files.readString(node.config())
-                            .replace(rig.plan().clusterId(), "restored")
-                            .replace(rig.plan().clusterSecret(), "new-secret-".repeat(4)));
-            penstock(Stream.concat(
-                            Stream.of(
-                                    "backup",
-                                    "restore",
-                                    target(),
-                                    "--config",
-                                    node.config().toString()),
-                            Stream.of(options))
-                    .toArray(String[]::new));
-        }
-        rig.cluster().startAll();
-        rig.cluster().awaitReady(TIMEOUT);
+        cluster.replaceNodes(
+                FreePorts.several(nodes),
+                config -> penstock(Stream.concat(
+                                Stream.of("backup", "restore", target(), "--config", config.toString()),
+                                Stream.of(options))
+                        .toArray(String[]::new)));
+        cluster.awaitReady();
     }
 
     String target() {
@@ -99,26 +64,18 @@ abstract class OnBackedUpCluster {
     }
 
     PenstockClient client() {
-        return new PenstockClient(
-                rig.plan().nodes().stream().map(node -> URI.create(node.http())).toList(),
-                rig.plan().key().token(),
-                ClientOptions.defaults());
+        return cluster.client();
     }
 
-    String penstock(String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(List.of(
-                "env",
-                "PENSTOCK_URL=" + rig.nodes().get(0).url(),
-                "PENSTOCK_TOKEN=" + rig.plan().key().token()));
-        command.addAll(BrokerProgram.command());
-        command.addAll(List.of(arguments));
-        ManagedProcess process = ManagedProcess.start(
-                "penstock", command, directory, Files.createTempFile(directory, "command-", ".txt"));
-        if (!process.awaitExit(TIMEOUT)) {
-            process.kill();
-        }
-        assertThat(process.exitCode()).as(process.logTail()).isZero();
-        return process.logTail();
+    /** Runs a command that must succeed, and returns all that it has printed. */
+    String penstock(String... arguments) {
+        Map<String, String> variables =
+                Map.of("PENSTOCK_URL", cluster.urls().get(0).toString(), "PENSTOCK_TOKEN", cluster.token());
+        StringWriter printed = new StringWriter();
+        PrintWriter output = new PrintWriter(printed, true);
+        int exitCode = PenstockCommand.execute(new CliEnvironment(variables, directory), output, output, arguments);
+        assertThat(exitCode).as(printed.toString()).isZero();
+        return printed.toString();
     }
 
     boolean isCovered() {
@@ -126,12 +83,15 @@ abstract class OnBackedUpCluster {
     }
 
     void awaitAlerts(Predicate<String> expected) {
-        PenstockClient client = client();
-        await().atMost(TIMEOUT).until(() -> client.json("/v1/alerts"), expected);
+        await().atMost(TIMEOUT).until(() -> client().json("/v1/alerts"), expected);
     }
 
     String slotPosition() throws SQLException {
-        return postgres.query("select confirmed_flush_lsn from pg_replication_slots where plugin = 'pgoutput'")
+        return slot("confirmed_flush_lsn");
+    }
+
+    String slot(String column) throws SQLException {
+        return postgres.query("select " + column + " from pg_replication_slots where plugin = 'pgoutput'")
                 .get(0);
     }
 }

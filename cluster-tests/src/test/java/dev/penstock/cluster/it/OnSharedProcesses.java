@@ -8,9 +8,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * The tests of this class send signals to the three processes that all such classes share. A test that is a {@link WitnessOf} a scene gets
- * a {@link Witness}. Any other gets the {@link ProcessCluster} for itself, with all nodes running, and with the rows and groups that
- * earlier tests have left in {@code main}.
+ * The tests of this class send signals to the three processes that all such classes share, or measure them. Each test gets the
+ * {@link ProcessCluster} for itself, with all nodes running, and with the rows and groups that earlier tests have left in {@code main}.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

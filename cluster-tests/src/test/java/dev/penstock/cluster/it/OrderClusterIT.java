@@ -7,6 +7,8 @@ import dev.penstock.client.GroupInfo;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.Webhooks;
 import dev.penstock.cluster.it.KeyOrderWatch.Version;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
 import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestPostgres;
 import java.net.URI;
@@ -29,7 +31,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
 
 /** Ordered groups as FIFO queues of an unmodified AWS SDK, through every node, over a change of the leader. */
 @Tag("slow")
-@OnSharedProcesses
+@OnSharedCluster(value = SampleTables.class, perTest = true)
 class OrderClusterIT {
     private static final int ROWS = 12;
     private static final int ROUNDS = 60;
@@ -38,18 +40,17 @@ class OrderClusterIT {
     private static final int WEBHOOK_ROUNDS = 12;
 
     private final TestPostgres postgres;
-    private final Witness cluster;
+    private final InProcessCluster cluster;
 
-    OrderClusterIT(Witness cluster) {
+    OrderClusterIT(InProcessCluster cluster) {
         this.cluster = cluster;
         this.postgres = cluster.postgres();
     }
 
     /** Promise 7: Ordered groups deliver each key in order. Rows that the filter does not want are between them. */
     @Test
-    @WitnessOf(WitnessOf.Name.CONSUMERS)
     void shouldKeepTheOrderOfEachRowOverAChangeOfTheLeader() throws Exception {
-        cluster.openSource();
+        cluster.addSource();
         createGroup();
         KeyOrderWatch watch = new KeyOrderWatch();
         AtomicBoolean stop = new AtomicBoolean();
@@ -65,7 +66,7 @@ class OrderClusterIT {
                 postgres.execute("insert into orders (status, note) values ('other', 'unwanted')");
                 String update = "update orders set note = 'round " + round + "' where status = 'ordered'";
                 if (round == ROUNDS / 3) {
-                    cluster.killLeader(() -> postgres.execute(update));
+                    cluster.crashLeader(() -> postgres.execute(update));
                 } else {
                     postgres.execute(update);
                 }
@@ -90,9 +91,8 @@ class OrderClusterIT {
      * while the leader is killed twice, and each event is accepted.
      */
     @Test
-    @WitnessOf(WitnessOf.Name.CONSUMERS)
     void shouldSendEachRowInOrderToAWebhookOverAChangeOfTheLeader(@TempDir Path directory) throws Exception {
-        cluster.openSource();
+        cluster.addSource();
         KeyOrderWatch watch = new KeyOrderWatch();
         try (WebhookReceiver receiver = new WebhookReceiver(watch)) {
             GroupSpec group = cluster.group("hook")
@@ -108,7 +108,7 @@ class OrderClusterIT {
 
             writeRounds(1, 2);
             awaitSettled(watch, ROWS);
-            cluster.killLeader(() -> writeRounds(3, 4));
+            cluster.crashLeader(() -> writeRounds(3, 4));
 
             receiver.stop();
             writeRounds(5, 8);
@@ -120,7 +120,7 @@ class OrderClusterIT {
             int settled = watch.settled();
             receiver.startAgain();
             awaitSettled(watch, settled + ROWS);
-            cluster.killLeader(() -> writeRounds(9, 10));
+            cluster.crashLeader(() -> writeRounds(9, 10));
             writeRounds(11, WEBHOOK_ROUNDS);
             awaitSettled(watch, ROWS * (WEBHOOK_ROUNDS + 1));
             Awaitility.await("a 2xx for each event, and its acknowledgement")

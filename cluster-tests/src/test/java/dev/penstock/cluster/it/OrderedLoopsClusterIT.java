@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.client.ConsumeOptions;
 import dev.penstock.client.Event;
 import dev.penstock.client.GroupConsumer;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -25,7 +27,7 @@ import org.junit.jupiter.api.Test;
  * The program in Python also consumes a group without order, and follows the stream from each node.
  */
 @Tag("slow")
-@OnSharedProcesses
+@OnSharedCluster(value = SampleTables.class, perTest = true)
 class OrderedLoopsClusterIT {
 
     private static final int ROWS = 150;
@@ -45,12 +47,11 @@ class OrderedLoopsClusterIT {
 
     /** Promise 7: Ordered groups deliver each key in order. Here in batches to ten handlers, some of which fail. */
     @Test
-    @WitnessOf(WitnessOf.Name.CONSUMERS)
-    void shouldHandleEachRowInOrderWhileHandlersFailAndLeadersAreKilled(Witness cluster) throws Exception {
+    void shouldHandleEachRowInOrderWhileHandlersFailAndLeadersAreKilled(InProcessCluster cluster) throws Exception {
         NpmProject.missing().ifPresent(reason -> Assumptions.abort(reason));
         PythonClient.assumeInstalled();
         NpmProject.TYPESCRIPT_CLIENT.install();
-        cluster.openSource();
+        cluster.addSource();
         List<String> groups = List.of("lanes-java", "lanes-ts", "lanes-py");
         groups.forEach(name ->
                 cluster.client().createGroup(cluster.group(name).inOrder().visibleAfter(Duration.ofSeconds(10))));
@@ -67,7 +68,7 @@ class OrderedLoopsClusterIT {
                 typeScript.runUntil(
                         () -> handled.size() >= ROWS && typeScript.printed().contains("row "));
                 awaitEachLoop(python, ROWS);
-                cluster.killLeader(() -> update(cluster));
+                cluster.crashLeader(() -> update(cluster));
             }
             long changes = Long.parseLong(cluster.postgres()
                     .query("select sum(note::int + 1) from orders")
@@ -89,7 +90,7 @@ class OrderedLoopsClusterIT {
         }
     }
 
-    private static Application typeScript(Witness cluster) throws IOException {
+    private static Application typeScript(InProcessCluster cluster) throws IOException {
         return Application.start(
                 NpmProject.TYPESCRIPT_CLIENT.directory(),
                 Application.variables(cluster, "consume"),
@@ -100,7 +101,7 @@ class OrderedLoopsClusterIT {
                 TYPESCRIPT);
     }
 
-    private static Application python(Witness cluster) throws IOException {
+    private static Application python(InProcessCluster cluster) throws IOException {
         return Application.start(
                 PythonClient.DIRECTORY,
                 Application.variables(cluster, "admin"),
@@ -119,7 +120,7 @@ class OrderedLoopsClusterIT {
         return printed.substring(0, printed.lastIndexOf('\n') + 1).lines().filter(line -> line.startsWith(word + " "));
     }
 
-    private static GroupConsumer consumer(Witness cluster, Queue<String> handled) {
+    private static GroupConsumer consumer(InProcessCluster cluster, Queue<String> handled) {
         Set<String> failed = ConcurrentHashMap.newKeySet();
         return cluster.client()
                 .consumer(
@@ -136,7 +137,7 @@ class OrderedLoopsClusterIT {
     }
 
     /** Changes each row once, and a few rows many times. */
-    private static void update(Witness cluster) throws SQLException {
+    private static void update(InProcessCluster cluster) throws SQLException {
         String next = "update orders set note = note::int + 1";
         cluster.postgres().execute((next + " where id % 15 = 0;").repeat(20) + next);
     }

@@ -5,9 +5,9 @@ import dev.penstock.cluster.rig.ClusterRig;
 import dev.penstock.local.postgres.GivenServer;
 import dev.penstock.local.process.BrokerProgram;
 import dev.penstock.local.process.ClusterPlan;
+import dev.penstock.local.process.FileTrees;
 import dev.penstock.local.process.NodeSpec;
 import dev.penstock.local.process.Watchdog;
-import dev.penstock.testkit.Directories;
 import dev.penstock.testkit.FreePorts;
 import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestPostgres;
@@ -133,7 +133,7 @@ final class ProcessCluster extends TestCluster implements AutoCloseable {
         postgres.close();
         watchdog.close();
         if (!KEEP) {
-            Directories.delete(directory);
+            FileTrees.delete(directory);
         }
     }
 }

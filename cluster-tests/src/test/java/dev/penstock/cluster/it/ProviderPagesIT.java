@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Follows the pages for hosted databases, each against a server with TLS, SCRAM and the provider's roles, of which none is a superuser. */
 @Tag("slow")
 @Tag("nightly")
+@Tag("third-1")
 @Weight(Weight.Kind.PROCESSES)
 class ProviderPagesIT {
 

@@ -3,9 +3,9 @@ package dev.penstock.cluster.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.client.PenstockClient;
-import dev.penstock.cluster.rig.ClusterRig;
 import dev.penstock.local.process.Balancer;
-import dev.penstock.local.process.NodeSpec;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
 import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestPostgres;
 import java.nio.file.Path;
@@ -20,18 +20,17 @@ import org.junit.jupiter.api.Test;
 
 /** The unmodified client of Prisma Pulse, while nodes die. */
 @Tag("slow")
-@OnSharedProcesses
+@OnSharedCluster(value = SampleTables.class, perTest = true)
 class PulseFaultsClusterIT {
     private static final Pattern REMARK = Pattern.compile("\"remark\":\"(row \\d+)\"");
 
-    private final ProcessCluster cluster;
+    private final InProcessCluster cluster;
     private final TestPostgres postgres;
-    private final ClusterRig rig;
 
-    PulseFaultsClusterIT(ProcessCluster cluster) {
+    PulseFaultsClusterIT(InProcessCluster cluster) {
         this.cluster = cluster;
         this.postgres = cluster.postgres();
-        this.rig = cluster.rig();
+        cluster.addSource();
     }
 
     @BeforeAll
@@ -51,10 +50,9 @@ class PulseFaultsClusterIT {
         }
 
         Rows.insert(cluster, 1_000);
-        for (NodeSpec node : rig.cluster().specs()) {
-            rig.process(node.id()).kill();
-        }
-        rig.start();
+        cluster.crashAll();
+        cluster.startStopped();
+        cluster.awaitReady();
 
         int follower = cluster.follower();
         try (PulseReader second = new PulseReader(cluster, follower, cluster.token(), "stream", named)) {
@@ -62,7 +60,7 @@ class PulseFaultsClusterIT {
                     IntStream.rangeClosed(1, 1_000).mapToObj(n -> "row " + n).toList();
             assertThat(remarks(second.awaitLines(1_001))).isEqualTo(rows);
             // An election meanwhile: the connection stays, or the client comes again.
-            rig.process(rig.leader()).kill();
+            cluster.crash(cluster.leader());
             postgres.execute("insert into orders (note) values ('row 1001')");
             assertThat(remarks(second.awaitLines(1_002))).contains("row 1001");
         }
@@ -80,7 +78,7 @@ class PulseFaultsClusterIT {
             assertThat(reader.awaitLines(2)).containsExactly("open", "row 1");
 
             // The balancer has given its first connection to the first node.
-            rig.process(rig.cluster().specs().get(0).id()).kill();
+            cluster.crash(0);
             reader.program.process().getOutputStream().close();
 
             Awaitility.await()

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.client.PenstockClient;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
 import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
@@ -29,7 +31,8 @@ import redis.clients.jedis.Jedis;
 /** Writes to all five queues and to a cache while the leader is killed and each destination is restarted. */
 @Tag("sinks")
 @Tag("nightly")
-@OnSharedProcesses
+@Tag("third-1")
+@OnSharedCluster(value = SampleTables.class, perTest = true)
 class QueueSinksClusterIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
@@ -47,9 +50,8 @@ class QueueSinksClusterIT {
     }
 
     @Test
-    @WitnessOf(WitnessOf.Name.COPIES)
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    void shouldLoseNothingAndKeepTheOrderOfEachRow(Witness cluster, @TempDir Path directory) throws Exception {
+    void shouldLoseNothingAndKeepTheOrderOfEachRow(InProcessCluster cluster, @TempDir Path directory) throws Exception {
         for (String type : QueueDestination.TYPES) {
             queues.put(type, QueueDestination.start(type, directory, true));
         }
@@ -59,7 +61,7 @@ class QueueSinksClusterIT {
         awaitSinks(client);
 
         source.execute("truncate parts");
-        cluster.killLeader(() -> {
+        cluster.crashLeader(() -> {
             long end = cluster.logEnd();
             change(source);
             cluster.awaitLogEnd(end + 2);
@@ -90,14 +92,14 @@ class QueueSinksClusterIT {
         await().atMost(TIMEOUT).untilAsserted(() -> assertCacheEquals(source));
     }
 
-    private PenstockClient start(TestPostgres source, Witness cluster) throws Exception {
+    private PenstockClient start(TestPostgres source, InProcessCluster cluster) throws Exception {
         for (String table : TABLES) {
             source.execute(
                     "create table " + table + " (id int primary key, version int, body text)",
                     "alter table " + table + " alter body set storage external");
         }
         source.execute("alter publication " + TestCluster.PUBLICATION + " set table " + String.join(", ", TABLES));
-        cluster.openSource();
+        cluster.addSource();
         PenstockClient client = cluster.client();
         queues.forEach((type, queue) -> client.sinks().create(cluster.group(type), type, queue.settings()));
         client.sinks().create(cluster.group("cache"), "redis", redis().cacheSettings());

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.penstock.client.PenstockClient;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
 import dev.penstock.testkit.TestPostgres;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -15,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Random migrations between random writes, while readers lag and leaders die. {@code -Dseeds=3,4,5} chooses other histories. */
 @Tag("slow")
-@OnSharedProcesses
+@OnSharedCluster(value = SampleTables.class, perTest = true)
 class RandomMigrationsClusterIT {
 
     private static final int STEPS_PER_PHASE = 3;
@@ -23,10 +25,9 @@ class RandomMigrationsClusterIT {
     private final List<MigratedSchema> schemas = new ArrayList<>();
 
     @Test
-    @WitnessOf(WitnessOf.Name.COPIES)
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    void shouldHideEverySecretAndKeepTheCopiesEqual(Witness cluster) throws Exception {
-        cluster.openSource();
+    void shouldHideEverySecretAndKeepTheCopiesEqual(InProcessCluster cluster) throws Exception {
+        cluster.addSource();
         TestPostgres postgres = cluster.postgres();
         PenstockClient client = cluster.client();
         for (String seed : System.getProperty("seeds", "1,2").split(",", -1)) {
@@ -58,8 +59,8 @@ class RandomMigrationsClusterIT {
         assertThat(schemas).allSatisfy(schema -> schema.verify(end));
     }
 
-    private void migrateWithoutTheLeader(Witness cluster) throws Exception {
-        cluster.killLeader(() -> {});
+    private void migrateWithoutTheLeader(InProcessCluster cluster) throws Exception {
+        cluster.crashLeader(() -> {});
         migrate();
     }
 

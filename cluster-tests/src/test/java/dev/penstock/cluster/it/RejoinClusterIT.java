@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.cluster.api.BrokerApi;
 import dev.penstock.cluster.load.LogReader;
 import dev.penstock.cluster.rig.ClusterRig;
+import dev.penstock.local.process.FileTrees;
 import dev.penstock.local.process.ManagedProcess;
 import dev.penstock.local.process.NodeSpec;
-import dev.penstock.testkit.Directories;
 import dev.penstock.testkit.TestPostgres;
 import dev.penstock.testkit.Weight;
 import java.nio.file.Files;
@@ -175,7 +175,7 @@ class RejoinClusterIT {
 
     private void empty(NodeSpec spec) throws Exception {
         rig().process(spec.id()).kill();
-        Directories.delete(spec.dataDirectory());
+        FileTrees.delete(spec.dataDirectory());
     }
 
     private void assertRefusedWithoutJoin(NodeSpec spec) throws Exception {

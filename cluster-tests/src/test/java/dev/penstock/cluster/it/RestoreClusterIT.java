@@ -97,17 +97,16 @@ class RestoreClusterIT extends OnBackedUpCluster {
         postgres.execute("insert into customers (name) values ('lost')");
         await().atMost(TIMEOUT)
                 .until(() -> isTrue("exists (select from pg_stat_replication_slots where total_txns > 0)"));
-        loseAll();
+        cluster.loseAll();
         postgres.execute("insert into customers (name) values ('kept')");
 
-        rig.configure(rig.plan().nodes().subList(0, 1));
-        rig.cluster().startAll();
-        rig.cluster().awaitReady(TIMEOUT);
+        cluster.startFirstAlone();
+        cluster.awaitReady();
 
         awaitAlerts(alerts -> alerts.contains("source_stopped") && alerts.contains("backup restore"));
         assertThat(client().streams()).isEmpty();
         assertThat(client().sources().takeSlot(STREAM).name()).isEqualTo(STREAM);
-        rig.awaitReady();
+        cluster.leader();
         await().atMost(TIMEOUT)
                 .until(() -> client().json("/v1/streams/main/events?offset=0").contains("kept"));
     }
@@ -130,15 +129,13 @@ class RestoreClusterIT extends OnBackedUpCluster {
         String end = postgres.query("select pg_current_wal_flush_lsn()").get(0);
         await().atMost(TIMEOUT).until(() -> audited().containsAll(unread) && hasAllVisits());
         await().atMost(TIMEOUT).until(() -> noGap || isTrue("'" + slotPosition() + "' >= '" + end + "'::pg_lsn"));
-        loseAll();
+        cluster.loseAll();
         write();
         return unread;
     }
 
     private void start(boolean noGap) throws Exception {
-        startCluster(
-                "backup: { target: '" + target() + "', no_gap: " + noGap + " }",
-                "webhooks: { allowed_networks: [127.0.0.0/8] }");
+        startCluster("backup: { target: '" + target() + "', no_gap: " + noGap + " }");
         postgres.execute(
                 "create sequence v",
                 "create table stock (id int primary key, v bigint)",

@@ -11,6 +11,8 @@ import dev.penstock.client.PenstockException;
 import dev.penstock.client.ReceiveOptions;
 import dev.penstock.client.StartAt;
 import dev.penstock.client.StreamInfo;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
 import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestPostgres;
 import java.time.Duration;
@@ -24,15 +26,15 @@ import org.junit.jupiter.api.Test;
 
 /** Retention deletes the same on all nodes, and reports it to groups that had not read it. */
 @Tag("slow")
-@OnSharedProcesses
+@OnSharedCluster(value = SampleTables.class, perTest = true)
 class RetentionClusterIT {
 
     private static final long KEPT_BYTES = 1 << 20;
 
     private final TestPostgres postgres;
-    private final Witness cluster;
+    private final InProcessCluster cluster;
 
-    RetentionClusterIT(Witness cluster) {
+    RetentionClusterIT(InProcessCluster cluster) {
         this.cluster = cluster;
         this.postgres = cluster.postgres();
     }
@@ -75,10 +77,9 @@ class RetentionClusterIT {
 
     /** Promise 6: Unsettled comes back. Or it was trimmed, and is counted. */
     @Test
-    @WitnessOf(WitnessOf.Name.COPIES)
     void shouldTrimOnAllNodesAlikeAndTellWhoWasOvertaken() throws Exception {
         // given: a group that nobody reads, and one that holds the log
-        cluster.openSource();
+        cluster.addSource();
         List<PenstockClient> nodes = nodes();
         PenstockClient any = nodes.get(0);
         String start = main(any).earliest();
@@ -124,7 +125,7 @@ class RetentionClusterIT {
 
         // and it goes on over a change of the leader
         List<PenstockClient> left = new ArrayList<>(nodes);
-        left.remove(cluster.killLeader(() -> {}));
+        left.remove(cluster.crashLeader(() -> {}));
         insert(20_000);
         long later = awaitTrimmed(left);
         assertThat(later).isGreaterThan(earliest);

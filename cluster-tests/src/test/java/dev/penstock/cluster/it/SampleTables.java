@@ -20,6 +20,11 @@ public final class SampleTables implements Schema {
             Stream.of(Tables.values()).map(Tables::table).toList();
 
     @Override
+    public String slot() {
+        return NAMES.slot();
+    }
+
+    @Override
     public void create(TestPostgres postgres) throws SQLException {
         try {
             new DemoDatabase(new GivenServer(postgres.url()), NAMES)

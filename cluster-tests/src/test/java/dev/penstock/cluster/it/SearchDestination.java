@@ -3,8 +3,8 @@ package dev.penstock.cluster.it;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.penstock.local.process.FileTrees;
 import dev.penstock.sinks.SearchProcess;
-import dev.penstock.testkit.Directories;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -102,6 +102,6 @@ final class SearchDestination implements SinkDestination {
     @Override
     public void close() throws IOException {
         server.close();
-        Directories.delete(directory);
+        FileTrees.delete(directory);
     }
 }

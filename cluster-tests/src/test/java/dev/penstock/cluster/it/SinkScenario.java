@@ -38,14 +38,14 @@ final class SinkScenario {
     /** A batch that a restarted destination never answers fails after this time. */
     private static final String TIMEOUT = "5s";
 
-    private final Witness cluster;
+    private final ProcessCluster cluster;
     private final TestPostgres source;
     private final ClusterRig rig;
     private final SinkWorkload workload;
     private final List<SinkDestination> destinations;
     private final PenstockClient client;
 
-    private SinkScenario(Witness cluster, SinkWorkload workload, List<SinkDestination> all) {
+    private SinkScenario(ProcessCluster cluster, SinkWorkload workload, List<SinkDestination> all) {
         this.cluster = cluster;
         this.source = cluster.postgres();
         this.rig = cluster.rig();
@@ -54,12 +54,12 @@ final class SinkScenario {
         this.client = cluster.client();
     }
 
-    static void run(Witness cluster, long seed, List<SinkDestination> destinations) throws Exception {
+    static void run(ProcessCluster cluster, long seed, List<SinkDestination> destinations) throws Exception {
         try (SinkWorkload workload = new SinkWorkload(cluster.postgres(), seed)) {
             cluster.postgres()
                     .execute("alter publication " + TestCluster.PUBLICATION + " set table "
                             + String.join(", ", SinkWorkload.TABLES));
-            cluster.openSource();
+            cluster.rig().start();
             new SinkScenario(cluster, workload, destinations).run();
         }
     }
@@ -123,7 +123,8 @@ final class SinkScenario {
     }
 
     private void killLeader() throws Exception {
-        cluster.killLeader(() -> {});
+        rig.start();
+        rig.process(rig.leader()).kill();
         workload.awaitChanges(CHANGES_BETWEEN_FAULTS);
     }
 

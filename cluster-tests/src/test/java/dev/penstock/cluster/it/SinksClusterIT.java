@@ -2,6 +2,8 @@ package dev.penstock.cluster.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.Weight;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -17,7 +20,9 @@ import org.junit.jupiter.api.Timeout;
 /** Runs the {@link SinkScenario} for several destinations side by side. */
 @Tag("sinks")
 @Tag("nightly")
-@OnSharedProcesses
+@Tag("third-2")
+@Order(3)
+@Weight(Weight.Kind.BUSY_PROCESSES)
 class SinksClusterIT {
 
     /** {@code -Ddestinations=postgres,kafka} chooses some, and {@code -Dseed} another workload. */
@@ -42,9 +47,8 @@ class SinksClusterIT {
     }
 
     @Test
-    @WitnessOf(WitnessOf.Name.SINK_SERVERS)
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    void shouldMakeEachDestinationEqualToTheSourceDespiteFaults(Witness cluster) throws Exception {
+    void shouldMakeEachDestinationEqualToTheSourceDespiteFaults() throws Exception {
         Map<String, Callable<SinkDestination>> all = destinations();
         String chosen = System.getProperty("destinations", String.join(",", all.keySet()));
         for (String name : chosen.split(",", -1)) {
@@ -52,6 +56,9 @@ class SinksClusterIT {
             started.add(all.get(name).call());
         }
 
-        SinkScenario.run(cluster, Long.getLong("seed", 1), started);
+        // The scenario freezes a leader, which only a process allows.
+        try (ProcessCluster cluster = ProcessCluster.prepare(TestCluster.LOCAL_WEBHOOKS)) {
+            SinkScenario.run(cluster, Long.getLong("seed", 1), started);
+        }
     }
 }

@@ -8,6 +8,8 @@ import dev.penstock.client.EventPage;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.PenstockException;
 import dev.penstock.client.Sources;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
 import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestPostgres;
 import java.sql.SQLException;
@@ -21,17 +23,17 @@ import org.junit.jupiter.api.Test;
 
 /** What operators do with a source: backfill existing rows, and continue after a gap. */
 @Tag("slow")
-@OnSharedProcesses
+@OnSharedCluster(value = SampleTables.class, perTest = true)
 class SourcesClusterIT {
 
     private static final int ROWS = 20_000;
 
-    private final Witness cluster;
+    private final InProcessCluster cluster;
     private final TestPostgres postgres;
     private final String crm;
     private int changes;
 
-    SourcesClusterIT(Witness cluster) {
+    SourcesClusterIT(InProcessCluster cluster) {
         this.cluster = cluster;
         this.postgres = cluster.postgres();
         this.crm = cluster.stream() + "_crm";
@@ -120,10 +122,9 @@ class SourcesClusterIT {
 
     /** Promise 1: Nothing committed is lost. Or it is said, and an operator decides. */
     @Test
-    @WitnessOf(WitnessOf.Name.COPIES)
     void shouldReadARunningTableOverAChangeOfTheLeaderAndGoOnBehindAGap() throws Exception {
         // given rows that are older than the publication of their table
-        cluster.openSource();
+        cluster.addSource();
         PenstockClient client = cluster.client();
         Sources sources = client.sources();
         postgres.execute(
@@ -148,7 +149,7 @@ class SourcesClusterIT {
             changeKept();
         }
         sources.pause(cluster.stream(), started.id());
-        cluster.killLeader(() -> {
+        cluster.crashLeader(() -> {
             assertThat(sources.resume(cluster.stream(), started.id()).isOver()).isFalse();
             changeKept();
         });

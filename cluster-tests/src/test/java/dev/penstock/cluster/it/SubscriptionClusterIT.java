@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.penstock.client.PenstockClient;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
 import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestPostgres;
 import java.sql.SQLException;
@@ -23,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
  * default settings, and the other skips triggers and has batches that are smaller than many transactions. {@code -Dseed} chooses the workload.
  */
 @Tag("sinks")
-@OnSharedProcesses
+@OnSharedCluster(value = SampleTables.class, perTest = true)
 class SubscriptionClusterIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -38,9 +40,8 @@ class SubscriptionClusterIT {
     private boolean isFilled;
 
     @Test
-    @WitnessOf(WitnessOf.Name.COPIES)
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    void shouldShowOnlyStatesOfTheSourceAndEndLikeTheSubscription(Witness cluster) throws Exception {
+    void shouldShowOnlyStatesOfTheSourceAndEndLikeTheSubscription(InProcessCluster cluster) throws Exception {
         try (TestPostgres to = TestPostgres.started()) {
             source = cluster.postgres();
             destination = to;
@@ -56,11 +57,11 @@ class SubscriptionClusterIT {
             awaitCopies();
             isFilled = true;
 
-            killLeader(cluster);
+            crashLeader(cluster);
             write(20);
             destination.kill();
             destination.start();
-            killLeader(cluster);
+            crashLeader(cluster);
 
             await("the subscription")
                     .atMost(TIMEOUT)
@@ -70,7 +71,7 @@ class SubscriptionClusterIT {
         }
     }
 
-    private void start(Witness cluster) throws Exception {
+    private void start(InProcessCluster cluster) throws Exception {
         String publication = TestCluster.PUBLICATION;
         source.execute(
                 ShopWorkload.SCHEMA,
@@ -80,7 +81,7 @@ class SubscriptionClusterIT {
         destination.execute(
                 ShopWorkload.SCHEMA,
                 "create subscription beside connection '" + source.url() + "' publication " + publication);
-        cluster.openSource();
+        cluster.addSource();
         client = cluster.client();
         for (String name : SINKS) {
             destination.execute("create database " + name);
@@ -99,9 +100,9 @@ class SubscriptionClusterIT {
         }
     }
 
-    private void killLeader(Witness cluster) throws Exception {
+    private void crashLeader(InProcessCluster cluster) throws Exception {
         write(27);
-        cluster.killLeader(() -> write(3));
+        cluster.crashLeader(() -> write(3));
         write(30);
         awaitCopies();
     }

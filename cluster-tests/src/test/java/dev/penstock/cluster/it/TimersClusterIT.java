@@ -8,6 +8,8 @@ import dev.penstock.client.ReceiveOptions;
 import dev.penstock.client.Received;
 import dev.penstock.client.StartAt;
 import dev.penstock.client.Timers;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.OnSharedCluster;
 import dev.penstock.testkit.Seed;
 import dev.penstock.testkit.TestCluster;
 import java.time.Duration;
@@ -23,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The judge of timers, which compares their firings with a query. {@code -Djudge.rounds=50} runs it for longer. */
 @Tag("slow")
-@OnSharedProcesses
+@OnSharedCluster(value = SampleTables.class, perTest = true)
 class TimersClusterIT {
     private static final String NAME = "reminders";
 
@@ -31,11 +33,10 @@ class TimersClusterIT {
     private final Map<String, Event> received = new TreeMap<>();
 
     @Test
-    @WitnessOf(WitnessOf.Name.COPIES)
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    void shouldFireEachRowThatStaysDueOnceAndNoneEarly(Witness cluster) throws Exception {
+    void shouldFireEachRowThatStaysDueOnceAndNoneEarly(InProcessCluster cluster) throws Exception {
         try (ReminderWorkload jobs = new ReminderWorkload(cluster.postgres(), Seed.VALUE)) {
-            cluster.openSource();
+            cluster.addSource();
             PenstockClient client = cluster.client();
             Timers.Rule rule = Timers.Rule.of("jobs", "time0 + 1s", "state0 = 'open'");
             assertThat(client.timers().add(NAME, cluster.stream(), rule).overdue())
@@ -54,7 +55,7 @@ class TimersClusterIT {
                 jobs.migrate();
                 jobs.change(100);
                 judge(cluster, jobs);
-                cluster.killLeader(() -> jobs.change(50));
+                cluster.crashLeader(() -> jobs.change(50));
                 jobs.change(100);
                 jobs.migrate();
                 judge(cluster, jobs);
@@ -63,7 +64,7 @@ class TimersClusterIT {
         }
     }
 
-    private void judge(Witness cluster, ReminderWorkload jobs) throws Exception {
+    private void judge(InProcessCluster cluster, ReminderWorkload jobs) throws Exception {
         List<String> due = jobs.due();
         List<Event> firings = receiveAll(cluster.client());
 
