@@ -1,9 +1,13 @@
 #!/bin/bash
 # Uploads files that deploy/release.sh has made to one destination. CONTRIBUTING.md#release lists the credentials of each.
 #   deploy/publish.sh TAG github|image|npm|pypi|maven
-# A destination without credentials is left out. NPM_CONFIG_REGISTRY and TWINE_REPOSITORY_URL name other registries than the usual ones.
+# A destination without credentials is left out. npm and PyPI need none, because they trust the workflow, so NPM_PUBLISH=true and
+# PYPI_PUBLISH=true turn them on. NPM_CONFIG_REGISTRY and TWINE_REPOSITORY_URL name other registries than the usual ones.
 set -euo pipefail
 checkout=$(cd "$(dirname "$0")/.." && pwd)
+
+# The first version that has trusted publishing.
+readonly min_npm=11.5.1
 
 die() {
   echo "publish: $*" >&2
@@ -21,6 +25,23 @@ needs_credentials() {
     exit 0
   fi
   ((${#missing[@]} == 0)) || die "$destination also needs ${missing[*]}"
+}
+
+# Ends the script unless the variable $1 turns the destination on. It is an error if the job cannot prove its identity then, and if the
+# maintainer has set the token $2 instead.
+needs_trusted_publishing() {
+  local switch=$1 token=$2
+  case ${!switch:-false} in
+    true) ;;
+    false)
+      [[ -z ${!token:-} ]] || die "$token is not used. Delete it, make the workflow a trusted publisher at $destination, and set $switch to true."
+      echo "publish: nothing is uploaded to $destination, because $switch is not true"
+      exit 0
+      ;;
+    *) die "expected true or false in $switch, but got '${!switch}'" ;;
+  esac
+  [[ -n ${ACTIONS_ID_TOKEN_REQUEST_URL:-} && -n ${ACTIONS_ID_TOKEN_REQUEST_TOKEN:-} ]] ||
+    die "$destination takes an upload only from a job of GitHub Actions that has the permission 'id-token: write'"
 }
 
 to_github() {
@@ -42,19 +63,39 @@ to_image() {
 }
 
 to_npm() {
-  needs_credentials NPM_TOKEN
-  local registry
+  needs_trusted_publishing NPM_PUBLISH NPM_TOKEN
+  local installed registry
+  installed=$(npm --version)
+  printf '%s\n' "$min_npm" "$installed" | sort -V -C || die "trusted publishing needs npm $min_npm or newer, but this is $installed"
   registry=$(npm config get registry)
-  registry=${registry%/}/
-  echo "${registry#*:}:_authToken=\${NPM_TOKEN}" > "$work/npmrc"
-  npm publish --userconfig "$work/npmrc" --registry "$registry" "./penstock-client-$version.tgz"
+  # If the registry does not trust the job, npm says why only in its verbose log, and goes on with the user's own token. So it gets none.
+  npm publish --userconfig "$work/npmrc" --registry "${registry%/}/" --loglevel verbose "./penstock-client-$version.tgz" ||
+    die "npm has not published the package. If it asks for a login, check the trusted publisher. See CONTRIBUTING.md#add-credentials."
 }
 
 to_pypi() {
-  needs_credentials PYPI_TOKEN
-  local files=("penstock_client-$version-py3-none-any.whl" "penstock_client-$version.tar.gz")
+  needs_trusted_publishing PYPI_PUBLISH PYPI_TOKEN
+  local files=("penstock_client-$version-py3-none-any.whl" "penstock_client-$version.tar.gz") token
+  export TWINE_REPOSITORY_URL=${TWINE_REPOSITORY_URL:-https://upload.pypi.org/legacy/}
   twine check --strict "${files[@]}"
-  TWINE_USERNAME=__token__ TWINE_PASSWORD=$PYPI_TOKEN twine upload --non-interactive --disable-progress-bar "${files[@]}"
+  token=$(short_lived_pypi_token "$(cut -d / -f 1-3 <<< "$TWINE_REPOSITORY_URL")")
+  TWINE_USERNAME=__token__ TWINE_PASSWORD=$token twine upload --non-interactive --disable-progress-bar "${files[@]}"
+}
+
+# Exchanges the job's identity at the index $1. Twine makes the same three requests, but only for pypi.org, which no rehearsal can use.
+short_lived_pypi_token() {
+  local answer audience
+  answer=$(request "$1/_/oidc/audience") || die "$1 does not offer trusted publishing: $answer"
+  audience=$(jq -er '.audience | strings | @uri' <<< "$answer") || die "$1 has named no audience for trusted publishing"
+  answer=$(echo "Authorization: Bearer $ACTIONS_ID_TOKEN_REQUEST_TOKEN" | request --header @- "$ACTIONS_ID_TOKEN_REQUEST_URL&audience=$audience") ||
+    die "GitHub has not confirmed the identity of the job: $answer"
+  answer=$(jq '{token: .value}' <<< "$answer" | request --json @- "$1/_/oidc/mint-token") ||
+    die "$1 has refused the job: $answer. Check the trusted publisher. See CONTRIBUTING.md#add-credentials."
+  jq -er .token <<< "$answer" || die "$1 has accepted the job, but sent no token"
+}
+
+request() {
+  curl --silent --show-error --fail-with-body "$@"
 }
 
 # Sonatype's plugin for Maven would upload a new build. The API of its portal takes the jars that are attested.
@@ -89,7 +130,7 @@ sign_libraries() {
 # The header is read from a pipe, because other users can see the arguments of a process.
 call_portal() {
   echo "Authorization: Bearer $(printf %s "$MAVEN_CENTRAL_USERNAME:$MAVEN_CENTRAL_PASSWORD" | base64 | tr -d '\n')" |
-    curl --silent --show-error --fail-with-body --request POST --header @- "${@:2}" "${MAVEN_CENTRAL_URL%/}/api/v1/publisher/$1"
+    request --request POST --header @- "${@:2}" "${MAVEN_CENTRAL_URL%/}/api/v1/publisher/$1"
 }
 
 [[ $# == 2 && $2 =~ ^(github|image|npm|pypi|maven)$ ]] || die "usage: deploy/publish.sh TAG github|image|npm|pypi|maven"

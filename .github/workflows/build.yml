@@ -16,7 +16,7 @@ env:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 150
     strategy:
       fail-fast: false
       matrix:
@@ -42,6 +42,9 @@ jobs:
         if: github.ref_type == 'tag'
         run: deploy/release.sh "$GITHUB_REF_NAME" notes
       - run: .ci/run
+        env:
+          # A release runs all tests, and any other commit the usual choice.
+          PENSTOCK_ALL_TESTS: ${{ github.ref_type == 'tag' && 'true' || '' }}
 
   # The packages have the native libraries of the machine that builds them. The first machine also makes the files that have none.
   packages:
@@ -85,13 +88,13 @@ jobs:
         run: |
           pipx install twine
           docker build -t "penstock:${GITHUB_REF_NAME#v}" deploy
-          mvn verify -Pdeploy -Dgroups=deploy,release -Dpenstock.image="penstock:${GITHUB_REF_NAME#v}"
+          mvn verify -Pslow -Dgroups=deploy,release -Dpenstock.image="penstock:${GITHUB_REF_NAME#v}"
       - name: Upgrade a cluster of the last release to the Debian package
         if: matrix.platform == 'linux-amd64'
         run: |
           sudo apt-get update
           sudo apt-get install -y ./target/dist/*.deb
-          mvn -Pslow -pl cluster-tests -am verify -Dit.test=UpgradeFromLevel8ClusterIT -Dpenstock.launcher=/usr/bin/penstock \
+          mvn -Pslow -pl cluster-tests -am verify -Dit.test=UpgradeFromLevel9ClusterIT -Dpenstock.launcher=/usr/bin/penstock \
             -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
 
   release:
@@ -119,13 +122,45 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
 
-  # Each destination has a job, so that one that fails can run again alone. Without its credentials, it uploads nothing.
+  # Each destination has a job, so that one that fails can run again alone. It uploads nothing until the maintainer has set it up.
+  # npm and PyPI trust the name of this file and that of the environment, which tells these jobs from the others that have an id-token.
   clients:
     needs: release
     strategy:
       fail-fast: false
       matrix:
-        destination: [npm, pypi, maven]
+        destination: [npm, pypi]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    environment: ${{ matrix.destination }}
+    permissions:
+      contents: read
+      id-token: write
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: gh release download "$GITHUB_REF_NAME" --dir target/dist
+        env:
+          GH_TOKEN: ${{ github.token }}
+      # Trusted publishing needs Node.js 22.14 and npm 11.5.1, but Node.js 22 brings npm 10.
+      - if: matrix.destination == 'npm'
+        uses: actions/setup-node@v6
+        with:
+          node-version: 24
+          package-manager-cache: false
+      - if: matrix.destination == 'pypi'
+        run: pipx install twine
+      - run: deploy/publish.sh "$GITHUB_REF_NAME" ${{ matrix.destination }}
+        env:
+          NPM_PUBLISH: ${{ vars.NPM_PUBLISH }}
+          PYPI_PUBLISH: ${{ vars.PYPI_PUBLISH }}
+          # The script learns only that a token is set, so that it fails instead of leaving out a destination that the maintainer wants.
+          NPM_TOKEN: ${{ secrets.NPM_TOKEN && 'set' }}
+          PYPI_TOKEN: ${{ secrets.PYPI_TOKEN && 'set' }}
+
+  maven:
+    needs: release
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
@@ -133,18 +168,7 @@ jobs:
       - run: gh release download "$GITHUB_REF_NAME" --dir target/dist
         env:
           GH_TOKEN: ${{ github.token }}
-      - if: matrix.destination == 'npm'
-        run: deploy/publish.sh "$GITHUB_REF_NAME" npm
-        env:
-          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
-      - if: matrix.destination == 'pypi'
-        run: pipx install twine
-      - if: matrix.destination == 'pypi'
-        run: deploy/publish.sh "$GITHUB_REF_NAME" pypi
-        env:
-          PYPI_TOKEN: ${{ secrets.PYPI_TOKEN }}
-      - if: matrix.destination == 'maven'
-        run: deploy/publish.sh "$GITHUB_REF_NAME" maven
+      - run: deploy/publish.sh "$GITHUB_REF_NAME" maven
         env:
           MAVEN_CENTRAL_URL: ${{ vars.MAVEN_CENTRAL_URL }}
           MAVEN_CENTRAL_USERNAME: ${{ secrets.MAVEN_CENTRAL_USERNAME }}

@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [seeds, long, faults, full-load, postgres-all, benchmarks, peers, deploy, release]
+        part: [all, faults, full-load, postgres-all, benchmarks, peers, deploy, release]
     # The same container as in build.yml.
     container:
       image: buildpack-deps:bookworm-scm

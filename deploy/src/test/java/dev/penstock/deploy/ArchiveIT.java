@@ -97,6 +97,7 @@ class ArchiveIT {
 
     @Test
     @Tag("nightly")
+    @Tag("third-3")
     void shouldKeepAWebhookToThisMachineInTheDataDirectory() throws Exception {
         try (TestEndpoint endpoint = new TestEndpoint()) {
             Shell.Job first = dev(ports + " --data-dir kept");
@@ -114,6 +115,7 @@ class ArchiveIT {
 
     @Test
     @Tag("nightly")
+    @Tag("third-3")
     void shouldLeaveTheUsersDatabaseAsItWas() throws Exception {
         // given: the first one only provides the database
         dev(ports);
@@ -135,6 +137,7 @@ class ArchiveIT {
 
     @Test
     @Tag("nightly")
+    @Tag("third-3")
     void shouldCaptureTablesThatTheUserCreatedSinceTheLastRun() throws Exception {
         dev(ports);
         sql("create table early (id int primary key)");
@@ -177,6 +180,7 @@ class ArchiveIT {
 
     @Test
     @Tag("nightly")
+    @Tag("third-3")
     void shouldLimitItsStreamAndKeepItsDirectoryToItself() throws Exception {
         String options = ports + " --data-dir kept";
         Shell.Job dev = dev(options);
@@ -247,6 +251,7 @@ class ArchiveIT {
 
     @Test
     @Tag("nightly")
+    @Tag("third-3")
     void shouldRunTheDemo() throws Exception {
         shell.export("PENSTOCK_JAVA_OPTS", "");
         Shell.Job demo = shell.start("exec ./penstock demo" + ports);

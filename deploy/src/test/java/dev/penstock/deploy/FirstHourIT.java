@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Follows the six steps of the manual in one shell, from each of the two archives. */
 @Tag("slow")
 @Tag("nightly")
+@Tag("third-3")
 class FirstHourIT {
 
     private static final Pattern STEP = Pattern.compile("(?m)^\\d\\. .*\\((.+)\\)$");

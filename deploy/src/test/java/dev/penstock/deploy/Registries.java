@@ -2,13 +2,19 @@ package dev.penstock.deploy;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import dev.penstock.testkit.FreePorts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
@@ -17,9 +23,12 @@ import java.util.zip.ZipInputStream;
 /**
  * Registries on loopback. That for npm is Verdaccio. The uploads of PyPI and of the portal of Maven Central are imitated: they check the
  * credentials, refuse a second upload, and put the files into {@code simple} and {@code maven}, from where the server offers them.
+ * The exchanges in which npm and PyPI give a token for a {@link JobIdentity} are imitated too.
  */
 final class Registries {
-    private static final String PYPI_TOKEN = "pypi-rehearsal";
+    static final String PYPI_TOKEN = "pypi-short-lived";
+
+    private static final String PYPI_AUDIENCE = "rehearsal";
     private static final String PORTAL_USER = "rehearsal";
     private static final String PORTAL_PASSWORD = "a password that is long enough for base64 to break its line";
 
@@ -41,11 +50,25 @@ final class Registries {
     Registries(Shell shell, FileServer server, Path root) throws Exception {
         this.root = root;
         npmUrl = "http://127.0.0.1:" + FreePorts.one();
-        startVerdaccio(shell);
+        JobIdentity.grant(shell, server);
 
+        String npmToken = startVerdaccio(shell);
+        server.route(
+                "/-/npm/v1/oidc/token/exchange/package/penstock-client", exchange -> mintForNpm(exchange, npmToken));
+        server.route("/penstock-client", this::forwardToVerdaccio);
+        // npm reads its variables in any case, and sets those in lower case for the programs that it runs.
+        shell.export("NPM_CONFIG_REGISTRY", server.url());
+        shell.export("npm_config_registry", server.url());
+        shell.export("PATH", root.resolve("npm/node_modules/.bin") + ":" + System.getenv("PATH"));
+        shell.export("NPM_PUBLISH", true);
+
+        server.route(
+                "/_/oidc/audience",
+                exchange -> FileServer.respond(exchange, 200, "{\"audience\": \"" + PYPI_AUDIENCE + "\"}"));
+        server.route("/_/oidc/mint-token", Registries::mintForPypi);
         server.route("/legacy/", this::uploadToPypi);
         shell.export("TWINE_REPOSITORY_URL", server.url() + "/legacy/");
-        shell.export("PYPI_TOKEN", PYPI_TOKEN);
+        shell.export("PYPI_PUBLISH", true);
 
         server.route("/api/v1/publisher/upload", this::uploadToPortal);
         server.route("/api/v1/publisher/status", Registries::reportDeployment);
@@ -58,18 +81,56 @@ final class Registries {
         return npmUrl;
     }
 
-    private void startVerdaccio(Shell shell) throws Exception {
+    /** Returns a token that may publish. */
+    private String startVerdaccio(Shell shell) throws Exception {
         Files.writeString(Files.createDirectory(root.resolve("npm")).resolve("config.yaml"), VERDACCIO);
         shell.run("cd npm; cp \"$DEPLOY/src/test/npm/package.json\" .; exec npm install --ignore-scripts --no-audit");
         shell.start("exec npm/node_modules/.bin/verdaccio --config npm/config.yaml --listen " + npmUrl)
                 .awaitThat(() -> shell.succeeds("curl -fs " + npmUrl + "/-/ping"));
-        // npm reads its variables in any case, and sets those in lower case for the programs that it runs.
-        shell.export("NPM_CONFIG_REGISTRY", npmUrl);
-        shell.export("npm_config_registry", npmUrl);
-        shell.export("NPM_TOKEN", shell.run("""
+        return shell.run("""
                 curl -fsS -X PUT --json '{"name": "rehearsal", "password": "rehearsal"}' \
-                    "$NPM_CONFIG_REGISTRY/-/user/org.couchdb.user:rehearsal" | jq -j .token
-                """));
+                    %s/-/user/org.couchdb.user:rehearsal | jq -j .token
+                """.formatted(npmUrl));
+    }
+
+    private static void mintForNpm(HttpExchange exchange, String token) throws IOException {
+        String trusted = "Bearer " + JobIdentity.trustedToken("npm:127.0.0.1");
+        if (trusted.equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
+            FileServer.respond(exchange, 201, "{\"token\": \"" + token + "\"}");
+        } else {
+            FileServer.respond(exchange, 404, "{\"message\": \"no trusted publisher\"}");
+        }
+    }
+
+    /** npm expects the exchange and the package at one address, and Verdaccio has no exchange. */
+    private void forwardToVerdaccio(HttpExchange exchange) throws IOException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(npmUrl + exchange.getRequestURI()))
+                .version(HttpClient.Version.HTTP_1_1)
+                .method(
+                        exchange.getRequestMethod(),
+                        HttpRequest.BodyPublishers.ofByteArray(
+                                exchange.getRequestBody().readAllBytes()));
+        for (String header : List.of("Authorization", "Content-Type")) {
+            exchange.getRequestHeaders()
+                    .getOrDefault(header, List.of())
+                    .forEach(value -> request.header(header, value));
+        }
+        HttpResponse<String> response = HttpClient.newHttpClient()
+                .sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
+                .join();
+        FileServer.respond(exchange, response.statusCode(), response.body());
+    }
+
+    private static void mintForPypi(HttpExchange exchange) throws IOException {
+        String identity = new ObjectMapper()
+                .readTree(exchange.getRequestBody())
+                .path("token")
+                .asText();
+        if (identity.equals(JobIdentity.trustedToken(PYPI_AUDIENCE))) {
+            FileServer.respond(exchange, 200, "{\"token\": \"" + PYPI_TOKEN + "\"}");
+        } else {
+            FileServer.respond(exchange, 422, "{\"errors\": [{\"code\": \"invalid-publisher\"}]}");
+        }
     }
 
     private void uploadToPypi(HttpExchange exchange) throws IOException {

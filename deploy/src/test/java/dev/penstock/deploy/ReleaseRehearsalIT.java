@@ -12,6 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Publishes the files that {@code release.sh} has left in {@code target/dist} to {@link Registries}. A user who is not root then installs
@@ -144,15 +146,46 @@ class ReleaseRehearsalIT {
         assertThat(maintainer.run(1, PUBLISH + "maven")).contains("refused the deployment");
         assertThat(maintainer.run(1, "export MAVEN_CENTRAL_PASSWORD=wrong; " + PUBLISH + "maven"))
                 .contains("refused the upload: wrong token");
-        assertThat(maintainer.run(1, "export PYPI_TOKEN=wrong; " + PUBLISH + "pypi"))
-                .contains("403");
+        assertThat(maintainer.run(1, PUBLISH + "pypi")).contains("400").doesNotContain(Registries.PYPI_TOKEN);
         assertThat(maintainer.run(1, PUBLISH + "npm")).contains("previously published");
     }
 
     @Test
+    void shouldFailIfARegistryDoesNotTrustTheJob() throws Exception {
+        String otherJob = "export ACTIONS_ID_TOKEN_REQUEST_TOKEN=" + JobIdentity.OTHER_JOB + "; ";
+
+        assertThat(maintainer.run(1, otherJob + PUBLISH + "npm"))
+                .contains("no trusted publisher", "check the trusted publisher");
+        assertThat(maintainer.run(1, otherJob + PUBLISH + "pypi"))
+                .contains("invalid-publisher", "Check the trusted publisher");
+        assertThat(maintainer.run(1, "export ACTIONS_ID_TOKEN_REQUEST_TOKEN=wrong; " + PUBLISH + "pypi"))
+                .contains("GitHub has not confirmed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"npm, NPM_PUBLISH, NPM_TOKEN", "pypi, PYPI_PUBLISH, PYPI_TOKEN"})
+    void shouldPublishWithoutATokenOnlyIfAllIsSetUp(String destination, String variable, String token)
+            throws Exception {
+        String publish = "; " + PUBLISH + destination;
+
+        assertThat(maintainer.run("export %s= %s=".formatted(variable, token) + publish))
+                .contains("nothing is uploaded");
+        assertThat(maintainer.run(1, "export %s= %s=set".formatted(variable, token) + publish))
+                .contains(token + " is not used");
+        assertThat(maintainer.run(1, "export " + variable + "=yes" + publish)).contains("expected true or false");
+        assertThat(maintainer.run(1, "unset ACTIONS_ID_TOKEN_REQUEST_URL" + publish))
+                .contains("id-token: write");
+    }
+
+    @Test
+    void shouldRefuseAnNpmWithoutTrustedPublishing() throws Exception {
+        maintainer.run("mkdir old; printf '#!/bin/sh\\necho 11.4.2\\n' > old/npm; chmod +x old/npm");
+
+        assertThat(maintainer.run(1, "PATH=$PWD/old:$PATH; " + PUBLISH + "npm")).contains("needs npm 11.5.1 or newer");
+    }
+
+    @Test
     void shouldPublishOnlyWithAllCredentials() throws Exception {
-        assertThat(maintainer.run("export NPM_TOKEN=; " + PUBLISH + "npm")).contains("nothing is uploaded");
-        assertThat(maintainer.run("export PYPI_TOKEN=; " + PUBLISH + "pypi")).contains("nothing is uploaded");
         assertThat(maintainer.run(1, "export MAVEN_GPG_KEY=; " + PUBLISH + "maven"))
                 .contains("also needs MAVEN_GPG_KEY");
     }

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -37,6 +41,9 @@ class ReleaseScriptIT {
 
             Earlier.
             """.formatted(Shell.VERSION);
+
+    /** A row of the list at the top of the changelog: the heading of the notice, its anchor, and the version that fixes the loss. */
+    private static final Pattern NOTICE = Pattern.compile("(?m)^\\| \\[(.+)]\\(#(.+)\\) \\| ([\\d.]+) \\|$");
 
     @TempDir
     private Path directory;
@@ -77,6 +84,27 @@ class ReleaseScriptIT {
     }
 
     @Test
+    void shouldPutEachNoticeOfLostDataIntoTheNotesOfTheVersionThatFixesIt() throws Exception {
+        String changelog = Files.readString(Path.of("../CHANGELOG.md"));
+        String top = changelog.split("(?m)^## \\d", 2)[0];
+        List<MatchResult> notices = NOTICE.matcher(top).results().toList();
+        assertThat(top).as("the top only lists the notices").doesNotContain("###");
+        assertThat(notices).isNotEmpty();
+        Files.writeString(directory.resolve("CHANGELOG.md"), changelog);
+
+        for (MatchResult notice : notices) {
+            String notes = notesOf(notice.group(3));
+
+            assertThat(notes).contains("\n#### " + notice.group(1) + "\n");
+            assertThat(notes).as("a release page resolves no relative link").doesNotContainPattern("]\\((?!https://)");
+            assertThat(notice.group(2)).isEqualTo(anchorOf(notice.group(1)));
+            assertThat(Path.of("../docs/production/upgrade.md"))
+                    .content()
+                    .contains("(../../CHANGELOG.md#" + notice.group(2) + ")");
+        }
+    }
+
+    @Test
     void shouldListTheChecksumsOfFilesFromOtherMachinesToo() throws Exception {
         shell.run("deploy/release.sh v$VERSION notes checksums; echo other > target/dist/other.deb");
 
@@ -99,5 +127,17 @@ class ReleaseScriptIT {
         }
 
         assertThat(directory.resolve("target")).doesNotExist();
+    }
+
+    private String notesOf(String version) throws Exception {
+        shell.run("""
+                sed "s,^  <version>$VERSION<,  <version>%1$s<," "$DEPLOY/../pom.xml" > pom.xml
+                deploy/release.sh v%1$s notes
+                """.formatted(version));
+        return Files.readString(directory.resolve("target/dist/NOTES.md"));
+    }
+
+    private static String anchorOf(String heading) {
+        return heading.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-');
     }
 }
