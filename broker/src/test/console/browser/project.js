@@ -38,7 +38,7 @@ export class Project {
         mkdirSync(join(this.directory, 'node_modules'));
         for (const [name, project] of Object.entries(PACKAGES)) {
             const installed = join(ROOT, project, 'node_modules', name);
-            assert.ok(existsSync(installed), `${installed} is missing; mvn verify -Pbrowser installs it`);
+            assert.ok(existsSync(installed), `${installed} is missing; mvn verify -Pslow -Dgroups=browser installs it`);
             symlinkSync(installed, join(this.directory, 'node_modules', name));
         }
     }

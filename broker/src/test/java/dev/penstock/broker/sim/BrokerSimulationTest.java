@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.LoggerContext;
+import dev.penstock.testkit.Seed;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -22,24 +23,26 @@ import org.slf4j.LoggerFactory;
 /**
  * Proposer, planner, services, replicator and machine of three nodes, with every fault that Raft, Postgres, clients and
  * threads can have. What comes out depends on the seed and on nothing else: bounds are counts of steps and seeds. A failing
- * seed is printed with the command that repeats it, and with the last steps before it failed. Groups are of all kinds: without
+ * seed is printed with the options that repeat it, and with the last steps before it failed. Groups are of all kinds: without
  * and in order, by rows and by columns, of changes and of rows, queues with delays and repetitions, with dead letters, under
- * retention, while tables are read into the stream. A long run:
- * {@code -Dpenstock.sim.seeds=500}, some 17 million steps.
+ * retention, while tables are read into the stream.
  *
- * <p>{@code -Dpenstock.seed=N} runs that seed alone, {@code -Dpenstock.sim.seeds=N} so many from
- * {@code -Dpenstock.sim.first=N} on, {@code -Dpenstock.sim.steps=N}
- * so many rough steps each, {@code -Dpenstock.sim.sabotage=NAME} with a fault built in.
+ * <p>{@code -Dpenstock.seeds=500} makes a long run of some 17 million steps. {@code -Dpenstock.sim.steps=N} sets the number of rough steps
+ * for each seed, and {@code -Dpenstock.sim.sabotage=NAME} builds a fault in.
  */
 @Order(0)
 class BrokerSimulationTest {
 
-    private static final long DEFAULT_SEEDS = 86;
+    /** These few seeds reach the minimum counts together, so they run first. If a change gives them other histories, more seeds follow. */
+    private static final long[] RICHEST_SEEDS = {
+        83, 80, 57, 3, 5, 58, 49, 34, 24, 73, 53, 78, 17, 4, 56, 47, 13, 52, 35, 37, 76, 95, 61, 20, 9, 84, 30, 44
+    };
+
     private static final int DEFAULT_STEPS = 14_000;
     private static final int STEPS = Integer.getInteger("penstock.sim.steps", DEFAULT_STEPS);
 
-    /** A fault that these do not find would not be found by those above either. */
-    private static final long SABOTAGED_SEEDS = DEFAULT_SEEDS;
+    /** Each sabotage must be found by a seed below this one. */
+    private static final long SABOTAGED_SEEDS = 86;
 
     /** While another test is the first to log, there are only stand-ins. */
     private final LoggerContext logging =
@@ -69,23 +72,19 @@ class BrokerSimulationTest {
         try {
             simulation.run();
         } catch (AssertionError | RuntimeException e) {
-            throw new AssertionError(
-                    "seed " + seed + ": " + e + "\nOnce more: " + command(seed, sabotage) + "\nThe last steps:\n"
-                            + simulation.traceText(),
-                    e);
+            throw new AssertionError(e + furtherOptions(sabotage) + "\nThe last steps:\n" + simulation.traceText(), e);
         }
     }
 
-    private static String command(long seed, Sabotage sabotage) {
-        return "mvn -pl broker -am package -Pslow -Dtest='BrokerSimulationTest#shouldKeepEveryPromiseWhateverBreaks'"
-                + " -Dsurefire.failIfNoSpecifiedTests=false -Dpenstock.seed=" + seed
-                + (STEPS == DEFAULT_STEPS ? "" : " -Dpenstock.sim.steps=" + STEPS)
+    private static String furtherOptions(Sabotage sabotage) {
+        String options = (STEPS == DEFAULT_STEPS ? "" : " -Dpenstock.sim.steps=" + STEPS)
                 + (sabotage == Sabotage.NONE ? "" : " -Dpenstock.sim.sabotage=" + sabotage);
+        return options.isEmpty() ? "" : "\nTo repeat it, also set" + options;
     }
 
     @Test
-    void shouldKeepEveryPromiseWithAFewSeeds() {
-        LongStream.range(0, 3).forEach(seed -> run(seed, Sabotage.NONE));
+    void shouldKeepEveryPromiseWithOneSeed() {
+        Seed.forEach(LongStream.of(0), seed -> run(seed, Sabotage.NONE));
 
         assertThat(totals.elections).isPositive();
         assertThat(totals.acks).isPositive();
@@ -94,25 +93,20 @@ class BrokerSimulationTest {
     @Test
     @Tag("slow")
     void shouldKeepEveryPromiseWhateverBreaks() {
-        Long only = Long.getLong("penstock.seed");
-        long count = Long.getLong("penstock.sim.seeds", DEFAULT_SEEDS);
-        long first = Long.getLong("penstock.sim.first", 0);
         Sabotage sabotage = Sabotage.valueOf(System.getProperty("penstock.sim.sabotage", "NONE"));
-        LongStream seeds = only != null ? LongStream.of(only) : LongStream.range(first, first + count);
-        seeds.forEach(seed -> run(seed, sabotage));
 
-        boolean isWhole = only == null && first == 0 && count >= DEFAULT_SEEDS && STEPS >= DEFAULT_STEPS;
-        if (isWhole) {
-            // Only busy worlds prefetch, and these are the next ones.
-            LongStream.range(94, 100).forEach(seed -> run(seed, sabotage));
-        }
+        Seed.simulate(3, fixedSeeds(), seed -> run(seed, sabotage), this::assertThatItHappened);
+
         System.out.println("Simulated: " + totals);
-        if (isWhole) {
-            assertThatItHappened();
-        }
     }
 
-    /** The faults that it is about did happen, in rough times: two thirds or so of what these seeds reach. */
+    private static LongStream fixedSeeds() {
+        // Only busy worlds prefetch, and the seeds from 94 to 99 are busy.
+        LongStream all = LongStream.concat(LongStream.range(0, 86), LongStream.range(94, 100));
+        return LongStream.concat(LongStream.of(RICHEST_SEEDS), all).distinct();
+    }
+
+    /** The faults that it is about did happen, in rough times. All fixed seeds together reach at least twice each count. */
     private void assertThatItHappened() {
         SoftAssertions softly = new SoftAssertions();
         softly.assertThat(totals.entries).as("entries").isGreaterThan(4_000);
@@ -217,8 +211,9 @@ class BrokerSimulationTest {
 
     @Test
     void shouldGiveAnotherHistoryForAnotherSeed() {
-        Simulation one = simulation(7, Sabotage.HAND_OUT_EARLY);
-        Simulation other = simulation(8, Sabotage.HAND_OUT_EARLY);
+        // This fault is found within the first steps, which keeps both runs short.
+        Simulation one = simulation(7, Sabotage.CONFIRM_EARLY);
+        Simulation other = simulation(8, Sabotage.CONFIRM_EARLY);
         endOf(one);
         endOf(other);
 
@@ -227,7 +222,7 @@ class BrokerSimulationTest {
 
     @Test
     void shouldTellHowToRepeatAFailure() {
-        assertThatThrownBy(() -> run(3, Sabotage.CONFIRM_EARLY))
+        assertThatThrownBy(() -> Seed.forEach(LongStream.of(3), seed -> run(seed, Sabotage.CONFIRM_EARLY)))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("Postgres was told")
                 .hasMessageContaining("-Dpenstock.seed=3")

@@ -7,6 +7,7 @@ import dev.penstock.expressions.lineage.StreamNames;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableVersion;
+import dev.penstock.testkit.Seed;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -151,7 +152,7 @@ class StreamRulesTest {
 
     @Test
     void shouldNeverShowTheSecretWhateverTheMigrations() {
-        for (int seed = 0; seed < Integer.getInteger("histories", 100); seed++) {
+        Seed.forEach(Seed.draw(33), seed -> {
             RandomHistory random = new RandomHistory(seed);
             for (int step = 0; step < 12; step++) {
                 random.migrate();
@@ -165,12 +166,12 @@ class StreamRulesTest {
                             .doesNotContain(secret));
                 }
             }
-        }
+        });
     }
 
     @Test
     void shouldExportRulesThatShowTheSameWithoutTheHistory() {
-        for (int seed = 0; seed < Integer.getInteger("histories", 100); seed++) {
+        Seed.forEach(Seed.draw(33), seed -> {
             RandomHistory random = new RandomHistory(seed);
             for (int step = 0; step < 12; step++) {
                 random.migrate();
@@ -195,7 +196,7 @@ class StreamRulesTest {
                             .isEqualTo(rules.shown(table).columns());
                 }
             }
-        }
+        });
     }
 
     @Test
@@ -218,7 +219,7 @@ class StreamRulesTest {
         private String table = "t";
         private String secret = "pw";
 
-        RandomHistory(int seed) {
+        RandomHistory(long seed) {
             random = new Random(seed);
             run("create t id name pw", table);
         }

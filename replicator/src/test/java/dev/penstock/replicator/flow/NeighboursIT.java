@@ -13,20 +13,19 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * A source reads beside {@link Neighbours}, and loses its connection after any message. {@code -Dpenstock.seed=N} chooses the first seed,
- * and {@code -Dpenstock.workload.seeds=200} their number.
- */
+/** A source reads beside {@link Neighbours}, and loses its connection after any message. */
 @Tag("slow")
+@ExtendWith(Seed.InFailures.class)
 class NeighboursIT {
 
     private static final int STEPS = 400;
 
     static LongStream seeds() {
-        return LongStream.range(Seed.VALUE, Seed.VALUE + Integer.getInteger("penstock.workload.seeds", 4));
+        return Seed.draw(2);
     }
 
     /** Promise 1: Nothing committed is lost. */

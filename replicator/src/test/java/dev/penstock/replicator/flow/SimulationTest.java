@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import dev.penstock.storage.model.ChangeEvent;
+import dev.penstock.testkit.Seed;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -14,13 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/**
- * Replicator against a fake Postgres and a fake log, with every fault of either. Prints a failing seed;
- * {@code -Dpenstock.seed=N} runs one seed, {@code -Dpenstock.seeds=N} that many.
- */
+/** Replicator against a fake Postgres and a fake log, with every fault of either. */
 class SimulationTest {
 
-    private static final long DEFAULT_SEEDS = 200;
+    private final Simulation.Totals totals = new Simulation.Totals();
 
     /** Other loggers are substitutes while another test is the first to log. */
     private static Logger loop() {
@@ -38,45 +36,32 @@ class SimulationTest {
         loop().setLevel(null);
     }
 
-    private static Simulation.Totals run(LongStream seeds) {
-        Simulation.Totals totals = new Simulation.Totals();
-        seeds.forEach(seed -> {
-            try {
-                new Simulation(seed, Simulation.Sabotage.NONE, totals).run();
-            } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError(
-                        "seed " + seed + ": " + e + "\nOnce more: mvn -pl replicator -am package -Pslow"
-                                + " -Dtest='SimulationTest#shouldStoreEveryCommitOnceAndInOrderWhateverBreaks'"
-                                + " -Dsurefire.failIfNoSpecifiedTests=false -Dpenstock.seed=" + seed,
-                        e);
-            }
-        });
-        return totals;
+    private void run(long seed) {
+        new Simulation(seed, Simulation.Sabotage.NONE, totals).run();
     }
 
     @Test
     void shouldStoreEveryCommitOnceAndInOrderWithAFewSeeds() {
-        assertThat(run(LongStream.range(0, 20)).reconnects).isPositive();
+        Seed.forEach(LongStream.range(0, 7), this::run);
+
+        assertThat(totals.reconnects).isPositive();
     }
 
     @Test
     @Tag("slow")
     void shouldStoreEveryCommitOnceAndInOrderWhateverBreaks() {
-        Long only = Long.getLong("penstock.seed");
-        LongStream seeds =
-                only != null ? LongStream.of(only) : LongStream.range(0, Long.getLong("penstock.seeds", DEFAULT_SEEDS));
-        Simulation.Totals totals = run(seeds);
-        // then: the faults occurred
-        if (only == null && Long.getLong("penstock.seeds", DEFAULT_SEEDS) >= DEFAULT_SEEDS) {
-            assertThat(totals.reconnects).isGreaterThan(1_000);
-            assertThat(totals.takeovers).isGreaterThan(100);
-            assertThat(totals.unknownOutcomes).isGreaterThan(500);
-            assertThat(totals.lateApplications).isGreaterThan(50);
-            assertThat(totals.resumedWithinTransaction).isGreaterThan(50);
-            assertThat(totals.refusedByCompare).isGreaterThan(50);
-            assertThat(totals.idleBounds).isGreaterThan(100);
-            assertThat(totals.promotions).isGreaterThan(100);
-        }
+        Seed.simulate(30, LongStream.range(0, 200), this::run, this::assertThatTheFaultsOccurred);
+    }
+
+    private void assertThatTheFaultsOccurred() {
+        assertThat(totals.reconnects).isGreaterThan(1_000);
+        assertThat(totals.takeovers).isGreaterThan(100);
+        assertThat(totals.unknownOutcomes).isGreaterThan(500);
+        assertThat(totals.lateApplications).isGreaterThan(50);
+        assertThat(totals.resumedWithinTransaction).isGreaterThan(50);
+        assertThat(totals.refusedByCompare).isGreaterThan(50);
+        assertThat(totals.idleBounds).isGreaterThan(100);
+        assertThat(totals.promotions).isGreaterThan(100);
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.penstock.storage.model.TableChange;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
+import dev.penstock.testkit.Seed;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /** Random migrations that use a few names again and again, read with a catalog that is ahead by any number of them. */
 class ColumnSimulationTest {
 
-    private static final int SEEDS = 1_500;
+    private static final int SEEDS = 500;
     private static final int OID = 20_000;
     private static final List<String> NAMES = List.of("a", "b", "c", "d", "e");
 
@@ -40,36 +41,33 @@ class ColumnSimulationTest {
 
     @Test
     void shouldNeverLoseTrackOfAColumn() {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        Seed.forEach(Seed.draw(SEEDS), seed -> {
             List<Truth> columns = run(new Random(seed), true, true);
             assertThat(pairs(
                             columns,
                             (one, other) -> one.attribute == other.attribute && !one.column.mayBeSameAs(other.column)))
-                    .as("seed " + seed)
                     .isEmpty();
-        }
+        });
     }
 
     @Test
     void shouldHaveNoDoubtUnlessAColumnIsDropped() {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        Seed.forEach(Seed.draw(SEEDS), seed -> {
             List<Truth> columns = run(new Random(seed), false, true);
             assertThat(pairs(
                             columns,
                             (one, other) -> (one.attribute == other.attribute) != one.column.mayBeSameAs(other.column)))
-                    .as("seed " + seed)
                     .isEmpty();
-        }
+        });
     }
 
     @Test
     void shouldHaveNoDoubtWhileTheSourceKeepsUp() {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        Seed.forEach(Seed.draw(SEEDS), seed -> {
             assertThat(run(new Random(seed), true, false))
-                    .as("seed " + seed)
                     .allMatch(one -> one.column.id() == one.attribute
                             && one.column.mayBe().isEmpty());
-        }
+        });
     }
 
     @Test

@@ -12,23 +12,31 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** In-memory counterpart of the RocksDB store: two sorted maps, copied by a write while a view of them is open. */
+/** In-memory counterpart of the RocksDB store: two sorted maps. A write copies the map that it changes while a view of it is open. */
 public final class InMemoryStore implements KeyValueStore {
 
     private static final String CHECKPOINT_FILE = "rows";
 
-    private NavigableMap<byte[], byte[]> state = newMap();
-    private NavigableMap<byte[], byte[]> log = newMap();
-    /** True if another store has the same maps. */
-    private boolean copied;
-
+    private Rows state = new Rows(new TreeMap<>(Arrays::compareUnsigned));
+    private Rows log = new Rows(new TreeMap<>(Arrays::compareUnsigned));
     private boolean closed;
     private int openViews;
-    /** Open views of the current maps; older views have maps of their own. */
-    private int viewsOfThese;
 
-    private static NavigableMap<byte[], byte[]> newMap() {
-        return new TreeMap<>(Arrays::compareUnsigned);
+    /** The map of one column family, and who else reads it. */
+    private static final class Rows {
+        final NavigableMap<byte[], byte[]> map;
+        /** True if another store has the same map. */
+        boolean copied;
+
+        int openViews;
+
+        Rows(NavigableMap<byte[], byte[]> map) {
+            this.map = map;
+        }
+
+        Rows unshared() {
+            return copied || openViews > 0 ? new Rows(new TreeMap<>(map)) : this;
+        }
     }
 
     /** Opens a checkpoint of {@link #checkpoint}. */
@@ -49,11 +57,11 @@ public final class InMemoryStore implements KeyValueStore {
     /** Independent copy of the rows: a checkpoint without a disk. */
     public synchronized InMemoryStore copy() {
         requireOpen();
-        copied = true;
+        state.copied = true;
+        log.copied = true;
         InMemoryStore copy = new InMemoryStore();
         copy.state = state;
         copy.log = log;
-        copy.copied = true;
         return copy;
     }
 
@@ -85,20 +93,20 @@ public final class InMemoryStore implements KeyValueStore {
     public synchronized ReadView openView() {
         requireOpen();
         openViews++;
-        viewsOfThese++;
+        state.openViews++;
+        log.openViews++;
         return new View(state, log);
     }
 
     @Override
     public synchronized void write(Changes changes) {
         requireOpen();
-        unshare();
         for (Changes.Change change : changes.list()) {
             byte[] value = change.value();
             if (value == null) {
-                map(change.family()).remove(change.key());
+                writable(change.family()).remove(change.key());
             } else {
-                map(change.family()).put(change.key().clone(), value.clone());
+                writable(change.family()).put(change.key().clone(), value.clone());
             }
         }
     }
@@ -110,8 +118,8 @@ public final class InMemoryStore implements KeyValueStore {
     public synchronized void checkpoint(Path directory) {
         requireOpen();
         ByteWriter out = new ByteWriter(1024);
-        state.forEach((key, value) -> out.u8(0).sized(key).sized(value));
-        log.forEach((key, value) -> out.u8(1).sized(key).sized(value));
+        state.map.forEach((key, value) -> out.u8(0).sized(key).sized(value));
+        log.map.forEach((key, value) -> out.u8(1).sized(key).sized(value));
         try {
             Files.createDirectory(directory);
             Files.write(directory.resolve(CHECKPOINT_FILE), out.toBytes());
@@ -139,8 +147,7 @@ public final class InMemoryStore implements KeyValueStore {
     @Override
     public synchronized void reclaim(ColumnFamily family, KeyRange range) {
         requireOpen();
-        unshare();
-        map(family).subMap(range.from(), true, range.to(), false).clear();
+        writable(family).subMap(range.from(), true, range.to(), false).clear();
     }
 
     @Override
@@ -151,17 +158,17 @@ public final class InMemoryStore implements KeyValueStore {
         closed = true;
     }
 
-    private void unshare() {
-        if (copied || viewsOfThese > 0) {
-            state = new TreeMap<>(state);
-            log = new TreeMap<>(log);
-            copied = false;
-            viewsOfThese = 0;
+    private NavigableMap<byte[], byte[]> writable(ColumnFamily family) {
+        if (family == ColumnFamily.STATE) {
+            state = state.unshared();
+        } else {
+            log = log.unshared();
         }
+        return map(family);
     }
 
     private NavigableMap<byte[], byte[]> map(ColumnFamily family) {
-        return family == ColumnFamily.STATE ? state : log;
+        return family == ColumnFamily.STATE ? state.map : log.map;
     }
 
     private void requireOpen() {
@@ -171,12 +178,12 @@ public final class InMemoryStore implements KeyValueStore {
     }
 
     private final class View implements ReadView {
-        private final NavigableMap<byte[], byte[]> viewState;
-        private final NavigableMap<byte[], byte[]> viewLog;
+        private final Rows viewState;
+        private final Rows viewLog;
         private int openCursors;
         private boolean viewClosed;
 
-        View(NavigableMap<byte[], byte[]> viewState, NavigableMap<byte[], byte[]> viewLog) {
+        View(Rows viewState, Rows viewLog) {
             this.viewState = viewState;
             this.viewLog = viewLog;
         }
@@ -185,7 +192,7 @@ public final class InMemoryStore implements KeyValueStore {
             if (viewClosed) {
                 throw new IllegalStateException("expected an open view, but it is closed");
             }
-            return family == ColumnFamily.STATE ? viewState : viewLog;
+            return family == ColumnFamily.STATE ? viewState.map : viewLog.map;
         }
 
         @Override
@@ -213,9 +220,8 @@ public final class InMemoryStore implements KeyValueStore {
                 viewClosed = true;
                 synchronized (InMemoryStore.this) {
                     openViews--;
-                    if (viewState == state) {
-                        viewsOfThese--;
-                    }
+                    viewState.openViews--;
+                    viewLog.openViews--;
                 }
             }
         }

@@ -14,34 +14,34 @@ import dev.penstock.storage.kv.KeyValueStore;
 import dev.penstock.storage.kv.Transaction.Checks;
 import dev.penstock.storage.kv.rocks.RocksStore;
 import dev.penstock.storage.kv.rocks.RocksTuning;
+import dev.penstock.testkit.Seed;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Random commands against the machine on two kinds of store and a simple model. The seed decides everything. A failure
- * prints the command that repeats it; {@code -Dpenstock.seed=N} runs one seed, {@code -Dpenstock.sim.seeds=N} that many
- * seeds, {@code -Dpenstock.sim.steps=N} that many commands in all.
+ * Random commands against the machine on two kinds of store and a simple model. The seed decides everything.
+ * {@code -Dpenstock.sim.steps=N} sets the number of commands for each seed.
  */
 @Order(1)
 class MachineSimulatorTest {
 
-    private static final long COMMANDS = Long.getLong("penstock.sim.steps", 120_000);
-    private static final long SEEDS = Long.getLong("penstock.sim.seeds", 4);
+    private static final long COMMANDS = Long.getLong("penstock.sim.steps", 30_000);
 
     /** Seeds in which a sabotage must be found. */
     private static final long SABOTAGED_SEEDS = 4;
 
     private static final long SABOTAGED_COMMANDS = 30_000;
 
-    /** Minimum counts: about two thirds of what the seeds reach. */
+    /** Minimum counts: about two thirds of what the four fixed seeds reach. */
     private static final Map<String, Long> ALWAYS_SEEN = Map.ofEntries(
             Map.entry("Appended", 3_000L),
             Map.entry("Duplicate", 600L),
@@ -70,6 +70,8 @@ class MachineSimulatorTest {
     @TempDir
     Path directory;
 
+    private int runs;
+
     private static KeyValueStore openMemory(Path where) {
         return Files.exists(where) ? InMemoryStore.open(where) : new InMemoryStore();
     }
@@ -95,36 +97,28 @@ class MachineSimulatorTest {
     @Test
     @Tag("slow")
     void shouldAgreeWithTheModelOnEveryStore() {
-        Long only = Long.getLong("penstock.seed");
-        long first = only == null ? 0 : only;
-        long count = only == null ? SEEDS : 1;
         Map<String, Long> happened = new TreeMap<>();
-        for (long seed = first; seed < first + count; seed++) {
-            agree(seed, COMMANDS / SEEDS, happened);
-        }
 
-        // then: every kind of reply occurred, and replicas restarted
+        Seed.simulate(
+                1,
+                LongStream.range(0, 4),
+                seed -> agree(seed, COMMANDS, happened),
+                () -> ALWAYS_SEEN.forEach((what, atLeast) -> assertThat(happened)
+                        .hasEntrySatisfying(
+                                what, seen -> assertThat(seen).as(what).isGreaterThan(atLeast))));
+
         System.out.println("The machine answered: " + happened);
-        if (only == null && COMMANDS >= 100_000) {
-            ALWAYS_SEEN.forEach((what, atLeast) -> assertThat(happened)
-                    .hasEntrySatisfying(what, seen -> assertThat(seen).as(what).isGreaterThan(atLeast)));
-        }
     }
 
     private void agree(long seed, long commands, Map<String, Long> happened) {
-        try (Replica memory = memory("memory" + seed, Machine::apply);
+        // A drawn seed can equal a fixed one, so the seed does not name the directories.
+        runs++;
+        try (Replica memory = memory("memory" + runs, Machine::apply);
                 Replica rocks = new Replica(
-                        "rocks" + seed, directory, MachineSimulatorTest::openRocks, Checks.TRUSTING, Machine::apply)) {
+                        "rocks" + runs, directory, MachineSimulatorTest::openRocks, Checks.TRUSTING, Machine::apply)) {
             Simulation simulation = new Simulation(seed, List.of(memory, rocks));
             simulation.run(commands);
             simulation.happened().forEach((what, times) -> happened.merge(what, times, Long::sum));
-        } catch (AssertionError | RuntimeException e) {
-            throw new AssertionError(
-                    "seed " + seed + ": " + e + "\nOnce more: mvn -pl storage -am package -Pslow"
-                            + " -Dtest='MachineSimulatorTest#shouldAgreeWithTheModelOnEveryStore'"
-                            + " -Dsurefire.failIfNoSpecifiedTests=false -Dpenstock.seed=" + seed
-                            + " -Dpenstock.sim.steps=" + commands + " -Dpenstock.sim.seeds=1",
-                    e);
         }
     }
 

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -29,13 +30,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How long healthy messages wait beside failing ones, and what the limits of a group do. */
+@ExtendWith(Seed.InFailures.class)
 class HealthyMessagesTest {
 
     private static final long HOUR = 3_600_000;
     private static final int BAD_ROWS = 20;
 
     static LongStream seeds() {
-        return LongStream.range(0, Integer.getInteger("penstock.runs", 12)).map(i -> Seed.VALUE + i);
+        return Seed.draw(4);
     }
 
     /** Promise 10: Healthy messages go on. */

@@ -136,27 +136,35 @@ final class KeyOrderChecker {
     private void checkOrder(int offset, Set<Integer> before) {
         KeyedEvents.Seen event = events.get(offset);
         for (int earlier = 0; earlier < offset; earlier++) {
-            boolean holds = matches(earlier) && events.get(earlier).holdsBack(event);
-            boolean passed = settled.contains(earlier)
-                    || before.contains(earlier)
-                    || soughtPast.contains(earlier)
-                    || earlier < earliest
-                    || (mayBeLeftOut(earlier) && !delivered.contains(earlier));
-            require(
-                    !holds || passed,
-                    "event " + earlier + " is settled, or stands before " + offset + " in the answer");
+            if (matches(earlier)
+                    && !isPassed(earlier, before)
+                    && events.get(earlier).holdsBack(event)) {
+                throw unexpected("event " + earlier + " is settled, or stands before " + offset + " in the answer");
+            }
         }
         for (int later : delivered) {
-            require(
-                    later <= offset || !event.holdsBack(events.get(later)),
-                    "event " + offset + " is delivered before " + later);
+            if (later > offset && event.holdsBack(events.get(later))) {
+                throw unexpected("event " + offset + " is delivered before " + later);
+            }
         }
         overtaken += offset < highest ? 1 : 0;
     }
 
+    private boolean isPassed(int earlier, Set<Integer> before) {
+        return settled.contains(earlier)
+                || before.contains(earlier)
+                || soughtPast.contains(earlier)
+                || earlier < earliest
+                || (mayBeLeftOut(earlier) && !delivered.contains(earlier));
+    }
+
+    private static AssertionError unexpected(String expected) {
+        return new AssertionError("expected: " + expected);
+    }
+
     private static void require(boolean holds, String what) {
         if (!holds) {
-            throw new AssertionError("expected: " + what);
+            throw unexpected(what);
         }
     }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.testkit.Seed;
-import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -133,13 +132,10 @@ class KeyOrderSimulationTest extends KeyOrderSimulation {
         assertThat(grantedWithAppend).isGreaterThan(10);
     }
 
-    /** {@code -Dpenstock.order.seeds=1000} tries more. */
     @Test
     @Tag("slow")
     void shouldKeepTheOrderWhenReceivesCarryAcknowledgements() {
-        for (long seed : new Random(Seed.VALUE)
-                .longs(Integer.getInteger("penstock.order.seeds", 8), 0, 1_000_000)
-                .toArray()) {
+        Seed.forEach(Seed.draw(3), seed -> {
             KeyOrderSimulation one = new KeyOrderSimulation();
             one.carries = true;
             one.live = seed % 7 == 0;
@@ -155,6 +151,6 @@ class KeyOrderSimulationTest extends KeyOrderSimulation {
                                     && !(one.rows && one.checker.hasNewer(offset))))
                     .as("unsettled with seed %d", seed)
                     .isEmpty();
-        }
+        });
     }
 }

@@ -13,17 +13,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Judges how fast healthy messages come back after they have failed. {@code -Dpenstock.runs} draws more situations. */
+/** Judges how fast healthy messages come back after they have failed. */
 @Tag("slow")
+@ExtendWith(Seed.InFailures.class)
 class RecoveryTest {
 
     private static final long MINUTE = 60_000;
@@ -59,19 +60,19 @@ class RecoveryTest {
             int percent,
             Map<String, ?> settings) {
 
-        /** Any twelve numbers in a row have each trouble with each kind of group. */
-        static Situation draw(int number) {
-            SplittableRandom random = new SplittableRandom(Seed.VALUE + number);
-            Trouble trouble = List.of(Trouble.values()).get(number % 3);
+        /** Any four consecutive seeds have each trouble and each kind of group, and any twelve have all their combinations. */
+        static Situation draw(long seed) {
+            SplittableRandom random = new SplittableRandom(seed);
+            Trouble trouble = List.of(Trouble.values()).get(Math.floorMod(seed, 3));
             int workers = random.nextInt(1, 4);
             int batch = pick(random, List.of(1, 3, 10));
             boolean atOnce = random.nextBoolean();
             long millis = 1_000L * workers * (atOnce ? batch : 1) / trouble.perSecond;
             return new Situation(
-                    Seed.VALUE + number,
+                    seed,
                     trouble,
-                    number % 2 == 0 ? Ordering.NONE : Ordering.KEY,
-                    number % 4 >= 2,
+                    seed % 2 == 0 ? Ordering.NONE : Ordering.KEY,
+                    Math.floorMod(seed, 4) >= 2,
                     new Handlers(
                             workers,
                             batch,
@@ -129,7 +130,7 @@ class RecoveryTest {
     }
 
     static Stream<Situation> situations() {
-        return IntStream.range(0, Integer.getInteger("penstock.runs", 12)).mapToObj(Situation::draw);
+        return Seed.draw(4).mapToObj(Situation::draw);
     }
 
     /** Promise 10: Healthy messages go on. */

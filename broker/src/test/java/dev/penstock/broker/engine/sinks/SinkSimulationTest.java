@@ -20,6 +20,7 @@ import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.testkit.Seed;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +46,7 @@ class SinkSimulationTest {
     private static final int STEPS = 400;
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 3_604_664_417L})
     void shouldWriteEachEventOnceAndInWholeTransactions(long seed) {
         new World(seed).run();
     }
@@ -53,7 +54,7 @@ class SinkSimulationTest {
     @Test
     @Tag("slow")
     void shouldDoSoForManySeeds() {
-        LongStream.range(100, 200).forEach(seed -> new World(seed).run());
+        Seed.forEach(Seed.draw(30), seed -> new World(seed).run());
     }
 
     private static final class World {
@@ -153,6 +154,10 @@ class SinkSimulationTest {
                 CompletableFuture<ReceiveResult> received = groups.receive(
                         new ReceiveRequest(name, 3, 0, OptionalLong.of(3_600_000), 1 << 20, true, Optional.empty()));
                 stepped.run();
+                // An empty response waits until the messages that have used up their deliveries are dead letters.
+                stepped.storeDeadLetters();
+                stepped.run();
+                assertThat(received).as("the receive %d of %s", i, name).isCompleted();
                 List<DeliveredMessage> messages = received.join().deliveries();
                 List<String> receipts =
                         messages.stream().map(DeliveredMessage::receipt).toList();

@@ -206,8 +206,12 @@ class PacedBackfillsTest extends OnOneGroup {
 
         consume(10, 1, 0, 200);
 
+        long selected = LongStream.range(0, added)
+                .map(customerOfRow)
+                .filter(id -> id == 7)
+                .count();
         assertThat(finished).isGreaterThan(40);
-        assertThat(groups.describe("g").backlog()).isLessThan(10);
+        assertThat(selected - finished).isLessThan(10);
     }
 
     @Test

@@ -19,18 +19,18 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Judges how long the healthy events of a webhook wait. {@code -Dpenstock.draws} draws more setups for each failure. */
+/** Judges how long the healthy events of a webhook wait. Each seed draws one setup for each failure. */
 @Tag("slow")
+@ExtendWith(Seed.InFailures.class)
 class HealthyEventsTest {
 
     private static final long LONGEST_PAUSE_MILLIS = 30_000;
@@ -40,7 +40,7 @@ class HealthyEventsTest {
 
     static Stream<Setup> setups() {
         Random random = new Random(Seed.VALUE);
-        return IntStream.range(0, Integer.getInteger("penstock.draws", 1))
+        return Seed.draw(1)
                 .boxed()
                 .flatMap(draw -> Arrays.stream(Failure.values()))
                 .map(failure -> new Setup(
@@ -105,7 +105,7 @@ class HealthyEventsTest {
     }
 
     static Stream<Arguments> troubles() {
-        return LongStream.range(Seed.VALUE, Seed.VALUE + Integer.getInteger("penstock.draws", 1))
+        return Seed.draw(1)
                 .boxed()
                 .flatMap(seed -> Stream.of(
                         Arguments.of(seed, Failure.ERROR, 60_000, 1),

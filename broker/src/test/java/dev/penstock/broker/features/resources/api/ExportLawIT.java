@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -37,9 +39,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow")
 @OnSharedCluster
+@ExtendWith(Seed.InFailures.class)
 class ExportLawIT {
 
-    private static final int HISTORIES = Integer.getInteger("penstock.histories", 2);
     private static final int STEPS = 12;
     private static final List<String> TABLES = List.of("a", "b");
     private static final List<String> COLUMNS = List.of("status", "note", "secret", "card");
@@ -76,7 +78,7 @@ class ExportLawIT {
     }
 
     static LongStream seeds() {
-        return new Random(Seed.VALUE).longs(HISTORIES);
+        return Seed.draw(2).map(seed -> new SplittableRandom(seed).nextLong());
     }
 
     @BeforeEach

@@ -18,23 +18,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.LoggerFactory;
 
-/** The judge of existing rows. It plays each {@link Story} in a {@link Trial}. {@code -Djudge.seeds=200} draws more of them. */
+/** The judge of existing rows. It plays each {@link Story} in a {@link Trial}. */
 @Tag("slow")
 @OnSharedCluster
+@ExtendWith(Seed.InFailures.class)
 class ExistingRowsIT {
-    private static final int SEEDS = Integer.getInteger("judge.seeds", Way.values().length);
     private static final AtomicInteger TRIALS = new AtomicInteger();
 
     /** Promise 11: A reader that asks for existing rows gets every row that its filter selects, and never an older state of a row after a newer one. */
     @Test
     void shouldGiveEachReaderEveryRowThatItSelects(TestCluster cluster) {
-        judge(cluster, LongStream.range(Seed.VALUE, Seed.VALUE + SEEDS).mapToObj(Story::draw));
+        judge(cluster, Seed.draw(Way.values().length).mapToObj(Story::draw));
     }
 
     /** Promise 11: A reader that asks for existing rows gets every row that its filter selects, and never an older state of a row after a newer one. */

@@ -22,8 +22,10 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -45,16 +47,21 @@ class CopySimulationTest {
 
     @Test
     void shouldCallOnlyAnEqualTableCurrentAndDeleteOnlyItsOwnRows() {
-        int deletes = 0;
-        for (long seed = Seed.VALUE; seed < Seed.VALUE + 300; seed++) {
-            Model model = new Model(seed);
-            for (int step = 0; step < 150; step++) {
-                model.step();
-            }
-            model.comeToRest();
-            deletes += model.deletes;
+        AtomicInteger deletes = new AtomicInteger();
+        Seed.simulate(
+                100,
+                LongStream.range(0, 300),
+                seed -> deletes.addAndGet(deletesOf(seed)),
+                () -> assertThat(deletes).hasValueGreaterThan(100));
+    }
+
+    private static int deletesOf(long seed) {
+        Model model = new Model(seed);
+        for (int step = 0; step < 150; step++) {
+            model.step();
         }
-        assertThat(deletes).isGreaterThan(100);
+        model.comeToRest();
+        return model.deletes;
     }
 
     private static final class Model {

@@ -26,17 +26,19 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /**
  * The judge of copies. It draws {@link Step}s for a {@link World}, asks for a {@link Verdict} after each wait, and shortens a list that fails.
- * {@code -Djudge.seeds=200} runs more seeds.
+ * {@code -Dpenstock.seeds=200} runs more seeds.
  */
 @Tag("slow")
 @OnSharedCluster
+@ExtendWith(Seed.InFailures.class)
 class ConvergenceIT {
-    private static final int SEEDS = Integer.getInteger("judge.seeds", 4);
+    private static final int SEEDS = (int) Seed.draw(4).count();
     private static final int SHRINKS = Integer.getInteger("judge.shrinks", 6);
     private static final AtomicInteger WORLDS = new AtomicInteger();
 

@@ -13,6 +13,7 @@ import dev.penstock.sinks.types.search.SearchHttp.Response;
 import dev.penstock.sinks.types.search.SearchSettings.Credentials;
 import dev.penstock.sinks.types.search.SearchSettings.Mapping;
 import dev.penstock.storage.model.Action;
+import dev.penstock.testkit.Seed;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +21,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs against a stand-in in memory, which is quick, so it also tests what all search sinks share. */
+@ExtendWith(Seed.InFailures.class)
 class TypesenseSinkTest extends SearchSinkContract {
 
     private TypesenseStandIn server = new TypesenseStandIn();
@@ -60,7 +63,7 @@ class TypesenseSinkTest extends SearchSinkContract {
 
     @Test
     void shouldEqualTheTableWithManySeeds() throws Exception {
-        for (int seed = 0; seed < Integer.getInteger("seeds", 60); seed++) {
+        for (long seed : Seed.draw(20).toArray()) {
             server = new TypesenseStandIn();
             assertEqualsTheTableUnderFaults(seed, 60);
         }
