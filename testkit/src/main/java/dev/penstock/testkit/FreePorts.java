@@ -2,7 +2,9 @@ package dev.penstock.testkit;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,10 +67,15 @@ public final class FreePorts {
         throw new IllegalStateException("all ports from " + LOWEST + " to " + HIGHEST + " are given out");
     }
 
-    /** Returns whether nobody listens on the port at this moment. */
+    /**
+     * Returns whether nobody listens on the port at this moment. The probe itself does not listen: a process that another thread is starting
+     * keeps a copy of it for a moment, which would hold the port.
+     */
     public static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
+        try (Socket probe = new Socket()) {
+            probe.setReuseAddress(true);
+            probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            return true;
         } catch (IOException taken) {
             return false;
         }
