@@ -293,6 +293,11 @@ public final class RaftNode implements AutoCloseable, AppliedState {
         return present == null ? NodeCondition.STARTING : present.condition();
     }
 
+    /** Gives up the leadership of this term, in which the network has not let the entries through. It does not wait. */
+    public void resignAsCutOff(long term) {
+        Optional.ofNullable(watchdog).ifPresent(rounds -> rounds.cutOff(term));
+    }
+
     /** Refused once this node stops. */
     public RaftStatus status() {
         RaftWatch present = watch;

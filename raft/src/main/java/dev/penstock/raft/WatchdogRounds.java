@@ -47,6 +47,7 @@ final class WatchdogRounds {
     private final Watchdog watchdog;
     private volatile NodeCondition condition = NodeCondition.STARTING;
     private volatile boolean fallingBehind;
+    private volatile long cutOffTerm = -1;
     private long sampledNanos = System.nanoTime();
     private long nextMillis;
     private long resignedTerm = -1;
@@ -77,6 +78,11 @@ final class WatchdogRounds {
     /** Called by any thread. */
     boolean isFallingBehind() {
         return fallingBehind;
+    }
+
+    /** Called by any thread. The next round steps down, if this node still leads in that term. */
+    void cutOff(long term) {
+        cutOffTerm = term;
     }
 
     /** Returns the time until the next round, in milliseconds. */
@@ -129,6 +135,10 @@ final class WatchdogRounds {
     }
 
     private void act(Action action, long term) {
+        if (term == cutOffTerm) {
+            stepDown(term, "its entries reach no majority, although its heartbeats do");
+            return;
+        }
         switch (action) {
             case NONE -> {}
             case TEST_FOLLOWERS -> {
@@ -162,7 +172,8 @@ final class WatchdogRounds {
                 stalled ? verdict.stalledMillis() : verdict.longestWaitMillis(),
                 majorityLost,
                 server.getRaftConf().getAllPeers().stream()
-                        .anyMatch(peer -> peer.getId().equals(server.getId())));
+                        .anyMatch(peer -> peer.getId().equals(server.getId())),
+                verdict.entriesWait());
         if (stalled && !before.isStalled()) {
             LOG.warn(
                     "The disk of the data directory has finished no write for {} ms: it is stalled. This node is not ready"

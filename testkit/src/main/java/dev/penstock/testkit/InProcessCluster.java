@@ -106,6 +106,11 @@ public final class InProcessCluster extends TestCluster implements AutoCloseable
         return leader;
     }
 
+    /** Returns the file that the node reads at its next start. The nodes share its directory. */
+    public Path configuration(int node) {
+        return nodes.configuration(node);
+    }
+
     public boolean isRunning(int node) {
         return nodes.isRunning(node);
     }

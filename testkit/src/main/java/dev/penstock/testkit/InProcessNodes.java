@@ -91,7 +91,7 @@ final class InProcessNodes implements AutoCloseable {
         writeSecret(configuration(node), String.join("\n", lines));
     }
 
-    private Path configuration(int node) {
+    Path configuration(int node) {
         return directory.resolve(node + ".yaml");
     }
 

@@ -1,7 +1,11 @@
 package dev.penstock.base.status;
 
 import dev.penstock.base.ports.DiskReport;
-import java.util.List;
+import dev.penstock.storage.model.Failure;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The part of a node's status that version 0.1.0 lacks.
@@ -10,7 +14,7 @@ import java.util.List;
  * @param caughtUp whether it has applied all that was committed before its start
  * @param keysReadable whether its master key opens the cluster's keys
  * @param raftCertificateExpirySeconds since 1970; 0 without a certificate
- * @param unreachableSources the sources whose databases did not accept its last connection
+ * @param obstacles why it could not work for a source, a webhook or a sink as the leader; the sources come first
  */
 public record Details(
         long wallMillis,
@@ -21,9 +25,12 @@ public record Details(
         HttpReport http,
         long raftCertificateExpirySeconds,
         MemberView membership,
-        List<String> unreachableSources) {
+        Map<Worker, Failure> obstacles) {
 
     public Details {
-        unreachableSources = List.copyOf(unreachableSources);
+        Map<Worker, Failure> sorted =
+                new TreeMap<>(Comparator.comparing(Worker::kind).thenComparing(Worker::name));
+        sorted.putAll(obstacles);
+        obstacles = Collections.unmodifiableMap(sorted);
     }
 }

@@ -6,6 +6,7 @@ import dev.penstock.base.ports.LeaderView.Role;
 import dev.penstock.storage.model.Failure;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +40,7 @@ public final class Statuses {
     private List<String> moved = List.of();
     private List<String> silent = List.of();
     private List<String> unreachable = List.of();
-    private List<String> unreachableSources = List.of();
+    private final Map<Worker, Failure> obstacles = new HashMap<>();
     private final Map<String, SourceReport> sources = new TreeMap<>();
     private final Map<String, LogSummary.SourcePosition> positions =
             new TreeMap<>(Map.of("main", POSITION, "shop", POSITION));
@@ -154,8 +155,8 @@ public final class Statuses {
         return this;
     }
 
-    public Statuses unreachableSources(String... names) {
-        unreachableSources = List.of(names);
+    public Statuses failing(Worker.Kind kind, String name) {
+        obstacles.put(new Worker(kind, name), Failure.of("its cause").quoting(" (quoted)"));
         return this;
     }
 
@@ -191,7 +192,7 @@ public final class Statuses {
                 http,
                 raftExpirySeconds,
                 new MemberView(member, peers, moved, THREE, silent, unreachable),
-                unreachableSources);
+                obstacles);
         return new NodeStatus(
                 new Progress(role, term, leader, applied, applied),
                 program,

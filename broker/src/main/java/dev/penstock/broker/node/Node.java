@@ -19,6 +19,8 @@ import dev.penstock.broker.node.cluster.DiskWatch;
 import dev.penstock.broker.node.cluster.HistoryCopy;
 import dev.penstock.broker.node.cluster.RepairPeers;
 import dev.penstock.broker.node.cluster.SkipPeers;
+import dev.penstock.broker.node.fitness.Duties;
+import dev.penstock.broker.node.fitness.FitnessWatch;
 import dev.penstock.raft.RaftConfig;
 import dev.penstock.raft.RaftNode;
 import dev.penstock.raft.disk.DataDirectory;
@@ -276,9 +278,22 @@ public final class Node implements AutoCloseable {
         services.members.attach(steps::members, steps);
         watch.watchDigests();
         watch.watchRoom(services.report);
+        watch.watchNetwork();
         watch.watchUpgrade(services.ports, services.upgrade);
-        watch.watchSources(
-                services.sources, services.readers, services.unreachableSources, network.client(), network.handlers());
+        watchFitness(started, disk, network, services, handover);
+    }
+
+    private void watchFitness(
+            RaftNode started, DiskGuard disk, NodeNetwork network, NodeServices services, Handover handover) {
+        FitnessWatch.Parts parts = new FitnessWatch.Parts(
+                services.ports,
+                new Duties(services.ports, services.sources, services.sinks.stored()),
+                services.readers::status,
+                network.peers()::others,
+                services.report::latest,
+                () -> !disk.isFull() && !started.condition().isStalled(),
+                handover);
+        open.add("fitness", services.fitness).start(parts, network.client(), network.handlers());
     }
 
     /**

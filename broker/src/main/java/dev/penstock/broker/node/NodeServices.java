@@ -47,7 +47,7 @@ import dev.penstock.broker.http.auth.KeyCatchUp;
 import dev.penstock.broker.http.auth.KeyRing;
 import dev.penstock.broker.node.cluster.NodeReport;
 import dev.penstock.broker.node.cluster.OwnStatus;
-import dev.penstock.broker.node.cluster.UnreachableSources;
+import dev.penstock.broker.node.fitness.FitnessWatch;
 import dev.penstock.broker.node.metrics.MeasuredMessageWriter;
 import dev.penstock.broker.node.metrics.MeasuredSubmitter;
 import dev.penstock.broker.node.metrics.NodeMetrics;
@@ -112,7 +112,7 @@ final class NodeServices {
     final Verifier verifier;
 
     final SendService sending;
-    final UnreachableSources unreachableSources = new UnreachableSources(OwnStatus::nowMillis);
+    final FitnessWatch fitness = new FitnessWatch();
     private final NodeSamples samples;
     private final OwnStatus status;
 
@@ -262,7 +262,7 @@ final class NodeServices {
                         network.members(),
                         sources,
                         readers,
-                        unreachableSources,
+                        fitness::obstacles,
                         disk,
                         network.counters(),
                         keyRing::problem,

@@ -14,6 +14,7 @@ final class Faults {
                         ofKind("Disks", DiskFaults.all()),
                         ofKind("Power cuts", PowerFaults.all()),
                         ofKind("Damaged files", DamageFaults.all()),
+                        ofKind("Hosts", HostFaults.all()),
                         ofKind("Clocks", ClockFaults.all()),
                         ofKind("Changes of members", MemberFaults.all()))
                 .flatMap(List::stream)

@@ -30,7 +30,8 @@ final class NetworkFaults {
                 new Fault("delayed-leader", Limits.UNNOTICED, scene -> delay(scene, scene.leader())),
                 new Fault("delayed-follower", Limits.UNNOTICED, scene -> delay(scene, scene.follower())),
                 new Fault("reset-connections", NO_SERIES_OF_ELECTIONS, NetworkFaults::resetConnections),
-                new Fault("leader-without-postgres", Limits.FAIL_OVER, NetworkFaults::cutOffPostgres));
+                new Fault("leader-without-postgres", Limits.FAIL_OVER, NetworkFaults::cutOffPostgres),
+                new Fault("leader-without-large-packets", Limits.FAIL_OVER, NetworkFaults::dropLargePackets));
     }
 
     static void isolate(Scene scene, Machine victim) throws IOException, InterruptedException {
@@ -111,15 +112,22 @@ final class NetworkFaults {
         }
     }
 
+    /** Heartbeats, votes and the queries about the slot still pass. */
+    private static void dropLargePackets(Scene scene) throws Exception {
+        scene.probes().avoid(scene.leader());
+        scene.network().dropLarge(scene.strike(scene.leader()).number());
+        scene.awaitNewLeader(Duration.ofSeconds(20));
+        scene.awaitChanges(scene.follower(), Duration.ofSeconds(5));
+        scene.expect(
+                alert("node_unreachable", "node_behind").about(scene.leader()).at(scene.others(scene.leader())));
+        scene.network().heal();
+    }
+
     private static void cutOffPostgres(Scene scene) throws Exception {
         int port = scene.cluster().postgres().port();
         scene.network().dropPort(scene.strike(scene.leader()).number(), port);
         scene.awaitNewLeader(Duration.ofSeconds(20));
-        long end = scene.cluster().rig().logEnd();
-        scene.within(
-                Duration.ofSeconds(10),
-                "the source continued",
-                () -> scene.cluster().rig().logEnd() > end);
+        scene.awaitChanges(scene.follower(), Duration.ofSeconds(10));
         scene.expect(alert("node_without_source").about(scene.leader()).at(scene.all()));
         scene.network().heal();
     }

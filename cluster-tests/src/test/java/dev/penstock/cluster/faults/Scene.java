@@ -1,5 +1,6 @@
 package dev.penstock.cluster.faults;
 
+import dev.penstock.cluster.api.BrokerApi;
 import dev.penstock.cluster.faults.Finding.Kind;
 import dev.penstock.cluster.machines.Namespaces;
 import java.io.IOException;
@@ -153,6 +154,13 @@ final class Scene {
                 limit,
                 "another node led",
                 () -> !List.of("", leader().id()).contains(cluster.leaderKnownTo(follower())));
+    }
+
+    /** Waits until this node has changes that it does not have now. */
+    void awaitChanges(Machine at, Duration limit) throws Exception {
+        BrokerApi node = cluster.rig().node(at.id());
+        long end = node.cluster().logEndOffset();
+        within(limit, "the source continued", () -> node.cluster().logEndOffset() > end);
     }
 
     /** Runs a command of the operator, which must succeed. */

@@ -128,6 +128,16 @@ public final class Namespaces {
         dropOnArrival(List.of(), "ip saddr " + address(number) + " tcp dport " + port);
     }
 
+    /** The namespace neither gets nor sends packets above 1,000 bytes, as behind a tunnel whose MTU is too small and unknown. */
+    public void dropLarge(int number) throws IOException, InterruptedException {
+        dropOnArrival(inside(number, List.of()), "iif eth0 meta length > 1000");
+        String sent = "ip saddr " + address(number) + " meta length > 1000";
+        dropOnArrival(List.of(), sent);
+        for (int other = 1; other <= addresses.size(); other++) {
+            dropOnArrival(inside(other, List.of()), "iif eth0 " + sent);
+        }
+    }
+
     /** The namespace loses this share of the packets that other namespaces send to it. */
     public void lose(int number, int percent) throws IOException, InterruptedException {
         String match = "iif eth0 ip saddr != " + BRIDGE_ADDRESS + " numgen random mod 100 < " + percent;

@@ -61,6 +61,15 @@ final class Followers {
         return leader.hasMajority(id -> id.equals(leader.self()) || responds(id, atMillis));
     }
 
+    /** Whether no majority has taken the entries that were sent to it for this long. */
+    boolean withholdEntries(Leader leader, long limitMillis, long nowMillis) {
+        return !leader.hasMajority(id -> {
+            Seen known = seen.get(id);
+            return id.equals(leader.self())
+                    || (known != null && responds(id, nowMillis) && known.writes.currentMillis() < limitMillis);
+        });
+    }
+
     /** The time until the next follower stops counting, unless it responds before. */
     long nextTimeoutMillis(Leader leader, long nowMillis) {
         return seen.entrySet().stream()

@@ -35,8 +35,10 @@ public final class Watchdog {
      * @param stalledMillis how long the disk has finished no write, once that counts as a stall; else 0
      * @param longestWaitMillis the longest wait for a write in the last ten seconds
      * @param nextSampleMillis the time until the next sample is due
+     * @param entriesWait whether this node leads, and no majority has taken its entries for the time of an election
      */
-    public record Verdict(Action action, long stalledMillis, long longestWaitMillis, long nextSampleMillis) {}
+    public record Verdict(
+            Action action, long stalledMillis, long longestWaitMillis, long nextSampleMillis, boolean entriesWait) {}
 
     private final long electionMaxMillis;
     private final long stalledMillis;
@@ -67,18 +69,21 @@ public final class Watchdog {
         tested &= waitMillis > 0;
         Action action = Action.NONE;
         long nextMillis = tickMillis;
+        boolean entriesWait = false;
         if (sample.leader().isPresent()) {
             Leader leader = sample.leader().get();
             Followers known = followersIn(leader.term());
             known.sample(leader, nowMillis);
             action = decide(leader, known, waitMillis);
+            entriesWait = known.withholdEntries(leader, electionMaxMillis, nowMillis);
             nextMillis = Math.min(tickMillis, known.nextTimeoutMillis(leader, nowMillis));
         }
         return new Verdict(
                 action,
                 waitMillis >= stalledMillis ? waitMillis : 0,
                 Math.max(probes.longestMillis(), log.longestMillis()),
-                nextMillis);
+                nextMillis,
+                entriesWait);
     }
 
     private Followers followersIn(long term) {

@@ -28,7 +28,7 @@ class WatchdogTest {
     private long probe;
     private long probeChangedAt;
     private long sampledAt;
-    private Verdict verdict = new Verdict(Action.NONE, 0, 0, 1);
+    private Verdict verdict = new Verdict(Action.NONE, 0, 0, 1, false);
 
     private final class Node {
         final String id;
@@ -102,6 +102,22 @@ class WatchdogTest {
 
     private void writesTake(long millis) {
         List.of(n1, n2, n3).forEach(node -> node.writeMillis = millis);
+    }
+
+    @Test
+    void shouldSayThatEntriesWaitOnlyIfNoMajorityTakesThem() {
+        busy = true;
+        n2.writeMillis = STALLED;
+        assertLeadsFor(10_000);
+        assertThat(verdict.entriesWait()).isFalse();
+
+        n3.writeMillis = STALLED;
+        assertLeadsFor(ELECTION_MAX + 500);
+        assertThat(verdict.entriesWait()).isTrue();
+
+        n3.writeMillis = 5;
+        assertLeadsFor(500);
+        assertThat(verdict.entriesWait()).isFalse();
     }
 
     @ParameterizedTest

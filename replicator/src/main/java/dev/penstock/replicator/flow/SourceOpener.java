@@ -73,7 +73,7 @@ final class SourceOpener {
             return null;
         }
         SourceState state = known.get();
-        fits(state, connected);
+        requireKnown(config, state, connected);
         if (log.slotClaim() != SlotClaim.NONE && isFreeToClaim(state, connected)) {
             claim();
             return null;
@@ -165,7 +165,7 @@ final class SourceOpener {
         }
     }
 
-    private void fits(SourceState state, ServerFacts server) throws SourceFault {
+    static void requireKnown(SourceConfig config, SourceState state, ServerFacts server) throws SourceFault {
         if (!state.slot().equals(config.slot())
                 || !state.publication().equals(config.publication())
                 || !state.database().equals(server.database())) {

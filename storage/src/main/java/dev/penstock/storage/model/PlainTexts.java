@@ -57,7 +57,7 @@ public final class PlainTexts {
             system_changed wal_regressed timeline_diverged out_of_order publication_missing publication_recreated
             slot_missing slot_replaced slot_invalidated slot_advanced""");
 
-    /** The alerts whose summary has no foreign text in any release. A new alert needs no entry. */
+    /** The alerts whose summary quotes no row and no destination in any release. A new alert needs no entry. */
     private static final Set<String> ALERTS_WITHOUT_QUOTES = words("""
             no_leader backfill_waiting no_majority logs_differ cluster_paused upgrade_unfinished versions_differ
             node_unreachable node_cut_off node_behind node_without_source peers_differ clock_differs disk_stalled

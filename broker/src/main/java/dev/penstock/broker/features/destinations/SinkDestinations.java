@@ -168,7 +168,8 @@ public record SinkDestinations(List<SinkType> types, SinkPorts ports, SettingCod
                 made.limits(),
                 () -> new RedactingSink(made.sinks(), secrets),
                 made.copies(),
-                made.bookmarks());
+                made.bookmarks(),
+                made.credentials());
     }
 
     private static void requireMirrorable(SinkType type, SinkConfig config) {

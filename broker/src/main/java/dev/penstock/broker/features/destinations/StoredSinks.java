@@ -183,14 +183,34 @@ public final class StoredSinks implements SinkCatalog {
             Destination to = destinations.of(sink, sink.group().config(), settings);
             return new Opened(sink, Optional.of(spec(sink, settings.values(), to)), to.address(), Failure.NONE);
         } catch (RuntimeException e) {
-            // The other sinks go on even if the type has a bug, whose message could quote a secret.
-            String fault =
-                    e instanceof Refused ? String.valueOf(e.getMessage()) : "its type fails with " + e.getClass();
-            LOG.error("Nothing is sent to sink {}: {}", sink.name(), fault);
-            // It has no row, but may quote the settings of a sink, which the scope view does not see.
-            boolean quotesSettings =
-                    !sink.isWebhook() && e instanceof Refused refused && refused.code() != ErrorCode.MASTER_KEY;
-            return new Opened(sink, Optional.empty(), "", quotesSettings ? Failure.foreign(fault) : Failure.of(fault));
+            // The other sinks go on even if the type has a bug.
+            Failure fault = faultOf(sink, e);
+            LOG.error("Nothing is sent to sink {}: {}", sink.name(), fault.whole());
+            return new Opened(sink, Optional.empty(), "", fault);
+        }
+    }
+
+    /** The message of a bug could quote a secret. A refusal has no row, but may quote settings, which the scope view does not see. */
+    private static Failure faultOf(StoredSink sink, RuntimeException e) {
+        String fault = e instanceof Refused ? String.valueOf(e.getMessage()) : "its type fails with " + e.getClass();
+        boolean quotesSettings =
+                !sink.isWebhook() && e instanceof Refused refused && refused.code() != ErrorCode.MASTER_KEY;
+        return quotesSettings ? Failure.foreign(fault) : Failure.of(fault);
+    }
+
+    /** Returns why this node could not send to the sink as the leader, or an empty failure. It may block, and contacts no destination. */
+    public Failure obstacle(StoredSink sink) {
+        Destination to;
+        try {
+            to = service.destinations().of(sink);
+        } catch (RuntimeException e) {
+            return faultOf(sink, e);
+        }
+        try {
+            to.credentials().run();
+            return Failure.NONE;
+        } catch (RuntimeException e) {
+            return Failure.of("it has no credentials for AWS").quoting(": " + e.getMessage());
         }
     }
 

@@ -10,6 +10,7 @@ import dev.penstock.broker.features.destinations.SinkRules;
 import dev.penstock.broker.features.documents.DocumentRules;
 import dev.penstock.broker.features.documents.TimerRules;
 import dev.penstock.broker.features.groups.GroupRules;
+import dev.penstock.broker.features.members.FitnessRules;
 import dev.penstock.broker.features.members.MemberRules;
 import dev.penstock.broker.features.sources.SourceRules;
 import dev.penstock.broker.features.verification.VerificationRules;
@@ -26,6 +27,7 @@ public final class AlertRules {
     static List<Finding> evaluate(ClusterView view, StateSurvey state, List<WorkWait> waits) {
         List<Finding> findings = new ArrayList<>(ClusterRules.evaluate(view));
         findings.addAll(MemberRules.evaluate(view));
+        findings.addAll(FitnessRules.evaluate(view));
         findings.addAll(NodeRules.evaluate(view));
         findings.addAll(SourceRules.evaluate(view, state));
         findings.addAll(DocumentRules.evaluate(view, state));
@@ -38,7 +40,9 @@ public final class AlertRules {
                 .filter(any -> !state.paused())
                 .ifPresent(backups -> findings.addAll(BackupRules.evaluate(view, backups)));
         findings.addAll(WorkRules.evaluate(waits, state, findings));
-        return findings;
+        return findings.stream()
+                .map(finding -> FitnessRules.explained(view, finding))
+                .toList();
     }
 
     /** Whether a node counts for the majority, by what it reports now and by the alerts that are raised. */

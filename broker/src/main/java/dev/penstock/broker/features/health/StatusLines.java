@@ -114,7 +114,7 @@ public final class StatusLines {
         lines.put("voters", KeyValueLines.joined(members.voters()));
         lines.put("silent", KeyValueLines.joined(members.silent()));
         lines.put("unreachable", KeyValueLines.joined(members.unreachable()));
-        lines.put("unreachable_sources", KeyValueLines.joined(details.unreachableSources()));
+        ObstacleLines.write(lines, details.obstacles());
     }
 
     // ---- reading ----
@@ -196,7 +196,7 @@ public final class StatusLines {
                         names(lines, "voters"),
                         names(lines, "silent"),
                         names(lines, "unreachable")),
-                names(lines, "unreachable_sources"));
+                ObstacleLines.read(lines));
     }
 
     private static long number(Map<String, String> lines, String key) {

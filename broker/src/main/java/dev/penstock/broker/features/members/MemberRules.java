@@ -10,12 +10,11 @@ import dev.penstock.base.status.Details;
 import dev.penstock.base.status.DiskSpeed;
 import dev.penstock.base.status.MemberView;
 import dev.penstock.base.status.NodeStatus;
-import dev.penstock.base.status.SourceProgress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Rules that compare each member with the others: whether it is in step, the sources that it reaches, its peers and its clock. Pure. */
+/** Rules that compare each member with the others: whether it is in step, its peers and its clock. Pure. */
 public final class MemberRules {
 
     /** A member that is not in step has the first of these that applies. */
@@ -34,7 +33,6 @@ public final class MemberRules {
         }
         long usualMillis = usualClock(view);
         view.nodes().forEach((id, node) -> {
-            withoutSource(view, id, node.status()).ifPresent(findings::add);
             differingPeers(view, id, node.status()).ifPresent(findings::add);
             differingClock(id, node, usualMillis).ifPresent(findings::add);
         });
@@ -143,31 +141,6 @@ public final class MemberRules {
                         + ".",
                 "Wait if it is catching up; `penstock cluster` shows its lag. If the lag grows, check the disk,"
                         + " processor and network of " + id + "."));
-    }
-
-    /** A source that the leader does not read either has an alert of its own, and is no fault of this node. */
-    private static Optional<Finding> withoutSource(ClusterView view, String id, NodeStatus node) {
-        List<String> sources = node.details().map(Details::unreachableSources).orElse(List.of()).stream()
-                .filter(source -> isReadByLeader(view, source))
-                .toList();
-        if (sources.isEmpty() || view.leader().equals(Optional.of(id))) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                new Finding(
-                        AlertCode.NODE_WITHOUT_SOURCE,
-                        Subject.node(id),
-                        "Node " + id + " cannot connect to the database of " + Words.names(sources)
-                                + ", so it could not read its changes as the leader.",
-                        "Let " + id
-                                + " reach the host and port of that database. Check its name resolution, its routes and the firewalls in between."));
-    }
-
-    private static boolean isReadByLeader(ClusterView view, String source) {
-        return view.leaderStatus()
-                .map(leader -> leader.sources().get(source))
-                .filter(report -> report.progress().code().equals(SourceProgress.OK))
-                .isPresent();
     }
 
     private static Optional<Finding> differingPeers(ClusterView view, String id, NodeStatus node) {

@@ -37,6 +37,9 @@ public final class ClusterPeers {
 
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(2);
 
+    /** More than a jumbo frame. */
+    private static final int LARGE_BYTES = 10_000;
+
     private static final long COMPARE_SECONDS = 5;
 
     private final String nodeId;
@@ -100,6 +103,14 @@ public final class ClusterPeers {
                 : client.call(address, STATUS, new byte[0], CALL_TIMEOUT)
                         .thenApply(KeyValueLines::decode)
                         .exceptionally(failure -> Map.of());
+    }
+
+    /** Returns how many other nodes answer a call that is larger than any packet within two seconds. Never fails. */
+    CompletableFuture<Integer> countTakingLargeCalls() {
+        return others().values().stream()
+                .map(address -> client.call(address, MARKS, new byte[LARGE_BYTES], CALL_TIMEOUT)
+                        .handle((answer, failure) -> failure == null ? 1 : 0))
+                .reduce(CompletableFuture.completedFuture(0), (sum, one) -> sum.thenCombine(one, Integer::sum));
     }
 
     /** The index up to which one node has applied the log; fails if it does not answer within two seconds. */

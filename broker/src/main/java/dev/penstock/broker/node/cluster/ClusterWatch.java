@@ -6,31 +6,27 @@ import dev.penstock.base.ports.RepeatedTask;
 import dev.penstock.base.status.NodeStatus;
 import dev.penstock.broker.features.members.Handover;
 import dev.penstock.broker.features.members.UpgradeTask;
-import dev.penstock.broker.features.sources.ClusterSources;
-import dev.penstock.broker.features.sources.SourceReaders;
-import dev.penstock.broker.http.peer.PeerClient;
-import dev.penstock.broker.http.peer.PeerHandlers;
 import dev.penstock.raft.RaftNode;
 import dev.penstock.raft.disk.DiskGuard;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Periodic checks of the whole cluster, on a thread of their own: digests are compared, and a leader looks for a node that can
- * lead better, and for an upgrade that it can finish. Opened and closed by the node.
+ * Periodic checks of the whole cluster, on threads of their own: digests are compared, and a leader looks for a node with
+ * more room, for a network that loses its entries, and for an upgrade that it can finish. Opened and closed by the node.
  */
 public final class ClusterWatch implements AutoCloseable {
 
     /** How often a leader without disk space looks for a better node. Longer than a change of the leader takes. */
     private static final long BETTER_LEADER_SECONDS = 5;
 
+    /** The comparison of digests waits for nodes that do not answer, and must not hold up the rest. */
     private final ScheduledExecutorService scheduler =
-            Executors.newSingleThreadScheduledExecutor(new DaemonThreads("penstock-cluster-watch"));
-    private final ExecutorService connecting = Executors.newCachedThreadPool(new DaemonThreads("penstock-reach"));
+            Executors.newScheduledThreadPool(2, new DaemonThreads("penstock-cluster-watch"));
+
     private final RaftNode raft;
     private final ClusterPeers peers;
     private final DiskGuard disk;
@@ -59,28 +55,8 @@ public final class ClusterWatch implements AutoCloseable {
         });
     }
 
-    public void watchSources(
-            ClusterSources sources,
-            SourceReaders readers,
-            UnreachableSources unreachable,
-            PeerClient client,
-            PeerHandlers handlers) {
-        SourceReach reach = new SourceReach(
-                sources::toRead,
-                unreachable,
-                () -> !disk.isFull() && !raft.condition().isStalled(),
-                connecting,
-                client,
-                peers::others);
-        reach.serve(handlers);
-        SourceReachTransfer reaching =
-                new SourceReachTransfer(readers::status, reach::own, reach::others, handover::to, System::nanoTime);
-        every(1, reaching::look);
-        every(1, () -> {
-            if (!raft.leaderView().leadership().leads() && unreachable.beginAttempt()) {
-                var unused = reach.own();
-            }
-        });
+    public void watchNetwork() {
+        every(1, new LargePackets(raft, peers)::look);
     }
 
     /** Also as soon as this node leads: a new cluster has nothing to wait for. */
@@ -97,6 +73,5 @@ public final class ClusterWatch implements AutoCloseable {
     @Override
     public void close() {
         scheduler.shutdownNow();
-        connecting.shutdownNow();
     }
 }

@@ -18,6 +18,7 @@ import dev.penstock.base.status.MemberView;
 import dev.penstock.base.status.NodeStatus;
 import dev.penstock.base.status.Program;
 import dev.penstock.base.status.Progress;
+import dev.penstock.base.status.Worker;
 import dev.penstock.broker.features.health.BoundedRead;
 import dev.penstock.broker.features.health.HttpReports;
 import dev.penstock.broker.features.health.SourceReports;
@@ -32,6 +33,7 @@ import dev.penstock.raft.disk.DiskGuard;
 import dev.penstock.raft.members.MemberBook;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.ClusterHistory;
+import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.Feature;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -63,7 +65,7 @@ public final class OwnStatus implements AutoCloseable {
             MemberBook members,
             ClusterSources sources,
             SourceReaders readers,
-            UnreachableSources unreachableSources,
+            Supplier<Map<Worker, Failure>> obstacles,
             DiskGuard disk,
             HttpCounters counters,
             Supplier<Optional<String>> keyProblem,
@@ -154,7 +156,7 @@ public final class OwnStatus implements AutoCloseable {
                 http.report(nowMillis()),
                 node == null ? 0 : node.tlsExpirySeconds(),
                 new MemberView(view.isMember, peers, parts.members.moved(), view.voters, view.silent, unreachable),
-                parts.unreachableSources.names());
+                parts.obstacles.get());
         return new NodeStatus(
                 withLatestIndex(view.progress),
                 new Program(Optional.of(build), Feature.LATEST_LEVEL, formedAtLevel, nowMillis() - startMillis),

@@ -72,12 +72,38 @@ class AlertRulesTest {
     }
 
     @Test
-    void shouldBlameANodeForASourceOnlyIfAnotherNodeReadsIt() {
-        Scene down = Scenes.of(AlertCode.SOURCE_RETRYING).with("n3", follower().unreachableSources("shop", "removed"));
-        Scene back = new Scene().with("n1", leader().unreachableSources("shop"));
+    void shouldNameAnUnfitNodeWithTheCauseAndTheNodesThatCan() {
+        assertThat(Scenes.of(AlertCode.NODE_WITHOUT_SOURCE).findings())
+                .extracting(finding -> finding.summary().whole())
+                .containsExactly(
+                        "Node n3 could not read source shop as the leader: its cause (quoted). It works on n1, n2.");
+    }
+
+    @Test
+    void shouldBlameNoNodeIfAllFailAlikeAndSaySo() {
+        Scene down = withoutShop(leader().source("shop", "retrying", "unreachable"));
 
         assertThat(down.found()).containsExactly("source_retrying shop");
-        assertThat(back.found()).isEmpty();
+        assertThat(down.findings().get(0).summary().safe()).contains("It fails on all nodes that answer (n1, n2, n3)");
+        assertThat(Scenes.of(AlertCode.SOURCE_RETRYING)
+                        .findings()
+                        .get(0)
+                        .summary()
+                        .safe())
+                .doesNotContain("all nodes");
+    }
+
+    @Test
+    void shouldWarnWhileAStreamGoesOnThatNoNodeCouldOpenAgain() {
+        assertThat(withoutShop(leader()).found())
+                .containsExactly("node_without_source n1", "node_without_source n2", "node_without_source n3");
+    }
+
+    private static Scene withoutShop(Statuses leader) {
+        return new Scene()
+                .with("n1", leader.failing(Worker.Kind.SOURCE, "shop"))
+                .with("n2", follower().failing(Worker.Kind.SOURCE, "shop"))
+                .with("n3", follower().failing(Worker.Kind.SOURCE, "shop"));
     }
 
     @Test

@@ -67,7 +67,8 @@ public final class Scenes {
             case NODE_UNREACHABLE -> well.without("n3");
             case NODE_CUT_OFF -> third(candidate()).with("n1", leader().silent("n3"));
             case NODE_BEHIND -> third(follower().applied(99));
-            case NODE_WITHOUT_SOURCE -> third(follower().unreachableSources("shop"));
+            case NODE_WITHOUT_SOURCE -> third(follower().failing(Worker.Kind.SOURCE, "shop"));
+            case NODE_WITHOUT_SINK -> third(follower().failing(Worker.Kind.WEBHOOK, "hook"));
             case PEERS_DIFFER -> third(follower().peers("n3"));
             case CLOCK_DIFFERS -> third(follower().clock(NOW_MILLIS + 60_000));
             case DISK_STALLED -> third(follower().applied(99).speed(new DiskSpeed(true, false, 4_000)));

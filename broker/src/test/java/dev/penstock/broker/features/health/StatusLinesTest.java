@@ -12,6 +12,7 @@ import dev.penstock.base.status.HttpReport;
 import dev.penstock.base.status.NodeStatus;
 import dev.penstock.base.status.Progress;
 import dev.penstock.base.status.Statuses;
+import dev.penstock.base.status.Worker;
 import dev.penstock.broker.features.members.KeyValueLines;
 import dev.penstock.storage.model.Failure;
 import java.nio.charset.StandardCharsets;
@@ -67,6 +68,8 @@ class StatusLinesTest {
                 .raftCertificateEndsIn(Duration.ofDays(1))
                 .silent("n2")
                 .unreachable("n3")
+                .failing(Worker.Kind.SOURCE, "shop")
+                .failing(Worker.Kind.SINK, "a=b,c")
                 .build();
         String text = new String(KeyValueLines.encode(StatusLines.write(status)), StandardCharsets.UTF_8);
 

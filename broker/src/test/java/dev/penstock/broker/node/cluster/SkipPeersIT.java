@@ -2,21 +2,14 @@ package dev.penstock.broker.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.http.TestNode;
-import dev.penstock.broker.node.cluster.SourceReachTransfer.Reach;
 import dev.penstock.raft.disk.DataDirectory;
 import dev.penstock.raft.skip.EntryId;
 import dev.penstock.raft.skip.FailedEntries;
 import dev.penstock.raft.skip.SkipReport;
-import dev.penstock.replicator.SourceConfig;
-import dev.penstock.testkit.FreePorts;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -26,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What nodes ask each other of skipped entries and of sources, over a real server. */
+/** What nodes ask each other of skipped entries, over a real server. */
 @Tag("slow")
 class SkipPeersIT {
 
@@ -73,41 +66,5 @@ class SkipPeersIT {
                                     Set.of(new EntryId(5, 12), new EntryId(2, 3)),
                                     5000)));
         }
-    }
-
-    @Test
-    void shouldReportWhichSourcesAcceptAConnection() throws Exception {
-        try (ServerSocket database = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            UnreachableSources unreachable = new UnreachableSources(() -> 0);
-            SourceReach reach = new SourceReach(
-                    () -> List.of(source("main", database.getLocalPort()), source("crm", FreePorts.one())),
-                    unreachable,
-                    () -> true,
-                    Runnable::run,
-                    node.peerClient,
-                    () -> others);
-            assertThat(reach.others().join()).isEqualTo(Map.of("n2", new Reach(false, Set.of())));
-
-            reach.serve(node.peerHandlers);
-
-            assertThat(reach.others().join()).isEqualTo(Map.of("n2", new Reach(true, Set.of("main"))));
-            assertThat(unreachable.names()).containsExactly("crm");
-        }
-    }
-
-    private static SourceConfig source(String name, int port) {
-        return new SourceConfig(
-                name,
-                "jdbc:postgresql://127.0.0.1:" + port + "/shop?sslmode=disable",
-                "penstock",
-                () -> "",
-                "slot",
-                "publication",
-                List.of(),
-                "c1",
-                "n1",
-                SourceConfig.Limits.defaults(),
-                false,
-                SettingValues.NONE);
     }
 }

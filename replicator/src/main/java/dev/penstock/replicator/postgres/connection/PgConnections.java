@@ -42,6 +42,9 @@ public final class PgConnections {
 
     private static final int EMIT_SOCKET_SECONDS = 4;
 
+    /** A leader that is cut off from its source waits this long before it hands over. */
+    private static final int TRIAL_SECONDS = 4;
+
     /**
      * Settings for rendered values, so that every node writes the same bytes for a change. Set after connecting,
      * because the driver's own TimeZone (that of the JVM) overrides start-up options.
@@ -138,6 +141,19 @@ public final class PgConnections {
                 "opening a replication connection",
                 PIN_RENDERING + "; " + WARNINGS + "; " + NO_TIME_LIMITS + "; SET wal_sender_timeout='"
                         + settings.walSenderTimeoutMillis() + "ms'; " + BYTES_AS_THEY_ARE);
+    }
+
+    /** Connection of a {@link TrialLogin}. Each wait is limited and not the whole login, which takes long from afar or on a busy node. */
+    static Connection trial(PgSettings settings, boolean replicates) throws SourceFault {
+        Properties properties = properties(settings);
+        connectWithin(properties, TRIAL_SECONDS, settings);
+        PGProperty.LOGIN_TIMEOUT.set(properties, 0);
+        PGProperty.SOCKET_TIMEOUT.set(properties, TRIAL_SECONDS);
+        PGProperty.PREFER_QUERY_MODE.set(properties, "simple");
+        if (replicates) {
+            PGProperty.REPLICATION.set(properties, "database");
+        }
+        return open(settings, properties, "logging in", "SET search_path=''");
     }
 
     private static Connection open(PgSettings settings, Properties properties, String doing, String setUp)

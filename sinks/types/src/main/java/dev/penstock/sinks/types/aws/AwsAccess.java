@@ -94,13 +94,14 @@ public record AwsAccess(
     /** @param service makes the client, on the sink's thread */
     public Destination destination(SinkConfig config, String address, Supplier<AwsService> service) {
         return new Destination(
-                address,
-                QueueOptions.limits(config),
-                () -> new QueueSink(
-                        QueueMessages.of(config, Routing.to("")),
-                        options,
-                        ports.confirmLeader(),
-                        () -> AwsPublisher.connect(this, service)));
+                        address,
+                        QueueOptions.limits(config),
+                        () -> new QueueSink(
+                                QueueMessages.of(config, Routing.to("")),
+                                options,
+                                ports.confirmLeader(),
+                                () -> AwsPublisher.connect(this, service)))
+                .borrowing(this::keys);
     }
 
     boolean isFifo() {

@@ -1,5 +1,6 @@
 package dev.penstock.sinks.types.kafka;
 
+import dev.penstock.base.httpclient.EndpointAddress;
 import dev.penstock.sinks.types.spi.IamLogin;
 import java.net.InetAddress;
 import java.util.List;
@@ -42,6 +43,14 @@ public record KafkaAccess(
         if (port < 1 || port > 65_535) {
             throw new IllegalArgumentException("expected each broker as host:port, such as kafka1.example.com:9092");
         }
+    }
+
+    /** Gets the node's credentials for the first broker, if the sink logs in with IAM. It blocks and throws as {@link IamLogin#signerFor} does. */
+    void requireCredentials() {
+        String first = brokers.get(0);
+        int colon = first.lastIndexOf(':');
+        int port = Integer.parseInt(first.substring(colon + 1));
+        iam.ifPresent(login -> login.signerFor(new EndpointAddress(true, first.substring(0, colon), port, "")));
     }
 
     /** @param authorities certificates as PEM, which replace the authorities that Java trusts */

@@ -199,9 +199,10 @@ public final class KafkaSinkType implements SinkType {
     public Destination destination(SinkConfig config, SinkPorts ports) {
         KafkaSettings settings = settingsOf(config, ports);
         return new Destination(
-                String.join(",", settings.access().brokers()),
-                config.limits(BATCH_BYTES, CONCURRENCY, true),
-                () -> new KafkaSink(settings, ports.confirmLeader()));
+                        String.join(",", settings.access().brokers()),
+                        config.limits(BATCH_BYTES, CONCURRENCY, true),
+                        () -> new KafkaSink(settings, ports.confirmLeader()))
+                .borrowing(settings.access()::requireCredentials);
     }
 
     static KafkaSettings settingsOf(SinkConfig config, SinkPorts ports) {

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The sink that writes copies of tables, or an audit table, to a Postgres. */
@@ -215,10 +216,8 @@ public final class PostgresSinkType implements SinkType {
         }
         PostgresUrl url = PostgresUrl.parse(config.get(DATABASE));
         String password = config.find(PASSWORD).orElse("");
-        Server server = url.server(
-                () -> ports.databasePassword().apply(url.text(), password),
-                config.find(TLS_CA).orElse(""),
-                ports.addresses());
+        Supplier<String> login = () -> ports.databasePassword().apply(url.text(), password);
+        Server server = url.server(login, config.find(TLS_CA).orElse(""), ports.addresses());
         PostgresSettings settings = new PostgresSettings(
                 config.name(),
                 server,
@@ -236,7 +235,8 @@ public final class PostgresSinkType implements SinkType {
                                         new PostgresSinkSource(ports.sources(), ports.state(), config.stream()),
                                         transform.columns()),
                                 () -> System.nanoTime() / 1_000_000))
-                .with(new PostgresBookmarks(settings));
+                .with(new PostgresBookmarks(settings))
+                .borrowing(login::get);
         return mode == Mode.AUDIT
                 ? destination
                 : destination.withCopy(() -> new PostgresCopy(

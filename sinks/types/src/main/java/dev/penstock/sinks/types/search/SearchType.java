@@ -190,7 +190,9 @@ public record SearchType(String name, String product, SearchEngine engine) imple
                         origin + endpoint.getRawPath(),
                         config.limits(BATCH_BYTES, 1, true),
                         () -> engine.sink(settings, requests.holding(writes), ports.confirmLeader(), System::nanoTime))
-                .withCopy(() -> engine.copy(settings, requests, writes));
+                .withCopy(() -> engine.copy(settings, requests, writes))
+                .borrowing(() -> IamLogin.of(config, ports)
+                        .ifPresent(login -> login.signerFor(SignedRequests.serverOf(endpoint))));
     }
 
     private SearchHttp http(SinkConfig config, SinkPorts ports) {

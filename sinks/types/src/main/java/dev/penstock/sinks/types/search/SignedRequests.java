@@ -8,6 +8,7 @@ import dev.penstock.base.httpclient.EndpointAddress;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.types.spi.IamLogin;
 import dev.penstock.storage.model.Failure;
+import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -32,10 +33,14 @@ record SignedRequests(SearchHttp http, IamLogin login) implements SearchHttp {
         return response;
     }
 
+    static EndpointAddress serverOf(URI url) {
+        EndpointAddress address = EndpointAddress.of(url);
+        return new EndpointAddress(address.tls(), address.host(), address.port(), "");
+    }
+
     private AwsSigner signerFor(Request request) {
-        EndpointAddress url = EndpointAddress.of(request.url());
         try {
-            return login.signerFor(new EndpointAddress(url.tls(), url.host(), url.port(), ""));
+            return login.signerFor(serverOf(request.url()));
         } catch (IllegalArgumentException notListed) {
             throw new RequestFailed(Outcome.misconfigured(String.valueOf(notListed.getMessage())));
         } catch (AwsIdentity.Unavailable e) {

@@ -11,24 +11,30 @@ import java.util.function.Supplier;
  * @param address is shown to users, so it has no secrets
  * @param sinks makes a sink that is not open yet
  * @param copies makes a reader of what the sink has written, if that can be compared with the source
+ * @param credentials gets those credentials that the node lends to the sink, and throws with the reason if there are none. It may block,
+ *     and does not contact the destination.
  */
 public record Destination(
         String address,
-
         SinkLimits limits,
         Supplier<Sink> sinks,
         Optional<Supplier<Copy>> copies,
-        Optional<Bookmarks> bookmarks) {
+        Optional<Bookmarks> bookmarks,
+        Runnable credentials) {
 
     public Destination(String address, SinkLimits limits, Supplier<Sink> sinks) {
-        this(address, limits, sinks, Optional.empty(), Optional.empty());
+        this(address, limits, sinks, Optional.empty(), Optional.empty(), () -> {});
     }
 
     public Destination withCopy(Supplier<Copy> copy) {
-        return new Destination(address, limits, sinks, Optional.of(copy), bookmarks);
+        return new Destination(address, limits, sinks, Optional.of(copy), bookmarks, credentials);
     }
 
     public Destination with(Bookmarks stored) {
-        return new Destination(address, limits, sinks, copies, Optional.of(stored));
+        return new Destination(address, limits, sinks, copies, Optional.of(stored), credentials);
+    }
+
+    public Destination borrowing(Runnable lent) {
+        return new Destination(address, limits, sinks, copies, bookmarks, lent);
     }
 }
