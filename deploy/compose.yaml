@@ -12,7 +12,7 @@ x-node: &node
   image: penstock:0.7.0
   # The service init builds it.
   pull_policy: never
-  restart: on-failure
+  restart: unless-stopped
   stop_grace_period: 30s
   depends_on:
     init:
@@ -34,6 +34,7 @@ x-node: &node
 services:
   postgres:
     image: postgres:18
+    restart: unless-stopped
     command:
       - postgres
       - -c
@@ -108,7 +109,7 @@ services:
   # The one address for clients, which survives the loss of any node. Other containers use http://balancer:7800.
   balancer:
     image: haproxy:3.2-alpine
-    restart: on-failure
+    restart: unless-stopped
     depends_on: [n1, n2, n3]
     volumes:
       - ./haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg:ro

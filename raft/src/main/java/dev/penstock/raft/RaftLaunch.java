@@ -1,5 +1,6 @@
 package dev.penstock.raft;
 
+import dev.penstock.base.net.BindFailures;
 import dev.penstock.raft.disk.DataDirectory;
 import dev.penstock.raft.disk.NodeIdentity;
 import dev.penstock.raft.disk.StartRefused;
@@ -146,11 +147,12 @@ final class RaftLaunch {
 
     private StartRefused refusal(Exception e) throws IOException, StartRefused {
         String why = rootMessage(e);
-        if (why.contains("ddress already in use") || why.contains("annot assign requested address")) {
+        Optional<String> unbound = BindFailures.explain(e, "raft.bind");
+        if (unbound.isPresent()) {
             return new StartRefused(
                     Reason.IN_USE,
-                    "The Raft address " + config.bindHost() + ":" + config.bindPort() + " cannot be used (" + why
-                            + "): stop the program that listens there, or configure another raft.bind.",
+                    "The Raft address " + config.bindHost() + ":" + config.bindPort() + " cannot be used: "
+                            + unbound.get(),
                     e);
         }
         if (StateDamaged.isBehind(e)) {

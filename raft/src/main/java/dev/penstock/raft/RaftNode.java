@@ -178,7 +178,7 @@ public final class RaftNode implements AutoCloseable, AppliedState {
         try {
             return Optional.of(RaftTls.open(config.tls().get(), config.peers()));
         } catch (IOException e) {
-            throw new StartRefused(Reason.TLS, "The files of raft.tls are of no use: " + e.getMessage() + ".", e);
+            throw new StartRefused(Reason.TLS, "Cannot load the certificate in raft.tls: " + e.getMessage() + ".", e);
         }
     }
 

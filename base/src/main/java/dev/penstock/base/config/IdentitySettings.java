@@ -31,6 +31,15 @@ public record IdentitySettings(
         Path secretsDir,
 
         @ConfigKey(
+                key = "marker_dir",
+                doc =
+                        "If `data_dir` is on another volume than this directory, the node notes that here, in `ID.volume`. It then refuses to start"
+                                + " on an empty directory while that volume is not mounted. The systemd unit sets it.",
+                fallback = ".",
+                change = ConfigKey.Change.RESTART)
+        Path markerDir,
+
+        @ConfigKey(
                 key = "join",
                 doc = "With an empty data directory the node forms no cluster, but waits to be added to one.",
                 fallback = "false")
@@ -44,6 +53,10 @@ public record IdentitySettings(
 
     /** The file in which a data directory records the node that it belongs to. */
     public static final String FILE = "identity";
+
+    public Path volumeFile() {
+        return markerDir.resolve(id + ".volume");
+    }
 
     public static boolean belongsToANode(Path dataDir) {
         return Files.exists(dataDir.resolve(FILE));

@@ -32,6 +32,7 @@ class SettingsMappingTest {
               id: n2
               data_dir: data/n2
               secrets_dir: vault
+              marker_dir: volume
               join: true
             http:
               bind: 0.0.0.0:7001
@@ -181,7 +182,12 @@ class SettingsMappingTest {
                                 Optional.of(new Secret.FromEnvironment("MASTER_KEY", SettingsFile.SECRET)),
                                 3_600_000,
                                 55),
-                        new IdentitySettings("n2", directory.resolve("data/n2"), directory.resolve("vault"), true),
+                        new IdentitySettings(
+                                "n2",
+                                directory.resolve("data/n2"),
+                                directory.resolve("vault"),
+                                directory.resolve("volume"),
+                                true),
                         new HttpSettings(
                                 new Address("0.0.0.0", 7001),
                                 Optional.of(new Address("b.example", 7001)),

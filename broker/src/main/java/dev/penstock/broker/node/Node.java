@@ -3,6 +3,7 @@ package dev.penstock.broker.node;
 import dev.penstock.base.config.IdentitySettings;
 import dev.penstock.base.config.NodeConfig;
 import dev.penstock.base.config.TlsSettings;
+import dev.penstock.base.net.BindFailures;
 import dev.penstock.base.ports.DaemonThreads;
 import dev.penstock.broker.features.members.ChangeSteps;
 import dev.penstock.broker.features.members.Handover;
@@ -26,9 +27,11 @@ import dev.penstock.raft.RaftNode;
 import dev.penstock.raft.disk.DataDirectory;
 import dev.penstock.raft.disk.DiskGuard;
 import dev.penstock.raft.disk.FailStop;
+import dev.penstock.raft.disk.Mounts;
 import dev.penstock.raft.disk.NodeIdentity;
 import dev.penstock.raft.disk.StartRefused;
 import dev.penstock.raft.disk.StartRefused.Reason;
+import dev.penstock.raft.disk.VolumeRecord;
 import dev.penstock.raft.skip.FailedEntries;
 import dev.penstock.raft.skip.SkipDecisions;
 import dev.penstock.raft.start.Startup;
@@ -162,6 +165,11 @@ public final class Node implements AutoCloseable {
     }
 
     private void openParts(boolean join) throws StartRefused {
+        VolumeRecord volume =
+                new VolumeRecord(config.node().volumeFile(), config.node().dataDir(), Mounts.read());
+        if (!join) {
+            volume.requireMounted();
+        }
         checkSourceBeforeFirstStart(join);
         DataDirectory directory =
                 open.add("data directory", DataDirectory.open(config.node().dataDir()));
@@ -188,6 +196,7 @@ public final class Node implements AutoCloseable {
         ScratchDirectory.loadLibraries(directory.root());
         NodeIdentity identity = startup.establish(
                 network.introductions().probe(), join || config.node().join(), FORMATION_PATIENCE);
+        volume.write(directory.files());
         RestoredState.install(directory, identity, NodeSettings.peers(config), NodeSettings.rocks(config));
         OwnMembership membership = openMembership(identity, directory, network);
         RaftNode started = openRaft(directory, disk, identity, failedEntries, network);
@@ -339,7 +348,7 @@ public final class Node implements AutoCloseable {
         try {
             return Optional.of(open.add("TLS", ServerTls.open(tls.certificateFile(), tls.keyFile(), counters)));
         } catch (IOException e) {
-            throw new StartRefused(Reason.TLS, "The files of http.tls are of no use: " + e.getMessage() + ".", e);
+            throw new StartRefused(Reason.TLS, "Cannot load the certificate in http.tls: " + e.getMessage() + ".", e);
         }
     }
 
@@ -350,8 +359,9 @@ public final class Node implements AutoCloseable {
         } catch (IOException e) {
             throw new StartRefused(
                     Reason.IN_USE,
-                    "The HTTP address " + config.http().bind() + " cannot be used (" + e.getMessage()
-                            + "): stop the program that listens there, or configure another http.bind.",
+                    "The HTTP address " + config.http().bind() + " cannot be used: "
+                            + BindFailures.explain(e, "http.bind")
+                                    .orElseGet(() -> e.getMessage() + ". Check http.bind."),
                     e);
         }
     }

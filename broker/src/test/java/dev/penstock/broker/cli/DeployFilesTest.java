@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.cli.common.CliEnvironment;
-import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.setup.ClusterPlan;
 import dev.penstock.broker.cli.setup.NodeAddresses;
 import dev.penstock.broker.cli.sources.PlannedSource;
@@ -75,17 +74,17 @@ class DeployFilesTest {
     }
 
     @Test
-    void shouldSuperviseANode() throws IOException {
+    void shouldSuperviseANodeAndNeverGiveUp() throws IOException {
         Map<String, Map<String, String>> unit = unit();
 
         assertThat(unit.keySet()).containsExactly("Unit", "Service", "Install");
-        assertThat(unit.get("Unit")).containsKeys("StartLimitIntervalSec", "StartLimitBurst");
+        assertThat(unit.get("Unit")).containsEntry("StartLimitIntervalSec", "0");
         assertThat(unit.get("Service"))
                 .containsEntry("Restart", "on-failure")
-                .containsEntry("RestartSec", "2")
-                .containsEntry("RestartPreventExitStatus", Integer.toString(ExitCode.USAGE))
+                .containsEntry("RestartSec", "5")
+                .doesNotContainKey("RestartPreventExitStatus")
                 .containsEntry("User", "penstock")
-                .containsEntry("StateDirectory", "penstock")
+                .containsEntry("StateDirectory", "penstock penstock-host")
                 .containsKeys("TimeoutStopSec", "LimitNOFILE");
         assertThat(unit.get("Install")).containsEntry("WantedBy", "multi-user.target");
     }
@@ -169,7 +168,7 @@ class DeployFilesTest {
                 .contains("pg_isready");
         for (String node : List.of("n1", "n2", "n3")) {
             Map<String, Object> service = map(services.getOrDefault(node, Map.of()));
-            assertThat(service).doesNotContainKey("build").containsEntry("restart", "on-failure");
+            assertThat(service).doesNotContainKey("build").containsEntry("restart", "unless-stopped");
             List<String> command = strings(service.getOrDefault("command", List.of()));
             assertThat(started(parsed(command))).isEqualTo("start");
             assertThat(command).contains("/etc/penstock/" + node + "/penstock.yaml");

@@ -53,7 +53,12 @@ public final class LoopDisk {
         Shell.run("mkfs.ext4", "-qF", "-m", "0", "-T", "largefile4", "-J", "size=64", "-E", lazy, image.toString());
     }
 
-    private void mount() throws IOException, InterruptedException {
+    /** No process may use it. */
+    public void unmount() throws IOException, InterruptedException {
+        Shell.run("umount", mountPoint.toString());
+    }
+
+    public void mount() throws IOException, InterruptedException {
         sandbox.watchdog().watchMount(mountPoint);
         Shell.run("mount", "-o", "loop,noinit_itable", image.toString(), mountPoint.toString());
     }
@@ -137,13 +142,13 @@ public final class LoopDisk {
 
     /** Replays the journal, as a reboot does. No process may use the disk. */
     public void remount() throws IOException, InterruptedException {
-        Shell.run("umount", mountPoint.toString());
+        unmount();
         mount();
     }
 
     /** Replaces the disk by an empty one. No process may use it. */
     public void format() throws IOException, InterruptedException {
-        Shell.run("umount", mountPoint.toString());
+        unmount();
         createImage();
         mount();
     }

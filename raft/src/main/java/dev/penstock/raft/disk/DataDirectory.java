@@ -96,7 +96,7 @@ public final class DataDirectory implements AutoCloseable {
             throw new StartRefused(
                     Reason.UNWRITABLE,
                     "The data directory " + absolute + " cannot be written (" + e
-                            + "): give this process's user write access to it, or configure another one.",
+                            + "): mount its volume if that is missing, give this process's user write access to it, or configure another one.",
                     e);
         }
         FileLock lock = tryLock(channel);

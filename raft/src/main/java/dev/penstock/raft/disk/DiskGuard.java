@@ -122,8 +122,7 @@ public final class DiskGuard {
 
     /**
      * Waits for enough space to start: the open segment of the log may have to be copied, and the store writes out what
-     * it replays. A start without it would fail, and a supervisor that sees too many failures gives up before there is
-     * space.
+     * it replays. A start without it would fail, and no probe could say why.
      */
     public void awaitRoomToStart() throws InterruptedException {
         if (!hasSpaceToStart()) {

@@ -141,6 +141,7 @@ public final class Startup {
         String said = "";
         while (true) {
             Decision decision = formation.decide(ask(probe, others));
+            requireInPlace();
             if (decision instanceof Decision.Form form) {
                 return new NodeIdentity(clusterId, nodeId, own, form.founders());
             } else if (decision instanceof Decision.TakePart part) {
@@ -154,6 +155,16 @@ public final class Startup {
                 }
                 pause(deadline, said);
             }
+        }
+    }
+
+    /** A volume that was mounted meanwhile has an identity and a vote, which a new identity must not replace. */
+    private void requireInPlace() throws StartRefused {
+        if (!directory.isInPlace()) {
+            throw new StartRefused(
+                    Reason.UNWRITABLE,
+                    "The data directory " + directory.root()
+                            + " was mounted or replaced while this node waited for the others: start it again.");
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Assumptions;
@@ -188,6 +189,31 @@ class StartupTest {
                 assertThat(directory.isInPlace()).isFalse();
             }
         }
+    }
+
+    @Test
+    void shouldKeepTheIdentityOnAVolumeThatComesWhileItWaitsForTheOthers() throws Exception {
+        Path place = root.resolve("d");
+        Path volume = root.resolve("volume");
+        try (DataDirectory own = DataDirectory.open(volume)) {
+            new Startup(own, "c1", "n1", Set.of("n1")).establish(nobody(), false, PATIENCE);
+        }
+        String identity = Files.readString(volume.resolve("identity"));
+
+        try (DataDirectory empty = DataDirectory.open(place)) {
+            PeerProbe alsoNew = peer -> {
+                assertThat(place.toFile().renameTo(root.resolve("hidden").toFile())
+                                && volume.toFile().renameTo(place.toFile()))
+                        .isTrue();
+                UUID uuid = UUID.randomUUID();
+                return CompletableFuture.completedFuture(
+                        new PeerReport(PeerReport.State.FORMING, "c1", peer, uuid, Map.of(), uuid));
+            };
+            Startup start = new Startup(empty, "c1", "n1", Set.of("n1", "n2"));
+
+            assertRefused(() -> start.establish(alsoNew, false, PATIENCE), Reason.UNWRITABLE, "was mounted");
+        }
+        assertThat(place.resolve("identity")).hasContent(identity);
     }
 
     @Test

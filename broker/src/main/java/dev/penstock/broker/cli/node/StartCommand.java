@@ -89,7 +89,6 @@ public final class StartCommand implements Callable<Integer> {
             return ExitCode.OK;
         } catch (StartRefused e) {
             Failures.print(err, String.valueOf(e.getMessage()), "");
-            // A supervisor does not start a node again after this code.
             return e.reason() == StartRefused.Reason.REMOVED ? ExitCode.USAGE : ExitCode.FAILURE;
         }
     }

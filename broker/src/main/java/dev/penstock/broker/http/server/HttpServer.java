@@ -116,8 +116,7 @@ public final class HttpServer implements AutoCloseable {
                 });
         ChannelFuture bound = bootstrap.bind(bind).awaitUninterruptibly();
         if (!bound.isSuccess()) {
-            throw new IOException(
-                    "cannot listen on " + bind + ": " + bound.cause().getMessage(), bound.cause());
+            throw new IOException("cannot listen on " + bind + ": " + bound.cause(), bound.cause());
         }
         bound.channel().pipeline().addLast(new AcceptFailures());
         return new HttpServer(bound.channel(), connections);
