@@ -3,6 +3,7 @@ package dev.penstock.raft;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.CommandSubmitter;
 import dev.penstock.base.ports.LeaderView;
+import dev.penstock.base.tls.CertificateEnd;
 import dev.penstock.raft.disk.DataDirectory;
 import dev.penstock.raft.disk.DataDirectory.RepairNeed;
 import dev.penstock.raft.disk.DiskGuard;
@@ -276,10 +277,10 @@ public final class RaftNode implements AutoCloseable, AppliedState {
         return present;
     }
 
-    /** When the certificate ends that the other nodes know this one by, in seconds since 1970; 0 without one. */
-    public long tlsExpirySeconds() {
+    /** When the chain of certificates ends that the other nodes know this one by. */
+    public CertificateEnd certificateEnd() {
         RaftTls present = tls;
-        return present == null ? 0 : present.expirySeconds();
+        return present == null ? CertificateEnd.NONE : present.end();
     }
 
     /** The digests at the last marks that this node applied, oldest first. */

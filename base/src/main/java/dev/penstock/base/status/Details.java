@@ -1,6 +1,7 @@
 package dev.penstock.base.status;
 
 import dev.penstock.base.ports.DiskReport;
+import dev.penstock.base.tls.CertificateEnd;
 import dev.penstock.storage.model.Failure;
 import java.util.Collections;
 import java.util.Comparator;
@@ -13,7 +14,6 @@ import java.util.TreeMap;
  * @param wallMillis the time on its clock
  * @param caughtUp whether it has applied all that was committed before its start
  * @param keysReadable whether its master key opens the cluster's keys
- * @param raftCertificateExpirySeconds since 1970; 0 without a certificate
  * @param obstacles why it could not work for a source, a webhook or a sink as the leader; the sources come first
  */
 public record Details(
@@ -23,7 +23,7 @@ public record Details(
         DiskReport disk,
         DiskSpeed speed,
         HttpReport http,
-        long raftCertificateExpirySeconds,
+        CertificateEnd raftCertificate,
         MemberView membership,
         Map<Worker, Failure> obstacles) {
 

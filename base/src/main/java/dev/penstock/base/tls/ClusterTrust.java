@@ -48,7 +48,7 @@ public final class ClusterTrust extends X509ExtendedTrustManager {
         this(authorities, address -> Set.of(), new RefusedPeers(System::nanoTime));
     }
 
-    /** The certificate has expired, or is not valid yet. */
+    /** A certificate of the chain has expired, or is not valid yet. */
     public static final class NotNow extends CertificateException {
         private static final long serialVersionUID = 1L;
 
@@ -96,18 +96,26 @@ public final class ClusterTrust extends X509ExtendedTrustManager {
     public void check(X509Certificate[] chain) throws CertificateException {
         X509Certificate own = chain[0];
         String whose = "its certificate for " + own.getSubjectX500Principal();
-        Instant now = Instant.now();
-        if (own.getNotAfter().toInstant().isBefore(now)) {
-            throw new NotNow(whose + " expired at " + own.getNotAfter().toInstant());
-        }
-        if (own.getNotBefore().toInstant().isAfter(now)) {
-            throw new NotNow(
-                    whose + " is not good before " + own.getNotBefore().toInstant() + ": do the clocks differ?");
-        }
+        requireValidNow(own, whose);
         try {
             authorities.checkServerTrusted(chain, "UNKNOWN");
         } catch (CertificateException e) {
+            for (X509Certificate issuer : List.of(chain).subList(1, chain.length)) {
+                requireValidNow(
+                        issuer, "the authority " + issuer.getSubjectX500Principal() + " in the chain of " + whose);
+            }
             throw new CertificateException(whose + " was not issued by an authority in raft.tls.ca_file", e);
+        }
+    }
+
+    private static void requireValidNow(X509Certificate certificate, String which) throws NotNow {
+        Instant now = Instant.now();
+        if (certificate.getNotAfter().toInstant().isBefore(now)) {
+            throw new NotNow(which + " expired at " + certificate.getNotAfter().toInstant());
+        }
+        if (certificate.getNotBefore().toInstant().isAfter(now)) {
+            throw new NotNow(which + " is not good before "
+                    + certificate.getNotBefore().toInstant() + ": do the clocks differ?");
         }
     }
 

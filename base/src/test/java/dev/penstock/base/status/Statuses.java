@@ -3,6 +3,7 @@ package dev.penstock.base.status;
 import dev.penstock.base.Build;
 import dev.penstock.base.ports.DiskReport;
 import dev.penstock.base.ports.LeaderView.Role;
+import dev.penstock.base.tls.CertificateEnd;
 import dev.penstock.storage.model.Failure;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,10 +30,10 @@ public final class Statuses {
     private Program program = new Program(Optional.of(new Build("0.2.0", "1a2b3c4d")), 5, 5, 60_000);
     private DiskReport disk = new DiskReport(100 * GIB, 60 * GIB, GIB, GIB, false, OptionalLong.empty());
     private DiskSpeed speed = DiskSpeed.FAST;
-    private HttpReport http = new HttpReport(0, false, List.of(), 0);
+    private HttpReport http = new HttpReport(CertificateEnd.NONE, false, List.of(), 0);
     private String digest = "00ff";
     private long wallMillis = NOW_MILLIS;
-    private long raftExpirySeconds;
+    private CertificateEnd raftCertificate = CertificateEnd.NONE;
     private boolean member = true;
     private boolean keysReadable = true;
     private boolean released;
@@ -121,7 +122,11 @@ public final class Statuses {
     }
 
     public Statuses raftCertificateEndsIn(Duration time) {
-        raftExpirySeconds = NOW_MILLIS / 1_000 + time.toSeconds();
+        return raftAuthorityEndsIn("", time);
+    }
+
+    public Statuses raftAuthorityEndsIn(String authority, Duration time) {
+        raftCertificate = new CertificateEnd(NOW_MILLIS / 1_000 + time.toSeconds(), authority);
         return this;
     }
 
@@ -190,7 +195,7 @@ public final class Statuses {
                 disk,
                 speed,
                 http,
-                raftExpirySeconds,
+                raftCertificate,
                 new MemberView(member, peers, moved, THREE, silent, unreachable),
                 obstacles);
         return new NodeStatus(

@@ -1,6 +1,7 @@
 package dev.penstock.broker.http;
 
 import dev.penstock.base.ports.ErrorCode;
+import dev.penstock.base.tls.CertificateEnd;
 import dev.penstock.broker.engine.events.ResponseMemory;
 import java.util.EnumMap;
 import java.util.Locale;
@@ -61,7 +62,7 @@ public final class HttpCounters {
     private final LongAdder responsesReleased = new LongAdder();
     private final LongAdder forwarded = new LongAdder();
     private final LongAdder tlsReloadFailures = new LongAdder();
-    private final AtomicLong tlsExpirySeconds = new AtomicLong();
+    private volatile CertificateEnd tlsEnd = CertificateEnd.NONE;
     private final AtomicLong bufferedBodyBytes = new AtomicLong();
     private final AtomicLong openConnections = new AtomicLong();
     private final ResponseMemory responseMemory;
@@ -149,8 +150,8 @@ public final class HttpCounters {
         tlsReloadFailures.increment();
     }
 
-    public void tlsExpires(long epochSeconds) {
-        tlsExpirySeconds.set(epochSeconds);
+    public void tlsEnds(CertificateEnd end) {
+        tlsEnd = end;
     }
 
     /** Changed certificates or keys that were not taken up. */
@@ -158,9 +159,8 @@ public final class HttpCounters {
         return tlsReloadFailures.sum();
     }
 
-    /** End of the current certificate's validity, in seconds since 1970; 0 without TLS. */
-    public long tlsExpirySeconds() {
-        return tlsExpirySeconds.get();
+    public CertificateEnd tlsEnd() {
+        return tlsEnd;
     }
 
     /** Requests whose client closed the connection before the response. */

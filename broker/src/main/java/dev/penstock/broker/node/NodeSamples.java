@@ -99,7 +99,7 @@ final class NodeSamples {
                 node == null ? 0 : node.status().commitIndex(),
                 ports.featureLevel(),
                 task == null ? List.of() : task.behind(),
-                node == null ? 0 : node.tlsExpirySeconds());
+                node == null ? 0 : node.certificateEnd().seconds());
     }
 
     private List<Samples.Source> sources() {
@@ -209,7 +209,7 @@ final class NodeSamples {
                 counters.bufferedBodyBytes(),
                 counters.unsentResponseBytes(),
                 counters.tlsReloadFailures(),
-                counters.tlsExpirySeconds());
+                counters.tlsEnd().seconds());
     }
 
     private long freeDiskBytes() {

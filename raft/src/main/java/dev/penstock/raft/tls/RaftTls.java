@@ -1,6 +1,7 @@
 package dev.penstock.raft.tls;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import dev.penstock.base.tls.CertificateEnd;
 import dev.penstock.base.tls.ClusterTrust;
 import dev.penstock.base.tls.PemFiles;
 import dev.penstock.base.tls.RefusedPeers;
@@ -46,7 +47,7 @@ public final class RaftTls implements AutoCloseable {
     private final RefusedPeers refused = new RefusedPeers(System::nanoTime);
     private final ReloadedFiles<Contexts> contexts;
 
-    private record Contexts(SslContext accepting, SslContext connecting, long expirySeconds) {}
+    private record Contexts(SslContext accepting, SslContext connecting, CertificateEnd end) {}
 
     private RaftTls(TlsFiles files, Map<String, String> peers, Duration lookEvery) throws IOException {
         this.files = files;
@@ -93,10 +94,10 @@ public final class RaftTls implements AutoCloseable {
 
     private Contexts load() throws IOException {
         PemFiles.Pair own = PemFiles.read(files.certificate(), files.key());
-        ClusterTrust trust = new ClusterTrust(
-                PemFiles.certificates(files.authorities()),
-                address -> nodesByAddress.getOrDefault(address, Set.of()),
-                refused);
+        List<X509Certificate> authorities = PemFiles.certificates(files.authorities());
+        CertificateEnd end = CertificateEnd.of(own.chain(), authorities);
+        ClusterTrust trust =
+                new ClusterTrust(authorities, address -> nodesByAddress.getOrDefault(address, Set.of()), refused);
         SslContext accepting = GrpcSslContexts.configure(
                         SslContextBuilder.forServer(own.key(), own.chain()), SslProvider.JDK)
                 .protocols(PROTOCOL)
@@ -115,9 +116,8 @@ public final class RaftTls implements AutoCloseable {
                 "Raft with the certificate {} for {}, good until {}",
                 certificate.getSerialNumber().toString(16),
                 ClusterTrust.nodesOf(certificate),
-                certificate.getNotAfter().toInstant());
-        return new Contexts(
-                accepting, connecting, certificate.getNotAfter().toInstant().getEpochSecond());
+                end.inWords());
+        return new Contexts(accepting, connecting, end);
     }
 
     /** Makes a port that is about to be opened require certificates. */
@@ -133,9 +133,8 @@ public final class RaftTls implements AutoCloseable {
                 : Optional.of(new PresentContext(() -> contexts.get().connecting()));
     }
 
-    /** When this node's certificate ends, in seconds since 1970. */
-    public long expirySeconds() {
-        return contexts.get().expirySeconds();
+    public CertificateEnd end() {
+        return contexts.get().end();
     }
 
     /** Takes up changed files now, if they are good. */

@@ -37,7 +37,7 @@ public final class HttpReports {
                 .mapToLong(counters::denials)
                 .sum();
         return new HttpReport(
-                counters.tlsExpirySeconds(),
+                counters.tlsEnd(),
                 reloadFailures.observe(counters.tlsReloadFailures(), nowMillis) > 0,
                 reached,
                 denials.observe(denied, nowMillis));

@@ -10,6 +10,7 @@ import dev.penstock.base.status.Details;
 import dev.penstock.base.status.DiskSpeed;
 import dev.penstock.base.status.HttpReport;
 import dev.penstock.base.status.NodeStatus;
+import dev.penstock.base.tls.CertificateEnd;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -108,31 +109,37 @@ public final class NodeRules {
                 : Optional.empty();
     }
 
-    private record Certificate(String setting, long expiryMillis, long noticeMillis) {}
+    private record Certificate(String setting, CertificateEnd end, long noticeMillis) {
+        long expiryMillis() {
+            return end.seconds() * 1_000;
+        }
+    }
 
     /** Of the node's two certificates, the one that needs renewal and ends first. */
     private static Optional<Finding> certificates(String id, Details details, long wallMillis) {
         return Stream.of(
-                        new Certificate("raft.tls", details.raftCertificateExpirySeconds() * 1_000, RAFT_NOTICE_MILLIS),
-                        new Certificate(
-                                "http.tls", details.http().certificateExpirySeconds() * 1_000, HTTP_NOTICE_MILLIS))
-                .filter(one -> one.expiryMillis > 0 && one.expiryMillis - wallMillis < one.noticeMillis)
+                        new Certificate("raft.tls", details.raftCertificate(), RAFT_NOTICE_MILLIS),
+                        new Certificate("http.tls", details.http().certificate(), HTTP_NOTICE_MILLIS))
+                .filter(one -> one.expiryMillis() > 0 && one.expiryMillis() - wallMillis < one.noticeMillis)
                 .min(Comparator.comparingLong(Certificate::expiryMillis))
                 .map(one -> expiry(id, one, wallMillis));
     }
 
     private static Finding expiry(String id, Certificate certificate, long wallMillis) {
-        boolean expired = certificate.expiryMillis <= wallMillis;
+        boolean expired = certificate.expiryMillis() <= wallMillis;
+        String authority = certificate.end.authority();
+        String renewal = authority.isEmpty()
+                ? " `penstock certificates --nodes " + id + "` issues a certificate from the cluster's authority."
+                : " Renew that authority first, because a new certificate from it would end with it (docs/production/tls.md).";
         return new Finding(
                 expired ? AlertCode.CERTIFICATE_EXPIRED : AlertCode.CERTIFICATE_EXPIRING,
                 Subject.node(id),
-                "The certificate in " + certificate.setting + " of node " + id
-                        + (expired ? " expired at " : " expires at ") + Instant.ofEpochMilli(certificate.expiryMillis)
+                (authority.isEmpty() ? "The certificate in " : "The authority " + authority + " of the certificate in ")
+                        + certificate.setting + " of node " + id
+                        + (expired ? " expired at " : " expires at ") + Instant.ofEpochMilli(certificate.expiryMillis())
                         + ".",
-                "Replace the files in " + certificate.setting + "; the node reads them without a restart."
-                        + " `penstock certificates --nodes " + id
-                        + "` issues a certificate from the cluster's authority.",
-                expired ? certificate.expiryMillis : 0);
+                "Replace the files in " + certificate.setting + "; the node reads them without a restart." + renewal,
+                expired ? certificate.expiryMillis() : 0);
     }
 
     private static List<Finding> http(String id, HttpReport http) {

@@ -13,6 +13,7 @@ import dev.penstock.base.status.MemberView;
 import dev.penstock.base.status.NodeStatus;
 import dev.penstock.base.status.Program;
 import dev.penstock.base.status.Progress;
+import dev.penstock.base.tls.CertificateEnd;
 import dev.penstock.broker.features.members.KeyValueLines;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -102,11 +103,11 @@ public final class StatusLines {
         lines.put("disk_slow", Boolean.toString(details.speed().slow()));
         lines.put("disk_wait_ms", Long.toString(details.speed().waitMillis()));
         HttpReport http = details.http();
-        lines.put("http_tls_expiry", Long.toString(http.certificateExpirySeconds()));
+        write(lines, "http_tls", http.certificate());
         lines.put("http_tls_reload_fails", Boolean.toString(http.reloadFails()));
         lines.put("http_limits", KeyValueLines.joined(http.limitsReached()));
         lines.put("http_denied", Long.toString(http.denied()));
-        lines.put("raft_tls_expiry", Long.toString(details.raftCertificateExpirySeconds()));
+        write(lines, "raft_tls", details.raftCertificate());
         MemberView members = details.membership();
         lines.put("is_member", Boolean.toString(members.isMember()));
         lines.put("peers", KeyValueLines.joined(members.peers()));
@@ -115,6 +116,11 @@ public final class StatusLines {
         lines.put("silent", KeyValueLines.joined(members.silent()));
         lines.put("unreachable", KeyValueLines.joined(members.unreachable()));
         ObstacleLines.write(lines, details.obstacles());
+    }
+
+    private static void write(Map<String, String> lines, String port, CertificateEnd end) {
+        lines.put(port + "_expiry", Long.toString(end.seconds()));
+        lines.put(port + "_authority", KeyValueLines.joined(List.of(end.authority())));
     }
 
     // ---- reading ----
@@ -184,11 +190,11 @@ public final class StatusLines {
                         disk[4] < 0 ? OptionalLong.empty() : OptionalLong.of(disk[4])),
                 new DiskSpeed(flag(lines, "disk_stalled"), flag(lines, "disk_slow"), number(lines, "disk_wait_ms")),
                 new HttpReport(
-                        number(lines, "http_tls_expiry"),
+                        certificate(lines, "http_tls"),
                         flag(lines, "http_tls_reload_fails"),
                         names(lines, "http_limits"),
                         number(lines, "http_denied")),
-                number(lines, "raft_tls_expiry"),
+                certificate(lines, "raft_tls"),
                 new MemberView(
                         flag(lines, "is_member"),
                         names(lines, "peers"),
@@ -197,6 +203,10 @@ public final class StatusLines {
                         names(lines, "silent"),
                         names(lines, "unreachable")),
                 ObstacleLines.read(lines));
+    }
+
+    private static CertificateEnd certificate(Map<String, String> lines, String port) {
+        return new CertificateEnd(number(lines, port + "_expiry"), String.join("", names(lines, port + "_authority")));
     }
 
     private static long number(Map<String, String> lines, String key) {

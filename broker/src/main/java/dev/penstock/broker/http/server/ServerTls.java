@@ -1,5 +1,6 @@
 package dev.penstock.broker.http.server;
 
+import dev.penstock.base.tls.CertificateEnd;
 import dev.penstock.base.tls.PemFiles;
 import dev.penstock.base.tls.ReloadedFiles;
 import dev.penstock.broker.http.HttpCounters;
@@ -67,12 +68,13 @@ public final class ServerTls implements AutoCloseable {
                 .protocols("TLSv1.3", "TLSv1.2")
                 .build();
         X509Certificate certificate = pair.chain().get(0);
-        counters.tlsExpires(certificate.getNotAfter().toInstant().getEpochSecond());
+        CertificateEnd end = CertificateEnd.of(pair.chain(), List.of());
+        counters.tlsEnds(end);
         LOG.info(
                 "TLS with the certificate {} of {}, good until {}",
                 certificate.getSerialNumber().toString(16),
                 certificate.getSubjectX500Principal(),
-                certificate.getNotAfter().toInstant());
+                end.inWords());
         return made;
     }
 

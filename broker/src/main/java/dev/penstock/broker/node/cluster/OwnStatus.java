@@ -19,6 +19,7 @@ import dev.penstock.base.status.NodeStatus;
 import dev.penstock.base.status.Program;
 import dev.penstock.base.status.Progress;
 import dev.penstock.base.status.Worker;
+import dev.penstock.base.tls.CertificateEnd;
 import dev.penstock.broker.features.health.BoundedRead;
 import dev.penstock.broker.features.health.HttpReports;
 import dev.penstock.broker.features.health.SourceReports;
@@ -154,7 +155,7 @@ public final class OwnStatus implements AutoCloseable {
                 disk,
                 speed,
                 http.report(nowMillis()),
-                node == null ? 0 : node.tlsExpirySeconds(),
+                node == null ? CertificateEnd.NONE : node.certificateEnd(),
                 new MemberView(view.isMember, peers, parts.members.moved(), view.voters, view.silent, unreachable),
                 parts.obstacles.get());
         return new NodeStatus(

@@ -38,7 +38,7 @@ enum Metric {
     RAFT_TLS_EXPIRY(
             "penstock_raft_tls_expiry_seconds",
             Type.GAUGE,
-            "End of this node's Raft certificate, in seconds since 1970; 0 without `raft.tls`."),
+            "End of this node's Raft certificate, or of an authority above it that ends earlier, in seconds since 1970; 0 without `raft.tls`."),
     RAFT_COMMIT(
             "penstock_raft_commit_seconds",
             Type.TIMER,
@@ -307,7 +307,7 @@ enum Metric {
     HTTP_TLS_EXPIRY(
             "penstock_http_tls_expiry_seconds",
             Type.GAUGE,
-            "End of the HTTP certificate, in seconds since 1970; 0 without TLS."),
+            "End of the HTTP certificate, or of one in its chain that ends earlier, in seconds since 1970; 0 without TLS."),
     HTTP_TLS_RELOADS(
             "penstock_http_tls_reload_failures_total",
             Type.COUNTER,

@@ -107,6 +107,15 @@ class AlertRulesTest {
     }
 
     @Test
+    void shouldNameAnAuthorityThatEndsBeforeTheCertificate() {
+        Scene scene = new Scene().with("n3", follower().raftAuthorityEndsIn("CN=Issuing", Duration.ofDays(2)));
+
+        assertThat(scene.found()).containsExactly("certificate_expiring n3");
+        assertThat(scene.findings().get(0).summary().whole())
+                .startsWith("The authority CN=Issuing of the certificate in raft.tls of node n3 expires at");
+    }
+
+    @Test
     void shouldSayHowMuchAFullDiskHasAndHowMuchItNeeds() {
         assertThat(Scenes.of(AlertCode.DISK_FULL).findings())
                 .singleElement()

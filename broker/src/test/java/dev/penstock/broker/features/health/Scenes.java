@@ -22,6 +22,7 @@ import dev.penstock.base.status.SourceProgress;
 import dev.penstock.base.status.SourceReport;
 import dev.penstock.base.status.Statuses;
 import dev.penstock.base.status.Worker;
+import dev.penstock.base.tls.CertificateEnd;
 import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentProgress;
@@ -78,12 +79,14 @@ public final class Scenes {
             case DISK_FILLING -> third(follower().fullIn(Duration.ofDays(3)));
             case CERTIFICATE_EXPIRED -> third(follower().raftCertificateEndsIn(Duration.ofDays(-1)));
             case CERTIFICATE_EXPIRING -> third(follower().raftCertificateEndsIn(Duration.ofDays(29)));
-            case CERTIFICATE_UNUSABLE -> third(follower().http(new HttpReport(0, true, List.of(), 0)));
+            case CERTIFICATE_UNUSABLE ->
+                third(follower().http(new HttpReport(CertificateEnd.NONE, true, List.of(), 0)));
             case MASTER_KEY_WRONG -> third(follower().wrongMasterKey());
-            case LIMIT_REACHED -> third(follower().http(new HttpReport(0, false, List.of("connections"), 0)));
+            case LIMIT_REACHED ->
+                third(follower().http(new HttpReport(CertificateEnd.NONE, false, List.of("connections"), 0)));
             case PULSE_MESSAGE_TOO_LARGE ->
-                third(follower().http(new HttpReport(0, false, List.of("pulse_message"), 0)));
-            case REQUESTS_DENIED -> third(follower().http(new HttpReport(0, false, List.of(), 11)));
+                third(follower().http(new HttpReport(CertificateEnd.NONE, false, List.of("pulse_message"), 0)));
+            case REQUESTS_DENIED -> third(follower().http(new HttpReport(CertificateEnd.NONE, false, List.of(), 11)));
             case SOURCE_STOPPED -> well.with("n1", leader().source("shop", "stopped", "slot_missing"));
             case SOURCE_RETRYING -> well.with("n1", leader().source("shop", "retrying", "unreachable"));
             case SOURCE_STALLED -> well.with("n1", leader().source("shop", "streaming", "stalled"));

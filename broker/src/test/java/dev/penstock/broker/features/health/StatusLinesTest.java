@@ -13,6 +13,7 @@ import dev.penstock.base.status.NodeStatus;
 import dev.penstock.base.status.Progress;
 import dev.penstock.base.status.Statuses;
 import dev.penstock.base.status.Worker;
+import dev.penstock.base.tls.CertificateEnd;
 import dev.penstock.broker.features.members.KeyValueLines;
 import dev.penstock.storage.model.Failure;
 import java.nio.charset.StandardCharsets;
@@ -64,7 +65,8 @@ class StatusLinesTest {
         NodeStatus status = Statuses.leader()
                 .fullIn(Duration.ofDays(2))
                 .speed(new DiskSpeed(true, false, 4_000))
-                .http(new HttpReport(17, true, List.of("connections", "body_bytes"), 12))
+                .http(new HttpReport(
+                        new CertificateEnd(17, "CN=a, O=b"), true, List.of("connections", "body_bytes"), 12))
                 .raftCertificateEndsIn(Duration.ofDays(1))
                 .silent("n2")
                 .unreachable("n3")

@@ -278,19 +278,19 @@ class TlsIT {
             assertThat(read(old.getInputStream(), "}")).startsWith("HTTP/1.1 200 ");
         }
         assertThat(counters.tlsReloadFailures()).isZero();
-        assertThat(counters.tlsExpirySeconds())
+        assertThat(counters.tlsEnd().seconds())
                 .isEqualTo(second.certificate.getNotAfter().toInstant().getEpochSecond());
     }
 
     @Test
     void shouldLookAtTheFilesByItself() throws IOException {
-        long before = counters.tlsExpirySeconds();
+        long before = counters.tlsEnd().seconds();
         try (ServerTls looking = ServerTls.open(certificateFile, keyFile, counters, Duration.ofMillis(20))) {
             change(keyFile, second.keyPem);
             await().until(() -> counters.tlsReloadFailures() > 0);
             change(certificateFile, second.certificatePem);
 
-            await().until(() -> counters.tlsExpirySeconds()
+            await().until(() -> counters.tlsEnd().seconds()
                     == second.certificate.getNotAfter().toInstant().getEpochSecond());
             assertThat(looking).isNotNull();
         }

@@ -112,8 +112,8 @@ record ClusterNode(
                         .orElse(null),
                 details.map(known -> diskOf(known.disk(), known.speed().stalled()))
                         .orElse(null),
-                time(details.map(Details::raftCertificateExpirySeconds)),
-                time(details.map(known -> known.http().certificateExpirySeconds())),
+                time(details.map(known -> known.raftCertificate().seconds())),
+                time(details.map(known -> known.http().certificate().seconds())),
                 details.map(known -> known.membership().peers()).orElse(null),
                 details.map(known -> known.membership().voters()).orElse(null),
                 details.isPresent() ? streams : List.of());
