@@ -37,6 +37,7 @@ import software.amazon.awssdk.http.SdkHttpResponse;
 public final class AwsTransport implements SdkHttpClient {
 
     private static final int MAX_SINK_RESPONSE_BYTES = 1 << 20;
+    private static final int MAX_IDLE_CONNECTIONS = 32;
 
     private final EndpointClient client;
     private final Duration timeout;
@@ -60,7 +61,8 @@ public final class AwsTransport implements SdkHttpClient {
         this.maxResponseBytes = BackupTarget.MAX_FILE_BYTES;
         EventLoops loops = new EventLoops(1);
         try {
-            HttpEndpointClient own = HttpEndpointClient.open(loops, anywhere, authorities, through);
+            HttpEndpointClient own =
+                    HttpEndpointClient.open(loops, anywhere, authorities, through, MAX_IDLE_CONNECTIONS);
             this.client = own;
             this.closer = () -> {
                 own.close();

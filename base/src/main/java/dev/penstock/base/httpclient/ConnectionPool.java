@@ -3,8 +3,10 @@ package dev.penstock.base.httpclient;
 import io.netty.channel.EventLoop;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Connections to one destination, all on one event loop, to which everything here belongs. As many as there are requests at
@@ -19,9 +21,12 @@ final class ConnectionPool {
     private final Connector connector;
     private final LongSupplier nanoClock;
     private final Deque<Connection> idle = new ArrayDeque<>();
+    private final Semaphore idlePlaces;
     private volatile long usedNanos;
 
-    ConnectionPool(EventLoop loop, Connector connector, LongSupplier nanoClock) {
+    /** @param idlePlaces all pools share them */
+    ConnectionPool(EventLoop loop, Connector connector, LongSupplier nanoClock, Semaphore idlePlaces) {
+        this.idlePlaces = idlePlaces;
         this.loop = loop;
         this.connector = connector;
         this.nanoClock = nanoClock;
@@ -33,10 +38,10 @@ final class ConnectionPool {
         usedNanos = nanoClock.getAsLong();
         loop.execute(() -> {
             request.startTimer(loop);
-            Connection kept = idle.pollFirst();
+            Connection kept = take();
             while (kept != null && isOld(kept.openedNanos())) {
                 kept.close();
-                kept = idle.pollFirst();
+                kept = take();
             }
             if (kept == null) {
                 connect(request);
@@ -44,6 +49,14 @@ final class ConnectionPool {
                 kept.send(request);
             }
         });
+    }
+
+    private @Nullable Connection take() {
+        Connection kept = idle.peekFirst();
+        if (kept != null) {
+            remove(kept);
+        }
+        return kept;
     }
 
     /** True if it got no request for the maximum age of a connection. From any thread. */
@@ -57,7 +70,7 @@ final class ConnectionPool {
 
     /** The connection last used is the next: the others can end. */
     void keep(Connection connection) {
-        if (isOld(connection.openedNanos())) {
+        if (isOld(connection.openedNanos()) || !idlePlaces.tryAcquire()) {
             connection.close();
         } else {
             idle.addFirst(connection);
@@ -65,7 +78,9 @@ final class ConnectionPool {
     }
 
     void remove(Connection connection) {
-        idle.remove(connection);
+        if (idle.remove(connection)) {
+            idlePlaces.release();
+        }
     }
 
     /** Sends the request over a new connection. */

@@ -34,6 +34,7 @@ public final class HttpEndpointClient implements EndpointClient, AutoCloseable {
     private final EndpointProxy defaultProxy;
     private final LongSupplier nanoClock;
     private final Map<Destination, ConnectionPool> pools = new ConcurrentHashMap<>();
+    private final Semaphore idlePlaces;
     private final Semaphore openBodies = new Semaphore(MAX_OPEN_BODIES);
 
     HttpEndpointClient(
@@ -42,7 +43,9 @@ public final class HttpEndpointClient implements EndpointClient, AutoCloseable {
             EndpointTls tls,
             EndpointProxy defaultProxy,
             AddressLookup.Resolver resolver,
-            LongSupplier nanoClock) {
+            LongSupplier nanoClock,
+            int mostIdle) {
+        this.idlePlaces = new Semaphore(mostIdle);
         this.loops = loops;
         this.defaultProxy = defaultProxy;
         this.nanoClock = nanoClock;
@@ -60,12 +63,19 @@ public final class HttpEndpointClient implements EndpointClient, AutoCloseable {
      *
      * @param authorities file of certificates to trust beside those that Java trusts
      * @param defaultProxy for webhooks that name none
+     * @param mostIdle limit of the connections that are kept for later requests, to all destinations together
      */
     public static HttpEndpointClient open(
-            EventLoops loops, AddressRule rule, Optional<Path> authorities, EndpointProxy defaultProxy)
+            EventLoops loops, AddressRule rule, Optional<Path> authorities, EndpointProxy defaultProxy, int mostIdle)
             throws IOException {
         return new HttpEndpointClient(
-                loops, rule, EndpointTls.open(authorities), defaultProxy, InetAddress::getAllByName, System::nanoTime);
+                loops,
+                rule,
+                EndpointTls.open(authorities),
+                defaultProxy,
+                InetAddress::getAllByName,
+                System::nanoTime,
+                mostIdle);
     }
 
     @Override
@@ -89,7 +99,7 @@ public final class HttpEndpointClient implements EndpointClient, AutoCloseable {
 
     private ConnectionPool newPool(Destination destination) {
         EventLoop loop = loops.workers().next();
-        return new ConnectionPool(loop, new Connector(loop, destination, parts), nanoClock);
+        return new ConnectionPool(loop, new Connector(loop, destination, parts), nanoClock, idlePlaces);
     }
 
     /** Each changed URL, proxy or certificate leaves a pool behind. A forgotten one still finishes its requests. */

@@ -40,7 +40,7 @@ class HttpEndpointClientTest {
     @BeforeAll
     static void open() throws IOException {
         loops = new EventLoops(2);
-        client = HttpEndpointClient.open(loops, LOOPBACK, Optional.empty(), new EndpointProxy.Direct());
+        client = HttpEndpointClient.open(loops, LOOPBACK, Optional.empty(), new EndpointProxy.Direct(), 2_000);
     }
 
     @AfterAll
@@ -386,6 +386,24 @@ class HttpEndpointClientTest {
         return Stream.generate(() -> post(server.url("/"), 60_000)).limit(count).toList();
     }
 
+    @Test
+    void shouldKeepNoMoreIdleConnectionsThanItsLimit() throws Exception {
+        try (HttpEndpointClient sparing =
+                        HttpEndpointClient.open(loops, LOOPBACK, Optional.empty(), new EndpointProxy.Direct(), 1);
+                LoopbackServer first = LoopbackServer.start(peer -> peer.answerAll(OK));
+                LoopbackServer second = LoopbackServer.start(peer -> peer.answerAll(OK))) {
+            for (LoopbackServer server : List.of(first, first, first, second, second)) {
+                assertThat(post(sparing, server.url("/"), 10_000)
+                                .get(20, SECONDS)
+                                .status())
+                        .isEqualTo(200);
+            }
+
+            assertThat(first.connections()).isEqualTo(1);
+            assertThat(second.connections()).isEqualTo(2);
+        }
+    }
+
     private static HttpEndpointClient resolving(AddressRule rule, InetAddress... addresses) throws IOException {
         return resolving(rule, host -> addresses);
     }
@@ -397,7 +415,8 @@ class HttpEndpointClientTest {
                 EndpointTls.open(Optional.empty()),
                 new EndpointProxy.Direct(),
                 resolver,
-                System::nanoTime);
+                System::nanoTime,
+                2_000);
     }
 
     private static InetAddress address(String literal) throws UnknownHostException {

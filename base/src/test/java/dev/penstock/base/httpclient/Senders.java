@@ -34,7 +34,8 @@ public final class Senders implements AutoCloseable {
                 EndpointTls.open(authorities),
                 EndpointProxy.parse(defaultProxy),
                 this::resolve,
-                nanos::get);
+                nanos::get,
+                2_000);
         clients.add(client);
         return client;
     }

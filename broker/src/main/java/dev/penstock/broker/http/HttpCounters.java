@@ -20,6 +20,7 @@ public final class HttpCounters {
         CONNECTIONS,
         CONNECTIONS_PER_ADDRESS,
         PEER_CONNECTIONS,
+        OPEN_FILES,
         REQUEST_LINE,
         HEADER_BYTES,
         BODY_BYTES,

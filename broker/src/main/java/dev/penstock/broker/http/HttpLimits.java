@@ -11,6 +11,7 @@ import java.util.Set;
  * @param maxConnections from addresses outside the cluster
  * @param maxConnectionsPerAddress from one such address
  * @param maxPeerConnections from all members of the cluster together, counted separately
+ * @param maxOpenConnections of all kinds together, so that the process keeps files for its store
  * @param headerDeadline from the first byte of a request to the end of its header
  * @param bodyDeadline from the end of the header to the end of the body
  * @param idle between two requests of a connection
@@ -26,6 +27,7 @@ public record HttpLimits(
         int maxConnections,
         int maxConnectionsPerAddress,
         int maxPeerConnections,
+        int maxOpenConnections,
         Duration headerDeadline,
         Duration bodyDeadline,
         Duration idle,
@@ -59,6 +61,7 @@ public record HttpLimits(
                 2_000,
                 200,
                 2_000,
+                1_000_000,
                 Duration.ofSeconds(5),
                 Duration.ofSeconds(15),
                 Duration.ofSeconds(60),
@@ -76,6 +79,7 @@ public record HttpLimits(
                 maxConnections,
                 maxConnectionsPerAddress,
                 maxPeerConnections,
+                maxOpenConnections,
                 header,
                 body,
                 idleTime,
@@ -93,6 +97,7 @@ public record HttpLimits(
                 maxConnections,
                 maxConnectionsPerAddress,
                 maxPeerConnections,
+                maxOpenConnections,
                 headerDeadline,
                 bodyDeadline,
                 idle,
@@ -110,6 +115,7 @@ public record HttpLimits(
                 total,
                 perAddress,
                 peers,
+                maxOpenConnections,
                 headerDeadline,
                 bodyDeadline,
                 idle,

@@ -93,7 +93,7 @@ final class NodeHttp implements AutoCloseable {
     /** Binds; throws {@link IOException} if the address cannot be bound. */
     static NodeHttp start(NodeConfig config, NodeNetwork network, NodeServices services, Optional<ServerTls> tls)
             throws IOException {
-        HttpLimits limits = NodeSettings.http(config);
+        HttpLimits limits = NodeSettings.http(config, network.files());
         ReaderPool readers = new ReaderPool(ReaderPool.DEFAULT_THREADS, network.counters());
         LeaderForward forward = new LeaderForward(
                 config.node().id(),

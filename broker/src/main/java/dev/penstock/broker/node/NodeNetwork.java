@@ -31,7 +31,8 @@ record NodeNetwork(
         MemberUrls urls,
         Introductions introductions,
         ClusterPeers peers,
-        HttpCounters counters) {
+        HttpCounters counters,
+        FileBudget files) {
 
     static NodeNetwork open(NodeConfig config, DataDirectory directory, OpenParts open) throws StartRefused {
         String nodeId = config.node().id();
@@ -51,7 +52,8 @@ record NodeNetwork(
                 urls,
                 new Introductions(client, urls),
                 new ClusterPeers(nodeId, client, urls::all),
-                new HttpCounters());
+                new HttpCounters(),
+                FileBudget.ofThisProcess(config.limits()));
     }
 
     MemberBook members() {

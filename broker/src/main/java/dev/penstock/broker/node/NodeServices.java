@@ -170,16 +170,8 @@ final class NodeServices {
         metrics.countWith(groups.activities()::counts, sampler::tables);
         metrics.countWith(groups.delivery().policyCounts());
         metrics.watchBackups(backups::status);
-        var endpoints = open.add("endpoint connections", NodeSinks.openClient(config, network.loops()));
-        sinks = NodeSinks.open(
-                config,
-                ports,
-                groups,
-                endpoints,
-                sources,
-                aws,
-                metrics,
-                network.counters().responseMemory());
+        var endpoints = open.add("endpoint connections", NodeSinks.openClient(config, network));
+        sinks = NodeSinks.open(config, ports, groups, endpoints, sources, aws, metrics, network);
         metrics.watchCopies(sinks.service().copies()::all);
         verifier = new Verifier(
                 new Verifications(

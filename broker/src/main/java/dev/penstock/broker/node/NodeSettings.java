@@ -192,7 +192,7 @@ public final class NodeSettings {
                 new MasterKey(config.cluster().secret().reveal()).fingerprint());
     }
 
-    static HttpLimits http(NodeConfig config) {
+    static HttpLimits http(NodeConfig config, FileBudget files) {
         HttpLimits defaults = HttpLimits.defaults();
         var limits = config.limits();
         return new HttpLimits(
@@ -203,6 +203,7 @@ public final class NodeSettings {
                 limits.connections(),
                 limits.connectionsPerAddress(),
                 defaults.maxPeerConnections(),
+                files.httpConnections(),
                 Duration.ofMillis(limits.headerMillis()),
                 Duration.ofMillis(limits.bodyMillis()),
                 Duration.ofMillis(limits.idleMillis()),

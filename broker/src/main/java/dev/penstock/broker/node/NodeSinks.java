@@ -9,9 +9,7 @@ import dev.penstock.base.httpclient.AddressRule;
 import dev.penstock.base.httpclient.EndpointClient;
 import dev.penstock.base.httpclient.EndpointProxy;
 import dev.penstock.base.httpclient.HttpEndpointClient;
-import dev.penstock.base.net.EventLoops;
 import dev.penstock.base.ports.CommandExecutor;
-import dev.penstock.broker.engine.events.ResponseMemory;
 import dev.penstock.broker.engine.sinks.SinkParts;
 import dev.penstock.broker.engine.sinks.SinkTask;
 import dev.penstock.broker.features.destinations.SinkDestinations;
@@ -45,7 +43,7 @@ record NodeSinks(SinkService service, StoredSinks stored, SinkTask task) {
             ClusterSources sources,
             Optional<AwsIdentity> aws,
             NodeMetrics metrics,
-            ResponseMemory memory) {
+            NodeNetwork network) {
         AddressRule rule = AddressRule.allowing(config.allowedNetworks());
         RdsLogins logins = new RdsLogins(aws, Clock.systemUTC());
         SinkPorts sinkPorts = new SinkPorts(
@@ -77,15 +75,25 @@ record NodeSinks(SinkService service, StoredSinks stored, SinkTask task) {
         return new NodeSinks(
                 service,
                 stored,
-                new SinkTask(parts, ports, stored, memory, config.limits().webhookConnections()));
+                new SinkTask(
+                        parts,
+                        ports,
+                        stored,
+                        network.counters().responseMemory(),
+                        network.files().webhookConnections()));
     }
 
-    static HttpEndpointClient openClient(NodeConfig config, EventLoops loops) throws StartRefused {
+    static HttpEndpointClient openClient(NodeConfig config, NodeNetwork network) throws StartRefused {
         AddressRule rule = AddressRule.allowing(config.allowedNetworks());
         EndpointProxy proxy = EndpointProxy.parse(
                 config.webhooks().proxy().map(url -> url.reveal().strip()).orElse(EndpointProxy.NONE));
         try {
-            return HttpEndpointClient.open(loops, rule, config.webhooks().authoritiesFile(), proxy);
+            return HttpEndpointClient.open(
+                    network.loops(),
+                    rule,
+                    config.webhooks().authoritiesFile(),
+                    proxy,
+                    network.files().webhookConnections());
         } catch (IOException e) {
             throw new StartRefused(
                     StartRefused.Reason.TLS, "The file of webhooks.ca_file is of no use: " + e.getMessage() + ".", e);

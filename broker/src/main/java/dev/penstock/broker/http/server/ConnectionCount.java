@@ -13,7 +13,7 @@ final class ConnectionCount {
 
     /** Returns false, and counts nothing, if the limit is reached. */
     boolean enter(int limit) {
-        return all.getAndUpdate(open -> Math.min(limit, open + 1)) < limit;
+        return all.getAndUpdate(open -> open < limit ? open + 1 : open) < limit;
     }
 
     /** Returns false, and counts nothing, if the address has reached the limit. */

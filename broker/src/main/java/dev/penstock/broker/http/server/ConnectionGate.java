@@ -37,10 +37,14 @@ final class ConnectionGate {
     /** Connections above the limits. One more closes the oldest, so that silent ones cannot keep a health check out. */
     static final int MAX_EXCESS_CONNECTIONS = 128;
 
+    /** How many more connections the other nodes get when clients have taken all that the open files allow. */
+    private static final int FOR_MEMBERS = 32;
+
     private final HttpLimits limits;
     private final HttpCounters counters;
     private final Supplier<Set<InetAddress>> memberAddresses;
     private final TrustedProxies proxies;
+    private final ConnectionCount open = new ConnectionCount();
     private final ConnectionCount clients = new ConnectionCount();
     private final ConnectionCount peers = new ConnectionCount();
     private final ConnectionCount pipelines = new ConnectionCount();
@@ -62,6 +66,11 @@ final class ConnectionGate {
         this.proxies = proxies;
     }
 
+    /** Returns more connections than this gate keeps open, so that further ones can arrive and displace an excess one. */
+    int mostSockets() {
+        return limits.maxOpenConnections() + FOR_MEMBERS + MAX_EXCESS_CONNECTIONS + 1;
+    }
+
     /** Counts a new connection until it closes. */
     Admission admit(Channel channel, InetAddress remote) {
         Admission admission = new Admission(channel, remote);
@@ -72,6 +81,7 @@ final class ConnectionGate {
             counters.connectionOpened();
             onClose(channel, () -> {
                 admission.leave.run();
+                open.leave();
                 counters.connectionClosed();
             });
         }
@@ -127,6 +137,9 @@ final class ConnectionGate {
             case CONNECTIONS_PER_ADDRESS ->
                 limits.maxConnectionsPerAddress() + " connections from one address (limits.connections_per_address)";
             case CONNECTIONS -> limits.maxConnections() + " connections from clients (limits.connections)";
+            case OPEN_FILES ->
+                limits.maxOpenConnections()
+                        + " connections, because its process may not open more files (LimitNOFILE or ulimit -n)";
             default -> limits.maxPeerConnections() + " connections from nodes";
         };
     }
@@ -157,9 +170,18 @@ final class ConnectionGate {
             this.remote = remote;
             this.fromProxy = proxies.contains(remote);
             this.client = remote;
-            this.exceeded = memberAddresses.get().contains(remote)
+            this.exceeded = enter(memberAddresses.get().contains(remote));
+        }
+
+        private Optional<Limit> enter(boolean isMember) {
+            if (!open.enter(limits.maxOpenConnections() + (isMember ? FOR_MEMBERS : 0))) {
+                return Optional.of(Limit.OPEN_FILES);
+            }
+            Optional<Limit> reached = isMember
                     ? moveTo(peers, limits.maxPeerConnections(), Limit.PEER_CONNECTIONS)
                     : moveTo(clients, limits.maxConnections(), Limit.CONNECTIONS);
+            reached.ifPresent(limit -> open.leave());
+            return reached;
         }
 
         /** Takes a place in this count instead of the present one, or returns the limit that forbids it. */

@@ -91,7 +91,8 @@ public final class TestSinks implements AfterEachCallback {
             EventLoops loops = new EventLoops(1);
             opened.push(loops);
             try {
-                http = HttpEndpointClient.open(loops, rule, Optional.empty(), EndpointProxy.parse(EndpointProxy.NONE));
+                http = HttpEndpointClient.open(
+                        loops, rule, Optional.empty(), EndpointProxy.parse(EndpointProxy.NONE), 100);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
