@@ -21,7 +21,7 @@ public record RocksTuning(
 
     private static final long MIB = 1 << 20;
 
-    /** For a node below 1 GiB in all, on two cores. */
+    /** For a node with 1.5 GiB in all, on two cores. */
     public static RocksTuning defaults() {
         return new RocksTuning(64 * MIB, 20 * MIB, 20 * MIB, 2, 80 * MIB, 2);
     }
