@@ -11,6 +11,9 @@ final class Standstills {
     /** The replicator asks for the state of its slot every five seconds, so a server that works has responded by then. */
     private static final long TIMEOUT_MILLIS = 6_000;
 
+    /** A source that knows of its failure only gets the time to take the slot over. */
+    private static final long RETRYING_MILLIS = 2_000;
+
     /** @param hasStopped whether the standstill has been reported */
     private record Seen(SourceStatus status, long movedMillis, boolean hasStopped) {}
 
@@ -25,7 +28,8 @@ final class Standstills {
             if (before == null || source.state() == SourceStatus.State.PAUSED || hasMoved(before.status, source)) {
                 next.put(source.source(), new Seen(source, nowMillis, false));
             } else {
-                boolean hasStopped = nowMillis - before.movedMillis >= TIMEOUT_MILLIS;
+                long timeout = source.state() == SourceStatus.State.RETRYING ? RETRYING_MILLIS : TIMEOUT_MILLIS;
+                boolean hasStopped = before.hasStopped || nowMillis - before.movedMillis >= timeout;
                 hasBegun |= hasStopped && !before.hasStopped;
                 next.put(source.source(), new Seen(source, before.movedMillis, hasStopped));
             }

@@ -4,6 +4,7 @@ import static dev.penstock.broker.node.fitness.SimulatedCluster.SOURCES;
 import static dev.penstock.broker.node.fitness.SimulatedCluster.WORKERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.base.alerts.AlertCode;
 import dev.penstock.base.status.Worker;
 import dev.penstock.broker.node.fitness.SimulatedCluster.Node;
 import dev.penstock.broker.node.fitness.SimulatedCluster.Trouble;
@@ -77,6 +78,19 @@ class FitnessSimulationTest {
 
             assertThat(cluster.successors).containsExactly(cluster.nodes.get(2));
         });
+    }
+
+    @Test
+    void shouldHandOverBeforeTheAlertAdvisesToChangeTheRole() {
+        SimulatedCluster cluster = new SimulatedCluster(3, new Random(Seed.VALUE));
+        cluster.pass(10_000);
+        Node forgotten = cluster.nodes.get(1);
+        forgotten.troubles.put(SHOP, Trouble.OLD_PASSWORD);
+
+        cluster.elect(forgotten);
+        cluster.pass(AlertCode.SOURCE_RETRYING.delayMillis());
+
+        assertThat(cluster.leader).isNotSameAs(forgotten);
     }
 
     @Test
