@@ -14,6 +14,11 @@ import dev.penstock.raft.state.RatisStateMachine;
 import dev.penstock.raft.state.Snapshots;
 import dev.penstock.raft.tls.RaftTls;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.channels.SocketChannel;
+import java.nio.channels.UnresolvedAddressException;
+import java.nio.channels.UnsupportedAddressTypeException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -133,6 +138,20 @@ final class RaftLaunch {
                 : List.of();
     }
 
+    /** Ratis ends the process with a stack trace if it cannot bind, so the address is tried first. Nothing listens there meanwhile. */
+    void requireAddress() throws StartRefused {
+        try (SocketChannel probe = SocketChannel.open()) {
+            probe.setOption(StandardSocketOptions.SO_REUSEADDR, true)
+                    .bind(new InetSocketAddress(config.bindHost(), config.bindPort()));
+        } catch (IOException | UnresolvedAddressException | UnsupportedAddressTypeException e) {
+            throw new StartRefused(
+                    Reason.IN_USE,
+                    "The Raft address " + config.bindHost() + ":" + config.bindPort() + " cannot be used: "
+                            + BindFailures.explain(e, "raft.bind"),
+                    e);
+        }
+    }
+
     /** Starts the server, or closes it if it cannot start. */
     void start(RaftServer built) throws IOException, StartRefused {
         try {
@@ -147,14 +166,6 @@ final class RaftLaunch {
 
     private StartRefused refusal(Exception e) throws IOException, StartRefused {
         String why = rootMessage(e);
-        Optional<String> unbound = BindFailures.explain(e, "raft.bind");
-        if (unbound.isPresent()) {
-            return new StartRefused(
-                    Reason.IN_USE,
-                    "The Raft address " + config.bindHost() + ":" + config.bindPort() + " cannot be used: "
-                            + unbound.get(),
-                    e);
-        }
         if (StateDamaged.isBehind(e)) {
             directory.noteDamage(why, -1);
             return new StartRefused(

@@ -115,6 +115,7 @@ public final class RaftNode implements AutoCloseable, AppliedState {
     /** Returns when this node takes part; it may know no leader yet. */
     public void start(MemberBook book) throws StartRefused {
         RaftLaunch launch = new RaftLaunch(config, identity, directory);
+        launch.requireAddress();
         try {
             Optional<RaftTls> opened = openTls();
             tls = opened.orElse(null);

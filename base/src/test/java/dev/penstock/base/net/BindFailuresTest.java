@@ -7,15 +7,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.channels.ServerSocketChannel;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class BindFailuresTest {
 
-    private static Optional<String> binding(InetSocketAddress address) {
+    private static String binding(InetSocketAddress address) {
         try (ServerSocketChannel channel = ServerSocketChannel.open()) {
             channel.bind(address);
-            return Optional.empty();
+            return "bound";
         } catch (IOException | RuntimeException e) {
             return BindFailures.explain(new IOException("cannot listen", e), "http.bind");
         }
@@ -24,17 +23,10 @@ class BindFailuresTest {
     @Test
     void shouldNameWhatIsReallyMissing() throws IOException {
         assertThat(binding(InetSocketAddress.createUnresolved("n1.test", 0)))
-                .get()
-                .asString()
                 .contains("name does not resolve", "http.bind");
-        assertThat(binding(new InetSocketAddress("203.0.113.77", 0)))
-                .get()
-                .asString()
-                .contains("no interface of this machine");
+        assertThat(binding(new InetSocketAddress("203.0.113.77", 0))).contains("no interface of this machine");
         try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertThat(binding((InetSocketAddress) other.getLocalSocketAddress()))
-                    .get()
-                    .asString()
                     .contains("Stop the program");
         }
     }

@@ -360,8 +360,7 @@ public final class Node implements AutoCloseable {
             throw new StartRefused(
                     Reason.IN_USE,
                     "The HTTP address " + config.http().bind() + " cannot be used: "
-                            + BindFailures.explain(e, "http.bind")
-                                    .orElseGet(() -> e.getMessage() + ". Check http.bind."),
+                            + BindFailures.explain(e, "http.bind"),
                     e);
         }
     }

@@ -173,6 +173,16 @@ class BadStartClusterIT {
     }
 
     @Test
+    void shouldRefuseARaftPortThatIsTaken() throws Exception {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            NodeSpec spec =
+                    node(directory.resolve("raft"), FreePorts.one(), socket.getLocalPort(), goodUrl(), "cluster-raft");
+
+            assertThat(refused(spec)).contains("already in use", "raft.bind");
+        }
+    }
+
+    @Test
     void shouldRefuseADirectoryThatCannotBeWritten() throws Exception {
         NodeSpec spec = node(goodUrl());
         Files.writeString(spec.dataDirectory(), "a file");
