@@ -1,6 +1,7 @@
 package dev.penstock.raft.disk;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +25,7 @@ public record Mounts(List<String> lines) {
 
     public static Mounts read() {
         try {
-            return new Mounts(Files.readAllLines(Path.of("/proc/self/mountinfo")));
+            return new Mounts(Files.readAllLines(Path.of("/proc/self/mountinfo"), StandardCharsets.ISO_8859_1));
         } catch (IOException notLinux) {
             return new Mounts(List.of());
         }

@@ -9,6 +9,7 @@ import dev.penstock.base.status.Worker;
 import dev.penstock.broker.node.fitness.SimulatedCluster.Node;
 import dev.penstock.broker.node.fitness.SimulatedCluster.Trouble;
 import dev.penstock.testkit.Seed;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -61,7 +62,8 @@ class FitnessSimulationTest {
     }
 
     private static Trouble anyTrouble(Random random) {
-        return Trouble.values()[random.nextInt(Trouble.values().length)];
+        List<Trouble> all = List.of(Trouble.values());
+        return all.get(random.nextInt(all.size()));
     }
 
     @Test

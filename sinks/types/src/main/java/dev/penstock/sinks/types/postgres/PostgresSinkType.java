@@ -236,7 +236,9 @@ public final class PostgresSinkType implements SinkType {
                                         transform.columns()),
                                 () -> System.nanoTime() / 1_000_000))
                 .with(new PostgresBookmarks(settings))
-                .borrowing(login::get);
+                .borrowing(() -> {
+                    var unused = login.get();
+                });
         return mode == Mode.AUDIT
                 ? destination
                 : destination.withCopy(() -> new PostgresCopy(

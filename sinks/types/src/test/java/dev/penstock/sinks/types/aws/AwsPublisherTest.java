@@ -5,6 +5,7 @@ import static dev.penstock.sinks.types.queues.TestSinks.check;
 import static dev.penstock.sinks.types.queues.TestSinks.update;
 import static dev.penstock.sinks.types.queues.TestSinks.write;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.penstock.base.aws.AwsIdentity;
 import dev.penstock.base.aws.SinkCredentials;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +58,19 @@ class AwsPublisherTest {
                         "s",
                         "endpoint: '%s', topic_arn: 'arn:aws:sns:eu-west-1:123456789012:%s', %s"
                                 .formatted(url, name, login));
+    }
+
+    @Test
+    void shouldLetANodeTryItsCredentialsWithoutARequest() {
+        String queue = "queue_url: 'http://%s/123456789012/orders'".formatted(aws.address());
+
+        queues.destination("s", queue + ", access_key_id: A, secret_access_key: b")
+                .credentials()
+                .run();
+
+        assertThatThrownBy(queues.destination("s", queue).credentials()::run)
+                .hasMessageContaining("no credentials for AWS");
+        assertThat(aws.signatures).isEmpty();
     }
 
     @ParameterizedTest

@@ -16,6 +16,7 @@ import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.TestEvents;
+import dev.penstock.sinks.types.spi.Destination;
 import dev.penstock.sinks.types.spi.SinkConfig;
 import dev.penstock.sinks.types.spi.SinkPorts;
 import dev.penstock.sinks.types.spi.SinkType;
@@ -54,19 +55,20 @@ public final class TestSinks implements AfterEachCallback {
 
     /** @param members in the flow style of YAML, without braces */
     public Sink named(String name, String members) {
+        Sink sink = destination(name, members).sinks().get();
+        opened.push(sink::close);
+        return sink;
+    }
+
+    public Destination destination(String name, String members) {
         try {
             ObjectNode request = (ObjectNode) new YAMLMapper().readTree("{timeout: 3m, " + members + "}");
             type.normalize(request);
             GroupConfig group =
                     new GroupConfig.Builder().ordering(GroupConfig.Ordering.KEY).build();
-            Sink sink = type.destination(
-                            new SinkConfig(
-                                    name, "test", "main", group, SettingValues.read(type.allSettings(), request)),
-                            ports())
-                    .sinks()
-                    .get();
-            opened.push(sink::close);
-            return sink;
+            return type.destination(
+                    new SinkConfig(name, "test", "main", group, SettingValues.read(type.allSettings(), request)),
+                    ports());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
