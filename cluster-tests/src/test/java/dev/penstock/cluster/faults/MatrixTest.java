@@ -131,12 +131,14 @@ class MatrixTest {
                         "Disks",
                         "Power cuts",
                         "Damaged files",
+                        "Hosts",
                         "Clocks",
                         "Changes of members",
                         "Processes, without a majority",
                         "Network, without a majority",
                         "Disks, without a majority",
                         "Power cuts, without a majority",
+                        "Hosts, without a majority",
                         "Changes of members, without a majority");
     }
 
