@@ -40,7 +40,7 @@ public record CertificateEnd(long seconds, String authority) {
                         : first.getSubjectX500Principal().toString());
     }
 
-    /** An authority wins a tie, because a certificate that it issues anew would end no later. */
+    /** An authority wins a tie, because a certificate that it issues again would end no later. */
     private static X509Certificate earlier(X509Certificate own, X509Certificate issuer) {
         return endOf(own).isBefore(endOf(issuer)) ? own : issuer;
     }

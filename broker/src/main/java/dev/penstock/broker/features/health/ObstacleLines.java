@@ -3,6 +3,7 @@ package dev.penstock.broker.features.health;
 import dev.penstock.base.status.Worker;
 import dev.penstock.broker.features.members.KeyValueLines;
 import dev.penstock.storage.model.Failure;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,17 @@ public final class ObstacleLines {
 
     private ObstacleLines() {}
 
+    /** Returns what a status has room for. Nodes with the same obstacles choose the same ones, and keep all sources. */
+    public static Map<Worker, Failure> reported(Map<Worker, Failure> obstacles) {
+        Map<Worker, Failure> reported = new HashMap<>(obstacles);
+        obstacles.keySet().stream()
+                .filter(worker -> worker.kind() != Worker.Kind.SOURCE)
+                .sorted(Comparator.comparing(ObstacleLines::encode))
+                .skip(MOST)
+                .forEach(reported::remove);
+        return reported;
+    }
+
     static void write(Map<String, String> lines, Map<Worker, Failure> obstacles) {
         lines.put(
                 SOURCES,
@@ -27,7 +39,7 @@ public final class ObstacleLines {
                         .filter(worker -> worker.kind() == Worker.Kind.SOURCE)
                         .map(Worker::name)
                         .toList()));
-        obstacles.entrySet().stream().limit(MOST).forEach(one -> {
+        reported(obstacles).entrySet().forEach(one -> {
             String key = OBSTACLE + encode(one.getKey());
             lines.put(key, KeyValueLines.joined(List.of(one.getValue().whole())));
             FailureLines.write(lines, key, one.getValue());

@@ -6,6 +6,7 @@ import dev.penstock.base.ports.Refused;
 import dev.penstock.base.ports.RepeatedTask;
 import dev.penstock.base.status.NodeStatus;
 import dev.penstock.base.status.Worker;
+import dev.penstock.broker.features.health.ObstacleLines;
 import dev.penstock.broker.features.members.Handover;
 import dev.penstock.broker.http.peer.PeerClient;
 import dev.penstock.broker.http.peer.PeerHandlers;
@@ -63,9 +64,9 @@ public final class FitnessWatch implements AutoCloseable {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
-    /** Returns why this node could not work for a source, a webhook or a sink. It does not block. */
+    /** Returns why this node could not work for a source, a webhook or a sink. It is as much as the others learn, and does not block. */
     public Map<Worker, Failure> obstacles() {
-        return trials.obstacles();
+        return ObstacleLines.reported(trials.obstacles());
     }
 
     public void start(Parts parts, PeerClient client, PeerHandlers handlers) {
@@ -131,7 +132,7 @@ public final class FitnessWatch implements AutoCloseable {
 
         @Override
         public Fitness own() {
-            return new Fitness(parts.room.getAsBoolean(), trials.obstacles().keySet());
+            return new Fitness(parts.room.getAsBoolean(), obstacles().keySet());
         }
 
         @Override
@@ -143,7 +144,9 @@ public final class FitnessWatch implements AutoCloseable {
 
         @Override
         public CompletableFuture<Fitness> tryOwn() {
-            return trials.tryNow(duties).thenApply(done -> own());
+            return trials.tryNow(duties)
+                    .thenApply(done -> new Fitness(
+                            parts.room.getAsBoolean(), trials.obstacles().keySet()));
         }
 
         @Override

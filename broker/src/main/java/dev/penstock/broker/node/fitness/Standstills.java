@@ -38,7 +38,7 @@ final class Standstills {
         return hasBegun;
     }
 
-    /** A source moves if the log has got further, or if its server says anew that there is nothing more. */
+    /** A source moves if the log has got further, or if its server says again that there is nothing more. */
     private static boolean hasMoved(SourceStatus before, SourceStatus now) {
         SourceStatus.Reach reach = now.reach();
         boolean isIdle =
