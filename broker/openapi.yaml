@@ -90,7 +90,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Group"
         "400":
-          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+          $ref: "#/components/responses/Problem.INVALID_REQUEST.OFFSET_OUT_OF_RANGE"
         "401":
           $ref: "#/components/responses/Problem.UNAUTHENTICATED"
         "403":
@@ -1676,7 +1676,7 @@ paths:
         required: false
       - name: lsn
         in: query
-        description: "Like `time`, for a commit LSN in the current epoch."
+        description: "Like `time`, for a commit LSN."
         schema:
           type: string
           pattern: "^[0-9A-Fa-f]{1,8}/[0-9A-Fa-f]{1,8}$"
@@ -1727,7 +1727,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/EventPage"
         "400":
-          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+          $ref: "#/components/responses/Problem.INVALID_REQUEST.OFFSET_OUT_OF_RANGE"
         "401":
           $ref: "#/components/responses/Problem.UNAUTHENTICATED"
         "403":
@@ -6842,8 +6842,8 @@ components:
       schema:
         type: string
   responses:
-    Problem.INVALID_REQUEST:
-      description: The request is not valid (`INVALID_REQUEST`).
+    Problem.INVALID_REQUEST.OFFSET_OUT_OF_RANGE:
+      description: The request is not valid (`INVALID_REQUEST`). The offset is outside the stream (`OFFSET_OUT_OF_RANGE`).
       content:
         application/problem+json:
           schema:
@@ -6889,6 +6889,12 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
+    Problem.INVALID_REQUEST:
+      description: The request is not valid (`INVALID_REQUEST`).
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
     Problem.UNKNOWN_GROUP:
       description: No such group (`UNKNOWN_GROUP`).
       content:
@@ -6903,12 +6909,6 @@ components:
             $ref: "#/components/schemas/Problem"
     Problem.GROUP_CHANGED:
       description: The group was changed meanwhile (`GROUP_CHANGED`).
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-    Problem.INVALID_REQUEST.OFFSET_OUT_OF_RANGE:
-      description: The request is not valid (`INVALID_REQUEST`). The offset is outside the stream (`OFFSET_OUT_OF_RANGE`).
       content:
         application/problem+json:
           schema:
@@ -9284,6 +9284,11 @@ components:
           description: "The `at` of the next request. It is null only with `order=desc`, at the oldest event."
         scan:
           $ref: "#/components/schemas/Scan"
+        warnings:
+          type: array
+          items:
+            type: string
+          description: "Sentences about the gaps that lie ahead, if the request begins at a time or an LSN."
       required:
       - events
       - next
@@ -13782,6 +13787,11 @@ components:
           description: "The number of events from `to` to the end, before any filter."
         matching:
           $ref: "#/components/schemas/MatchingEvents"
+        warnings:
+          type: array
+          items:
+            type: string
+          description: Sentences about the gaps that the group has before it.
       required:
       - from
       - to
@@ -14072,7 +14082,7 @@ components:
         lsn:
           type: string
           pattern: "^[0-9A-Fa-f]{1,8}/[0-9A-Fa-f]{1,8}$"
-          description: "Stands for the first event with this commit LSN or a later one, in the current epoch."
+          description: "Stands for the first event with this commit LSN or a later one, in the newest epoch that had begun there."
       required:
       - lsn
     StartAtOffset:

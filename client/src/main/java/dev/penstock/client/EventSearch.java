@@ -30,12 +30,18 @@ public final class EventSearch {
      *
      * @param next the offset at which the search continues; null if there is nothing to continue with
      * @param transaction null unless the page is of a transaction
+     * @param warnings about the gaps that lie ahead, if the search begins at a time or an LSN
      */
     public record Page(
             List<Event> events,
             @Nullable String next,
             Scan scan,
-            @Nullable Transaction transaction) {
+            @Nullable Transaction transaction,
+            List<String> warnings) {
+
+        public Page(List<Event> events, @Nullable String next, Scan scan, @Nullable Transaction transaction) {
+            this(events, next, scan, transaction, List.of());
+        }
 
         public Page(List<Event> events, @Nullable String next, Scan scan) {
             this(events, next, scan, null);
@@ -43,6 +49,7 @@ public final class EventSearch {
 
         public Page {
             events = List.copyOf(events);
+            warnings = warnings == null ? List.of() : List.copyOf(warnings);
         }
     }
 

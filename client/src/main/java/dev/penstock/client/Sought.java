@@ -1,6 +1,7 @@
 package dev.penstock.client;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,13 +12,19 @@ import org.jspecify.annotations.Nullable;
  * @param events number of events from {@code to} on, before the filter
  * @param matching what the group's filter selects; null unless it was a dry run
  * @param moved number of events between the two offsets, negative backwards; null unless a restore has made the offsets jump there
+ * @param warnings about the gaps that the group has before it
  */
 public record Sought(
         String from,
         String to,
         long events,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Matching matching,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long moved) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long moved,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {
+
+    public Sought {
+        warnings = warnings == null ? List.of() : List.copyOf(warnings);
+    }
 
     /**
      * Numbers of events that the group's filter selects.
@@ -35,6 +42,10 @@ public record Sought(
 
     public Sought(String from, String to, long events, @Nullable Matching matching) {
         this(from, to, events, matching, null);
+    }
+
+    public Sought(String from, String to, long events, @Nullable Matching matching, @Nullable Long moved) {
+        this(from, to, events, matching, moved, List.of());
     }
 
     /** JSON of the HTTP API, in one line. */

@@ -19,6 +19,7 @@ import dev.penstock.storage.table.LogTable;
 import dev.penstock.storage.table.PausedSourceTable;
 import dev.penstock.storage.table.PublishedTable;
 import dev.penstock.storage.table.TakeoverTable;
+import dev.penstock.storage.table.TrimmedTimeTable;
 import java.util.List;
 
 /**
@@ -70,6 +71,7 @@ final class StreamHandler {
             PausedSourceTable.set(entry.tx, stream.name(), false);
             TakeoverTable.setClaim(entry.tx, stream.name(), SlotClaim.NONE);
             DiskShareTable.set(entry.tx, stream.id(), DiskShare.NONE);
+            TrimmedTimeTable.delete(entry.tx, stream.id());
             state.remove(entry.tx, stream);
         }
         return new Reply.Trimmed(to, batches.size(), List.of(), more);

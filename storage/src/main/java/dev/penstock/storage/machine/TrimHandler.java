@@ -4,12 +4,14 @@ import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Overtaken;
 import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.model.DiskShare;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.table.BatchMetadata;
 import dev.penstock.storage.table.DiskShareTable;
 import dev.penstock.storage.table.DocumentTable;
 import dev.penstock.storage.table.ExhaustedTable;
+import dev.penstock.storage.table.TrimmedTimeTable;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -102,9 +104,12 @@ final class TrimHandler {
             BatchMetadata.delete(entry.tx, stream.id(), batch.baseOffset());
             bytes += batch.batchBytes();
         }
-        long to = oldest.get(oldest.size() - 1).endOffset();
-        state.put(stream.trimmed(to, bytes));
-        return to;
+        BatchMetadata last = oldest.get(oldest.size() - 1);
+        if (state.counters().supports(Feature.TRIMMED_TIMES)) {
+            TrimmedTimeTable.raise(entry.tx, stream.id(), last.maxCommitMicros());
+        }
+        state.put(stream.trimmed(last.endOffset(), bytes));
+        return last.endOffset();
     }
 
     /** Trims one queue, as if the log began there for this group alone. */

@@ -10,6 +10,7 @@ import dev.penstock.storage.table.DocumentTable;
 import dev.penstock.storage.table.ExhaustedTable;
 import dev.penstock.storage.table.GroupTable;
 import dev.penstock.storage.table.StreamTable;
+import dev.penstock.storage.table.TrimmedTimeTable;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -60,6 +61,11 @@ public final class TrimView {
                 .flatMap(stream -> BatchMetadata.floor(view, streamId, stream.earliest())
                         .map(oldest -> oldest.stampMillis() + stream.retention().ageMillis()))
                 .orElse(Long.MAX_VALUE);
+    }
+
+    /** The latest commit time among the deleted events. Empty if none was deleted since the feature level has had this record. */
+    public OptionalLong trimmedMicros(int streamId) {
+        return TrimmedTimeTable.get(view, streamId);
     }
 
     /** The stream's share of the disk in percent. */

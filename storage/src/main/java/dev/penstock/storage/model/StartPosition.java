@@ -49,7 +49,7 @@ public sealed interface StartPosition {
     }
 
     /**
-     * First event of the source's current epoch that was committed at that LSN or later.
+     * First event that was committed at that LSN or later, in the newest epoch that had begun there.
      *
      * @param offset offset of the event, or {@link #UNRESOLVED}
      */

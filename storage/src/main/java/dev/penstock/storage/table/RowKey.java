@@ -54,6 +54,7 @@ final class RowKey {
     static final int KNOWN_BACKUP = 0x2f;
     static final int LARGE_VALUES = 0x30;
     static final int SINK_RECORD = 0x31;
+    static final int TRIMMED_TIME = 0x32;
 
     /** Value of a row whose key says everything. */
     static final byte[] NOTHING = new byte[0];

@@ -50,6 +50,7 @@ class SeekCommand extends ClientCommand.OfGroup implements Runnable {
         if (!dryRun && consent.willAsk()) {
             GroupInfo before = client.group(group);
             Sought planned = client.seek(group, position, true);
+            session.warn(planned.warnings());
             consent.ask("group '" + group + "', which has a backlog of " + before.backlog() + ", would move from "
                     + planned.from() + " to " + planned.to() + ": " + effect(planned)
                     + matching(planned).map(text -> "; " + text).orElse(""));
@@ -62,6 +63,7 @@ class SeekCommand extends ClientCommand.OfGroup implements Runnable {
                     .row(group, sought.from(), sought.to(), sought.events())
                     .print(session.out());
         }
+        session.warn(sought.warnings());
         if (dryRun) {
             matching(sought).ifPresent(session.err()::println);
             session.err().println("nothing was changed (--dry-run)");

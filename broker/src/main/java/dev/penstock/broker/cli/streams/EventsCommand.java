@@ -80,6 +80,7 @@ public final class EventsCommand extends ClientCommand implements Runnable {
         String next = offset;
         do {
             EventSearch.Page page = page(search, next, Math.min(PAGE_EVENTS, left));
+            session.warn(page.warnings());
             page.events().forEach(session.isJson() ? found::add : this::print);
             left -= page.events().size();
             next = page.scan().complete() ? null : page.next();

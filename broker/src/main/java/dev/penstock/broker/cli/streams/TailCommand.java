@@ -7,6 +7,7 @@ import dev.penstock.broker.cli.common.StartPositionOption;
 import dev.penstock.client.Event;
 import dev.penstock.client.EventPage;
 import dev.penstock.client.EventQuery;
+import dev.penstock.client.EventSearch;
 import dev.penstock.client.EventStream;
 import dev.penstock.client.FollowOptions;
 import dev.penstock.client.GroupSpec;
@@ -16,10 +17,8 @@ import dev.penstock.client.StartAt;
 import dev.penstock.client.StreamInfo;
 import dev.penstock.client.Transform;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -65,9 +64,6 @@ public final class TailCommand extends ClientCommand implements Runnable {
 
     private Transform transform = Transform.none();
 
-    /** Events are left out until the first one that was committed at this time or later. */
-    private Instant since = Instant.MIN;
-
     private long left;
 
     @Override
@@ -78,7 +74,7 @@ public final class TailCommand extends ClientCommand implements Runnable {
         }
         left = limit > 0 ? limit : Long.MAX_VALUE;
         transform = transformOptions.over(Transform.none());
-        String offset = transform.isShaped() ? exactly(client, firstOffset(client)) : firstOffset(client);
+        String offset = firstOffset(client);
         session.cli().endWithOutput().run();
         if (events.tables().isEmpty() && events.actions().isEmpty() && where.isEmpty() && transform.isNone()) {
             printAll(client, offset);
@@ -91,8 +87,7 @@ public final class TailCommand extends ClientCommand implements Runnable {
     private void printAll(PenstockClient client, String first) {
         String offset = first;
         while (wantsMore()) {
-            int wanted = since.equals(Instant.MIN) ? (int) Math.min(PAGE_EVENTS, left) : PAGE_EVENTS;
-            EventPage page = client.events(stream, offset, wanted, WAIT);
+            EventPage page = client.events(stream, offset, (int) Math.min(PAGE_EVENTS, left), WAIT);
             page.events().forEach(this::print);
             offset = page.next();
         }
@@ -141,8 +136,7 @@ public final class TailCommand extends ClientCommand implements Runnable {
     }
 
     private void print(Event event) {
-        if (left > 0 && (since.equals(Instant.MIN) || !event.commitTimestamp().isBefore(since))) {
-            since = Instant.MIN;
+        if (left > 0) {
             left--;
             session.out().println(session.isJson() || transform.isShaped() ? event.toString() : line(event));
         }
@@ -173,35 +167,17 @@ public final class TailCommand extends ClientCommand implements Runnable {
             return client.stream(stream).earliest();
         }
         StartAt.Named start = (StartAt.Named) StartPositionOption.parse(from);
-        if (start.what().equals("lsn")) {
-            return client.search(stream)
-                    .list(EventQuery.OLDEST.startingAt(start), 1)
-                    .scan()
-                    .from();
-        }
-        if (start.what().equals("time")) {
-            since = Instant.parse(start.value());
-            return Long.toString(TimeSearch.shortlyBefore(client, client.stream(stream), since));
+        if (!start.what().equals("offset")) {
+            EventSearch.Page first = client.search(stream)
+                    .list(EventQuery.OLDEST.startingAt(start).withPreview(256), 1);
+            session.warn(first.warnings());
+            return first.scan().from();
         }
         String end = client.stream(stream).latest();
         if (Long.parseLong(from) > Long.parseLong(end)) {
             session.err().println("waiting: stream " + stream + " ends at " + end + ", before this offset");
         }
         return from;
-    }
-
-    /** Skips the events before {@link #since} as native ones, because a shaped message need not have a time. */
-    private String exactly(PenstockClient client, String shortlyBefore) {
-        String offset = shortlyBefore;
-        while (!since.equals(Instant.MIN)) {
-            EventPage page = client.events(stream, offset, PAGE_EVENTS, WAIT);
-            Optional<Event> first = page.events().stream()
-                    .filter(event -> !event.commitTimestamp().isBefore(since))
-                    .findFirst();
-            offset = first.map(Event::offset).orElse(page.next());
-            since = first.isPresent() ? Instant.MIN : since;
-        }
-        return offset;
     }
 
     public static String line(Event event) {

@@ -4,7 +4,6 @@ import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.ports.Streams;
-import dev.penstock.base.text.Offsets;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.LogBatch;
@@ -55,15 +54,7 @@ public final class EventReader {
         }
         try (MachineView view = state.openView()) {
             StreamState of = Streams.named(stream, state, view);
-            long stored = ClientOffsets.next(of, offset);
-            if (stored < of.earliest()) {
-                throw new Refused(
-                        ErrorCode.OFFSET_TRIMMED,
-                        "expected an offset from " + Offsets.format(of.shown(of.earliest())) + " on, but got "
-                                + Offsets.format(offset) + ": it was trimmed; read from the earliest",
-                        of.shown(of.earliest()),
-                        of.shown(of.end()));
-            }
+            long stored = Positions.ofOffset(view, of, offset);
             ReaderRules rules = new ReaderRules(selector.transforms(), view, of, streamRules);
             return page(view, of, stored, selector, new Filling(selector, rules, limit, maxBytes));
         }

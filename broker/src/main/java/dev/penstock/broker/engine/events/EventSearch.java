@@ -39,7 +39,11 @@ public final class EventSearch {
      *     a shaped message, which has no place for it */
     public record Found(byte[] json, Optional<String> filterError) {}
 
-    public record Page(List<Found> events, StreamScan.Range scanned) {}
+    public record Page(List<Found> events, StreamScan.Range scanned, List<String> warnings) {
+        public Page(List<Found> events, StreamScan.Range scanned) {
+            this(events, scanned, List.of());
+        }
+    }
 
     /**
      * @param to exclusive
@@ -73,22 +77,22 @@ public final class EventSearch {
     /** Returns the events from the position on. */
     public Page oldestFirst(String stream, StartPosition start, Wanted wanted, BooleanSupplier timeOver) {
         try (StreamScan scan = scan(stream, timeOver)) {
-            StartLookup.requireStored(scan.view(), scan.stream(), start);
-            return new Walk(scan, wanted, 1)
-                    .page(offsetOf(scan, start), scan.stream().end());
+            Positions positions = Positions.uncached();
+            StreamState of = scan.stream();
+            long from = positions.first(scan.view(), of, start);
+            Page page = new Walk(scan, wanted, 1).page(from, of.end());
+            // The further pages of a search begin at offsets, and the search itself lists the gaps.
+            return start instanceof StartPosition.AtTime || start instanceof StartPosition.AtLsn
+                    ? new Page(
+                            page.events(), page.scanned(), positions.warnings(scan.view(), of, start, from, of.end()))
+                    : page;
         }
     }
 
     /** Returns the events up to the position, including those at its offset, time or LSN. */
     public Page newestFirst(String stream, StartPosition start, Wanted wanted, BooleanSupplier timeOver) {
         try (StreamScan scan = scan(stream, timeOver)) {
-            // Backwards nothing is missed from an offset that a jump has left out, and the page before a jump begins at
-            // one.
-            if (!(start instanceof StartPosition.AtOffset at
-                    && scan.stream().numbering().skips(at.offset()))) {
-                StartLookup.requireStored(scan.view(), scan.stream(), start);
-            }
-            long to = Math.min(offsetAfter(scan, start), scan.stream().end());
+            long to = Positions.uncached().after(scan.view(), scan.stream(), start);
             return new Walk(scan, wanted, -1).page(to - 1, scan.stream().earliest() - 1);
         }
     }
@@ -116,7 +120,7 @@ public final class EventSearch {
             SourcePosition at = found.batch().columns().position(found.index());
             SourcePosition first = SourcePosition.firstOf(at.epoch(), at.commitLsn());
             SourcePosition last = new SourcePosition(at.epoch(), at.commitLsn(), Long.MAX_VALUE);
-            StartLookup lookup = lookup();
+            StartLookup lookup = new StartLookup(new BatchCache(0));
             long from = lookup.ofPosition(scan.view(), scan.stream(), first);
             long to = lookup.ofPosition(scan.view(), scan.stream(), last);
             boolean begins =
@@ -176,30 +180,6 @@ public final class EventSearch {
                     return batch.columns().action((int) (offset - batch.baseOffset())) == Action.SCHEMA;
                 })
                 .count();
-    }
-
-    private static long offsetOf(StreamScan scan, StartPosition position) {
-        StreamState stream = scan.stream();
-        return lookup().resolved(scan.view(), stream, position).resolve(stream.earliest(), stream.end());
-    }
-
-    /** Its cache keeps only the last batch, for the same reason for which a {@link StreamScan} has none. */
-    private static StartLookup lookup() {
-        return new StartLookup(new BatchCache(0));
-    }
-
-    private static long offsetAfter(StreamScan scan, StartPosition position) {
-        if (position instanceof StartPosition.AtOffset at && at.offset() < Long.MAX_VALUE) {
-            return offsetOf(scan, new StartPosition.AtOffset(at.offset() + 1));
-        }
-        if (position instanceof StartPosition.AtTime at && at.micros() < Long.MAX_VALUE) {
-            return offsetOf(scan, new StartPosition.AtTime(at.micros() + 1, StartPosition.UNRESOLVED));
-        }
-        // The LSN is unsigned, so -1 is the largest.
-        if (position instanceof StartPosition.AtLsn at && at.lsn().value() != -1) {
-            return lookup().ofLsn(scan.view(), scan.stream(), at.lsn().plus(1));
-        }
-        return scan.stream().end();
     }
 
     /** Collects one page. */

@@ -1,18 +1,17 @@
 package dev.penstock.broker.engine.events;
 
-import dev.penstock.base.ports.ErrorCode;
-import dev.penstock.base.ports.Refused;
-import dev.penstock.base.text.Offsets;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.LogBatch;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BatchTimes;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceState;
-import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.LongPredicate;
 
 /**
@@ -27,40 +26,8 @@ public final class StartLookup {
         this.batches = batches;
     }
 
-    /** Returns a client's position with its stored offset, if it needs one. */
-    public StartPosition resolved(MachineView view, StreamState stream, StartPosition position) {
-        if (position instanceof StartPosition.AtTime at) {
-            return new StartPosition.AtTime(at.micros(), ofTime(view, stream, at.micros()));
-        }
-        if (position instanceof StartPosition.AtLsn at) {
-            // Postgres names a message outside of transactions by its end, which is one byte after its position.
-            long offset = ofLsn(view, stream, at.lsn());
-            boolean endsMessage = at.lsn().isAligned()
-                    && isLoneMessage(view, stream, offset - 1, at.lsn().plus(-1));
-            return new StartPosition.AtLsn(at.lsn(), endsMessage ? offset - 1 : offset);
-        }
-        return position instanceof StartPosition.AtOffset at
-                ? new StartPosition.AtOffset(stream.stored(at.offset()))
-                : position;
-    }
-
-    /** Refuses an offset that retention has removed or a restore has abandoned, with the first that is left. */
-    public static void requireStored(MachineView view, StreamState stream, StartPosition position) {
-        if (position instanceof StartPosition.AtOffset at
-                && ClientOffsets.next(stream, at.offset()) < stream.earliest()) {
-            throw new Refused(
-                            ErrorCode.OFFSET_TRIMMED,
-                            "expected an offset from " + Offsets.format(stream.shown(stream.earliest()))
-                                    + " on, but got " + Offsets.format(at.offset())
-                                    + ": it was trimmed; begin at the earliest",
-                            stream.shown(stream.earliest()),
-                            stream.shown(stream.end()))
-                    .withLogIndex(view.appliedIndex());
-        }
-    }
-
     /** Commit times are not in order; no event before the one that is found was committed then or later. */
-    private long ofTime(MachineView view, StreamState stream, long micros) {
+    long ofTime(MachineView view, StreamState stream, long micros) {
         long in = firstBatch(
                 stream,
                 offset -> view.batchTimesAt(stream.id(), offset)
@@ -70,11 +37,61 @@ public final class StartLookup {
         return firstEvent(view, stream, in, (columns, i) -> columns.commitMicros(i) >= micros);
     }
 
-    /** LSNs repeat from epoch to epoch: the present one is meant, or that of the stream's last event if it has none yet. */
-    long ofLsn(MachineView view, StreamState stream, Lsn lsn) {
-        int epoch =
-                view.source(stream.name()).map(source -> source.last().epoch()).orElse(0);
-        return ofPosition(view, stream, SourcePosition.firstOf(epoch, lsn));
+    /** Returns the offset of the first event at or after the LSN of an epoch, or of the message that ends there. */
+    long ofLsn(MachineView view, StreamState stream, int epoch, Lsn lsn) {
+        long offset = ofPosition(view, stream, SourcePosition.firstOf(epoch, lsn));
+        // Postgres names a message outside of transactions by its end, which is one byte after its position.
+        return lsn.isAligned() && isLoneMessage(view, stream, offset - 1, lsn.plus(-1)) ? offset - 1 : offset;
+    }
+
+    /** LSNs can repeat from epoch to epoch. Returns the newest one with events that had begun at this LSN, as far as the log tells. */
+    int epochOf(MachineView view, StreamState stream, Lsn lsn) {
+        int epoch = before(view, stream, stream.end()).epoch();
+        while (true) {
+            long first = ofPosition(view, stream, SourcePosition.firstOf(epoch, Lsn.ZERO));
+            int former = before(view, stream, first).epoch();
+            if (former == 0
+                    || former == epoch
+                    || !beginning(view, stream, first).isAfter(lsn)) {
+                return epoch;
+            }
+            epoch = former;
+        }
+    }
+
+    /** Returns where the epoch that begins with this event has begun in the WAL. Only the present one has a record of that. */
+    private Lsn beginning(MachineView view, StreamState stream, long first) {
+        SourcePosition event = before(view, stream, first + 1);
+        return view.source(stream.id())
+                .filter(source -> source.epoch() == event.epoch())
+                .map(SourceState::consistentPoint)
+                .orElse(event.commitLsn());
+    }
+
+    /** Returns the position of the event before an offset of the stream or its end, also if that event is deleted. */
+    SourcePosition before(MachineView view, StreamState stream, long offset) {
+        if (offset > stream.earliest()) {
+            LogBatch batch = batch(view, stream, offset - 1);
+            return batch.columns().position(Math.toIntExact(offset - 1 - batch.baseOffset()));
+        }
+        return offset < stream.end()
+                ? batch(view, stream, offset).header().previous()
+                : view.source(stream.id()).map(SourceState::last).orElse(SourcePosition.ORIGIN);
+    }
+
+    /** Returns the offsets of the stored gaps from one offset up to another. A gap is the last event of its epoch. */
+    List<Long> gaps(MachineView view, StreamState stream, long from, long to) {
+        List<Long> gaps = new ArrayList<>();
+        long next = Math.max(from, stream.earliest());
+        while (next < to) {
+            int epoch = before(view, stream, next + 1).epoch();
+            next = ofPosition(view, stream, SourcePosition.firstOf(epoch + 1, Lsn.ZERO));
+            LogBatch last = batch(view, stream, next - 1);
+            if (next <= to && last.columns().action(last.size() - 1) == Action.GAP) {
+                gaps.add(next - 1);
+            }
+        }
+        return gaps;
     }
 
     /** Returns the offset after the stored events whose WAL ends at or before this position of the source's present server. */

@@ -18,8 +18,8 @@ import dev.penstock.broker.engine.delivery.ReceiptResults;
 import dev.penstock.broker.engine.delivery.ReceiveRequest;
 import dev.penstock.broker.engine.delivery.ReceiveResult;
 import dev.penstock.broker.engine.delivery.RetryService;
+import dev.penstock.broker.engine.events.Positions;
 import dev.penstock.broker.engine.events.ResponseMemory;
-import dev.penstock.broker.engine.events.StartLookup;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.features.deadletters.DeadLetterService;
 import dev.penstock.broker.features.deadletters.DiscardService;
@@ -36,6 +36,7 @@ import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.StreamState;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +64,7 @@ public final class GroupService implements AutoCloseable {
     private final GroupCommandExecutor commands;
     private final ExclusiveBackfills backfills;
     private final GroupWriter writer;
+    private final Positions positions;
     private final GroupSeeks seeks;
     private final MessageDelivery delivery;
     private final GroupDescriptions descriptions;
@@ -133,9 +135,9 @@ public final class GroupService implements AutoCloseable {
                 state,
                 new Readers(task -> readers.execute(() -> memory.turn().run(() -> {}, task))),
                 nanoTime);
-        StartLookup lookup = new StartLookup(batches);
-        this.writer = new GroupWriter(commands, leader, state, lookup, limits, delivery.retries());
-        this.seeks = new GroupSeeks(commands, state, lookup);
+        this.positions = new Positions(batches, wallClock);
+        this.writer = new GroupWriter(commands, leader, state, positions, limits, delivery.retries());
+        this.seeks = new GroupSeeks(commands, state, positions);
         this.discards = new DiscardService(commands, state, new Readers(readers), delivery.holds());
     }
 
@@ -257,6 +259,14 @@ public final class GroupService implements AutoCloseable {
     public Numbering numberingOf(GroupState group) {
         try (MachineView view = state.openView()) {
             return view.numbering(group.streamId());
+        }
+    }
+
+    /** Returns the warnings about the events that a new group has before it. */
+    public List<String> warningsOfStart(GroupState group) {
+        try (MachineView view = state.openView()) {
+            StreamState stream = view.stream(group.streamId()).orElseThrow();
+            return positions.warnings(view, stream, group.requestedStart(), group.startOffset(), stream.end());
         }
     }
 

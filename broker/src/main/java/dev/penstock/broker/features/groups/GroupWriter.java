@@ -8,7 +8,7 @@ import dev.penstock.base.ports.LeaderView;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.ports.Streams;
 import dev.penstock.broker.engine.delivery.RetryService;
-import dev.penstock.broker.engine.events.StartLookup;
+import dev.penstock.broker.engine.events.Positions;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.settings.PatternLevel;
 import dev.penstock.broker.engine.settings.RemovalField;
@@ -56,7 +56,7 @@ public final class GroupWriter {
     private final GroupCommandExecutor commands;
     private final LeaderView leader;
     private final AppliedState state;
-    private final StartLookup lookup;
+    private final Positions positions;
     private final GroupLimits.Count groupCount;
     private final GroupLimits.Count webhookCount;
     private final GroupLimits.Count sinkCount;
@@ -67,13 +67,13 @@ public final class GroupWriter {
             GroupCommandExecutor commands,
             LeaderView leader,
             AppliedState state,
-            StartLookup lookup,
+            Positions positions,
             GroupLimits limits,
             RetryService retries) {
         this.commands = commands;
         this.leader = leader;
         this.state = state;
-        this.lookup = lookup;
+        this.positions = positions;
         this.groupCount = limits.ofGroups(state);
         this.webhookCount = limits.ofWebhooks(state);
         this.sinkCount = limits.ofSinks(state);
@@ -112,13 +112,17 @@ public final class GroupWriter {
             StreamState of = Streams.named(stream, state, view);
             if (view.group(name).isEmpty()) {
                 PatternLevel.require(state, config);
-                StartLookup.requireStored(view, of, start);
             }
             // A repeated request must find the same group, whatever the cluster has recorded in it since.
             GroupConfig recorded = view.group(name)
                     .map(known -> RemovalField.of(known.config()).addedTo(config))
                     .orElse(config);
-            return new GroupCommand.CreateGroup(name, of.id(), lookup.resolved(view, of, start), recorded);
+            StartPosition stored = start instanceof StartPosition.AtOffset at
+                    ? new StartPosition.AtOffset(of.stored(at.offset()))
+                    : start;
+            // It also finds the group if retention has deleted its start since.
+            return new GroupCommand.CreateGroup(
+                    name, of.id(), view.group(name).isEmpty() ? positions.resolved(view, of, start) : stored, recorded);
         }
     }
 

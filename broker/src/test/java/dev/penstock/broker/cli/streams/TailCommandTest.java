@@ -11,15 +11,13 @@ import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.engine.events.Restores;
 import dev.penstock.broker.http.TestNode;
+import dev.penstock.storage.command.RetentionCommand;
+import dev.penstock.storage.model.Retention;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -97,45 +95,27 @@ class TailCommandTest extends OnFakeApi {
         }
     }
 
-    /** Lets the API have one event for each of these commit times. */
-    private void streamWith(Instant... times) {
-        List<String> events = IntStream.range(0, times.length)
-                .mapToObj(i -> "{\"offset\":\"" + i + "\",\"metadata\":{\"commit_timestamp\":\"" + times[i] + "\"}}")
-                .toList();
-        api.responses(
-                "GET /v1/streams/main", "{\"name\":\"main\",\"earliest\":\"0\",\"latest\":\"" + times.length + "\"}");
-        for (int i = 0; i < times.length; i++) {
-            String rest = events.stream().skip(i).collect(Collectors.joining(","));
-            api.responses(
-                            "GET /v1/streams/main/events?limit=1&offset=" + i,
-                            "{\"events\":[" + events.get(i) + "],\"next\":\"" + (i + 1) + "\"}")
-                    .responses(
-                            "GET /v1/streams/main/events?limit=200&offset=" + i + "&wait=20s",
-                            "{\"events\":[" + rest + "],\"next\":\"" + times.length + "\"}");
+    @Test
+    void shouldRefuseATimeFromWhichEventsAreDeletedOrThatLiesInTheFuture() throws IOException {
+        try (TestNode node = nodeWithTwoTables()) {
+            node.readsStored = true;
+            node.log.viewed = Optional.of(node.stored);
+            assertThat(offsets(tail(node, "--at 2001-01-01T00:00:00Z --limit 1")))
+                    .containsExactly(0);
+            node.stored
+                    .submit(List.of(
+                            new RetentionCommand.SetRetention(1, new Retention(0, 1, 0)),
+                            new RetentionCommand.Trim(1, 1)))
+                    .join();
+
+            CliRun trimmed = tail(node, "--at 2001-01-01T00:00:00Z --limit 1");
+            CliRun future = tail(node, "--at 2999-01-01T00:00:00Z --limit 1");
+
+            assertThat(List.of(trimmed, future))
+                    .allMatch(run -> run.exitCode() != 0 && run.out().isEmpty());
+            assertThat(trimmed.err()).contains("is whole from the offset 0000000000000002");
+            assertThat(future.err()).contains("lies in the future");
         }
-    }
-
-    @Test
-    void shouldBeginAtATimeBeforeNow() {
-        streamWith(IntStream.of(300, 60, 16, 5, 2, 1)
-                .mapToObj(minutes -> Instant.now().minus(Duration.ofMinutes(minutes)))
-                .toArray(Instant[]::new));
-
-        assertThat(offsets(run("tail", "main", "--from", "-15m", "--limit", "2")))
-                .containsExactly(3, 4);
-        assertThat(offsets(run("tail", "main", "--from", "-7d", "--limit", "1")))
-                .containsExactly(0);
-    }
-
-    @Test
-    void shouldMissNoEventAlthoughCommitTimesAreNotInOrder() {
-        Instant time = Instant.parse("2026-11-21T10:00:00Z");
-        streamWith(IntStream.of(-9_000, -5, 0, -3, -2, -1, 7)
-                .mapToObj(time::plusMillis)
-                .toArray(Instant[]::new));
-
-        assertThat(offsets(run("tail", "main", "--from", time.toString(), "--limit", "5")))
-                .containsExactly(2, 3, 4, 5, 6);
     }
 
     @Test

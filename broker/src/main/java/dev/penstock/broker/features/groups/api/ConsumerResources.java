@@ -6,6 +6,7 @@ import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.base.text.DurationText;
+import dev.penstock.broker.engine.events.Positions;
 import dev.penstock.broker.engine.events.StreamRulesCache;
 import dev.penstock.broker.engine.planning.PulseMark;
 import dev.penstock.broker.engine.resources.Change;
@@ -31,6 +32,7 @@ import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupName;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TableFilter;
@@ -301,19 +303,16 @@ public record ConsumerResources(
     }
 
     private void checkStart(Resource group, EventFilter filter, Checks checks) {
-        if (declared(group).start() instanceof StartPosition.AtOffset at) {
-            Optional<StreamState> stream = inView(view -> view.stream(group.text("stream")));
-            long earliest = stream.map(of -> of.shown(of.earliest())).orElse(0L);
-            long end = stream.map(of -> of.shown(of.end())).orElse(0L);
-            checks.require(
-                    at.offset() >= earliest && at.offset() <= end,
-                    "start",
-                    "expected an offset from " + earliest + " to " + end);
-            checks.require(
-                    stream.filter(of -> of.numbering().isAbandoned(at.offset())).isEmpty(),
-                    "start",
-                    "the offset is of a history that a restore has abandoned");
-        }
+        checks.attempt(
+                "start",
+                () -> inView(view -> Positions.uncached()
+                        .inside(
+                                view,
+                                // The stream of a source that the file adds is empty.
+                                view.stream(group.text("stream"))
+                                        .orElse(new StreamState(
+                                                0, group.text("stream"), 0, 0, 0, 0, Retention.UNLIMITED)),
+                                declared(group).start())));
         if (declared(group).pacedBackfill()) {
             checks.attempt("paced_backfill", () -> backfills.exclusive().checkAvailable(true));
         }

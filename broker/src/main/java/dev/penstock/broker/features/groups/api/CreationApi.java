@@ -2,6 +2,7 @@ package dev.penstock.broker.features.groups.api;
 
 import static dev.penstock.base.ports.ErrorCode.GROUP_EXISTS;
 import static dev.penstock.base.ports.ErrorCode.GROUP_LIMIT;
+import static dev.penstock.base.ports.ErrorCode.OFFSET_OUT_OF_RANGE;
 import static dev.penstock.base.ports.ErrorCode.OFFSET_TRIMMED;
 import static dev.penstock.base.ports.ErrorCode.UNKNOWN_STREAM;
 import static dev.penstock.base.ports.ErrorCode.UPGRADE_UNFINISHED;
@@ -98,7 +99,13 @@ record CreationApi(
                         .body(NewGroup.class)
                         .returns(201, Group.class, "The group was created.")
                         .returns(200, Group.class, "The group exists already, with the same settings.")
-                        .fails(UNKNOWN_STREAM, GROUP_EXISTS, GROUP_LIMIT, UPGRADE_UNFINISHED, OFFSET_TRIMMED)
+                        .fails(
+                                UNKNOWN_STREAM,
+                                GROUP_EXISTS,
+                                GROUP_LIMIT,
+                                UPGRADE_UNFINISHED,
+                                OFFSET_OUT_OF_RANGE,
+                                OFFSET_TRIMMED)
                         .handle(call ->
                                 create(call.body(), call.exchange().request().json()))
                         .around(handler -> fresh.before(handler, groups::state))

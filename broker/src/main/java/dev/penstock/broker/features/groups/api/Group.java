@@ -20,6 +20,7 @@ import dev.penstock.broker.http.bind.Schemas;
 import dev.penstock.storage.model.GroupState;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The response about a group. Only its description has the progress, and only its creation the backfills. */
 record Group(
@@ -82,7 +83,10 @@ record Group(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(Missing.of(backfills.missing(group, stream))),
-                Warnings.of(backfills.filterCheck().warnings(group, stream)),
+                Warnings.of(Stream.concat(
+                                backfills.filterCheck().warnings(group, stream).stream(),
+                                groups.warningsOfStart(group).stream().map(Warning::new))
+                        .toList()),
                 begun);
     }
 

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.groups.api;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 import static dev.penstock.base.ports.ErrorCode.NOT_FOUND;
 import static dev.penstock.base.ports.ErrorCode.OFFSET_ABANDONED;
 import static dev.penstock.base.ports.ErrorCode.OFFSET_OUT_OF_RANGE;
@@ -7,6 +8,7 @@ import static dev.penstock.base.ports.ErrorCode.OFFSET_TRIMMED;
 import static dev.penstock.base.ports.ErrorCode.UPGRADE_UNFINISHED;
 import static dev.penstock.broker.features.groups.api.GroupApi.action;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.penstock.base.ports.GroupCommandExecutor;
 import dev.penstock.broker.engine.events.EventSearch;
 import dev.penstock.broker.engine.events.StreamScan;
@@ -49,7 +51,10 @@ record RepairApi(GroupService groups, LossService losses, EventSearch search, Re
             @Doc("The number of events from `to` to the end, before any filter.")
             long events,
 
-            Optional<MatchingEvents> matching) {}
+            Optional<MatchingEvents> matching,
+
+            @Doc("Sentences about the gaps that the group has before it.") @JsonInclude(NON_EMPTY)
+            List<String> warnings) {}
 
     @Doc("Only in a dry run. It counts the events that the group's filter selects.")
     record MatchingEvents(
@@ -132,7 +137,7 @@ record RepairApi(GroupService groups, LossService losses, EventSearch search, Re
 
     private static Reply<Sought> sought(GroupSeeks.SeekResult result, Optional<MatchingEvents> matching) {
         Optional<Long> moved = Optional.of(result.moved()).filter(events -> events != result.to() - result.from());
-        return Reply.ok(new Sought(result.from(), result.to(), moved, result.events(), matching))
+        return Reply.ok(new Sought(result.from(), result.to(), moved, result.events(), matching, result.warnings()))
                 .withLogIndex(result.logIndex());
     }
 

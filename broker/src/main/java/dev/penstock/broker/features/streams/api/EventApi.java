@@ -1,12 +1,15 @@
 package dev.penstock.broker.features.streams.api;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 import static dev.penstock.base.ports.ErrorCode.OFFSET_ABANDONED;
+import static dev.penstock.base.ports.ErrorCode.OFFSET_OUT_OF_RANGE;
 import static dev.penstock.base.ports.ErrorCode.OFFSET_TRIMMED;
 import static dev.penstock.base.ports.ErrorCode.SOURCE_UNAVAILABLE;
 import static dev.penstock.base.ports.ErrorCode.UNKNOWN_EVENT;
 import static dev.penstock.base.ports.ErrorCode.UNKNOWN_STREAM;
 import static dev.penstock.broker.features.streams.api.StreamApi.API;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.penstock.base.ports.AppliedState;
@@ -91,8 +94,7 @@ record EventApi(
             @Doc("Starts at the first commit from this time on, or with `order=desc` at the last one up to it.")
             Optional<Instant> time,
 
-            @Doc("Like `time`, for a commit LSN in the current epoch.")
-            Optional<Lsn> lsn,
+            @Doc("Like `time`, for a commit LSN.") Optional<Lsn> lsn,
 
             @JsonUnwrapped FilterMembers.InQuery selection,
             @JsonUnwrapped EventPreview preview,
@@ -144,7 +146,11 @@ record EventApi(
             @Nullable
             Long next,
 
-            Optional<Scan> scan) {}
+            Optional<Scan> scan,
+
+            @Doc("Sentences about the gaps that lie ahead, if the request begins at a time or an LSN.")
+            @JsonInclude(NON_EMPTY)
+            List<String> warnings) {}
 
     record TransactionPage(
             @As(Event.OrMessage.class) List<JsonSlice> events,
@@ -178,7 +184,7 @@ record EventApi(
                         .parameters(EventsQuery.class)
                         .returns(200, EventPage.class, "Up to 4 MiB of events.")
                         .responseHeader(CurrentReads.BEHIND, CurrentReads.BEHIND_MEANS)
-                        .fails(UNKNOWN_STREAM, OFFSET_TRIMMED, OFFSET_ABANDONED)
+                        .fails(UNKNOWN_STREAM, OFFSET_OUT_OF_RANGE, OFFSET_TRIMMED, OFFSET_ABANDONED)
                         .handleRaw(call -> list(call.exchange(), call.parameters()))
                         .waiting(EventPoll::waitMillis),
                 API.get("/v1/streams/{stream}/events/{event}", Access.stream())
@@ -365,7 +371,7 @@ record EventApi(
     }
 
     private static Response found(EventSearch.Page page, @Nullable Long next) {
-        return Reply.ok(new EventPage(events(page), next, Optional.of(Scan.of(page.scanned()))))
+        return Reply.ok(new EventPage(events(page), next, Optional.of(Scan.of(page.scanned())), page.warnings()))
                 .toResponse();
     }
 

@@ -38,7 +38,9 @@ public final class StartPositions implements Codec<StartPosition> {
             @Safe @Doc("Stands for the first event that was committed at this time or later.")
             Optional<Instant> time,
 
-            @Safe @Doc("Stands for the first event with this commit LSN or a later one, in the current epoch.")
+            @Safe
+            @Doc(
+                    "Stands for the first event with this commit LSN or a later one, in the newest epoch that had begun there.")
             Optional<Lsn> lsn) {
 
         List<StartPosition> given() {
@@ -112,7 +114,7 @@ public final class StartPositions implements Codec<StartPosition> {
 
     private static long micros(Instant time) {
         try {
-            return ChronoUnit.MICROS.between(Instant.EPOCH, time);
+            return Math.addExact(Math.multiplyExact(time.getEpochSecond(), 1_000_000), time.getNano() / 1_000);
         } catch (ArithmeticException e) {
             throw HttpFailure.invalid(
                     "expected a time such as 2026-11-21T10:00:00Z for 'time', but got '" + time + "'");

@@ -311,9 +311,12 @@ class GroupsApiTest extends OnTestNode {
         assertThat(post("/v1/groups/orders/seek", "{\"to\":{\"offset\":\"7\"},\"dry_run\":true}")
                         .text())
                 .startsWith("{\"from\":\"0000000000000005\",\"to\":\"0000000000000007\",\"events\":2,\"matching\":");
-        assertThat(post("/v1/groups/orders/seek", "{\"to\":{\"time\":\"2026-11-21T10:00:00+01:00\"},\"dry_run\":true}")
+        assertThat(post("/v1/groups/orders/seek", "{\"to\":{\"time\":\"1970-01-01T01:00:00+01:00\"},\"dry_run\":true}")
                         .status())
                 .isEqualTo(200);
+        assertThat(post("/v1/groups/orders/seek", "{\"to\":{\"time\":\"2999-11-21T10:00:00Z\"}}")
+                        .text())
+                .contains("OFFSET_OUT_OF_RANGE", "lies in the future");
         assertThat(post("/v1/groups/orders/seek", "{\"to\":{\"lsn\":\"0/16B3748\"},\"dry_run\":true}")
                         .status())
                 .isEqualTo(200);

@@ -1,0 +1,227 @@
+package dev.penstock.broker.engine.events;
+
+import dev.penstock.base.ports.ErrorCode;
+import dev.penstock.base.ports.Refused;
+import dev.penstock.base.text.Offsets;
+import dev.penstock.base.text.Timestamps;
+import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.BatchTimes;
+import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.SourcePosition;
+import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.StreamState;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+
+/**
+ * Resolves the positions that clients name, for every route. A position gives all events from it on, or it is thrown out as
+ * {@link Refused}. All results are stored offsets. Thread-safe; reads block on the store.
+ */
+public final class Positions {
+
+    /** A time may lie this far ahead, because the clocks of a client, a node and Postgres differ. */
+    public static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
+
+    private static final int MAX_NAMED_GAPS = 5;
+
+    private final StartLookup lookup;
+    private final Clock wallClock;
+
+    public Positions(BatchCache batches, Clock wallClock) {
+        this.lookup = new StartLookup(batches);
+        this.wallClock = wallClock;
+    }
+
+    /** Its cache keeps only the last batch, because a search in old events must not evict those that consumers need. */
+    public static Positions uncached() {
+        return new Positions(new BatchCache(0), Clock.systemUTC());
+    }
+
+    /** Returns the offset of the first event at the position. That of an offset may lie beyond the end, where a reader can wait. */
+    public long first(MachineView view, StreamState stream, StartPosition position) {
+        if (position instanceof StartPosition.AtOffset at) {
+            return ofOffset(view, stream, at.offset());
+        }
+        if (position instanceof StartPosition.AtTime at) {
+            return ofTime(view, stream, at.micros());
+        }
+        return position instanceof StartPosition.AtLsn at
+                ? ofLsn(view, stream, at.lsn())
+                : position.resolve(stream.earliest(), stream.end());
+    }
+
+    /** Does the same, but refuses an offset beyond the end. */
+    public long inside(MachineView view, StreamState stream, StartPosition position) {
+        long offset = first(view, stream, position);
+        if (offset > stream.end()) {
+            throw refused(
+                    ErrorCode.OFFSET_OUT_OF_RANGE,
+                    view,
+                    stream,
+                    "expected an offset from " + shown(stream, stream.earliest()) + " to " + shown(stream, stream.end())
+                            + ", but got " + shown(stream, offset));
+        }
+        return offset;
+    }
+
+    /** Returns the position as a command needs it. Apply resolves the earliest and the latest one itself. */
+    public StartPosition resolved(MachineView view, StreamState stream, StartPosition position) {
+        long offset = inside(view, stream, position);
+        if (position instanceof StartPosition.AtTime at) {
+            return new StartPosition.AtTime(at.micros(), offset);
+        }
+        if (position instanceof StartPosition.AtLsn at) {
+            return new StartPosition.AtLsn(at.lsn(), offset);
+        }
+        return position instanceof StartPosition.AtOffset ? new StartPosition.AtOffset(offset) : position;
+    }
+
+    /** For a reader that goes backwards: returns the offset after the last event at the position. The future misses nothing here. */
+    public long after(MachineView view, StreamState stream, StartPosition position) {
+        long after = stream.end();
+        if (position instanceof StartPosition.AtOffset at) {
+            // The page before a jump begins at an offset that the jump has left out.
+            after = stream.numbering().skips(at.offset())
+                    ? stream.stored(at.offset())
+                    : Math.min(ofOffset(view, stream, at.offset()), stream.end() - 1) + 1;
+        } else if (position instanceof StartPosition.AtTime at && at.micros() < Long.MAX_VALUE) {
+            after = lookup.ofTime(view, stream, at.micros() + 1);
+            requireBefore(stream, after, () -> ofTime(view, stream, at.micros()));
+        } else if (position instanceof StartPosition.AtLsn at) {
+            int epoch = lookup.epochOf(view, stream, at.lsn());
+            after = lookup.ofPosition(view, stream, new SourcePosition(epoch, at.lsn(), Long.MAX_VALUE));
+            requireBefore(stream, after, () -> ofLsn(view, stream, at.lsn()));
+        }
+        return after;
+    }
+
+    /** Returns what a reader should know who begins at this position, and ends before the offset {@code to}. */
+    public List<String> warnings(MachineView view, StreamState stream, StartPosition start, long from, long to) {
+        List<String> warnings = new ArrayList<>();
+        List<Long> gaps = lookup.gaps(view, stream, from, Math.min(to, stream.end()));
+        if (!gaps.isEmpty()) {
+            warnings.add(
+                    "the events are not complete, because Postgres could not supply the changes of the gap at offset "
+                            + gaps.stream()
+                                    .limit(MAX_NAMED_GAPS)
+                                    .map(gap -> shown(stream, gap))
+                                    .collect(Collectors.joining(", "))
+                            + (gaps.size() > MAX_NAMED_GAPS ? " and further ones" : ""));
+        }
+        // The event of a gap marks its beginning, and changes were lost until somebody accepted it.
+        boolean mayBeInGap = start instanceof StartPosition.AtLsn at
+                ? lookup.epochOf(view, stream, at.lsn())
+                        == lookup.before(view, stream, from).epoch()
+                : start instanceof StartPosition.AtTime;
+        if (mayBeInGap && followsGap(view, stream, from)) {
+            warnings.add("the position may lie within the gap before offset " + shown(stream, from)
+                    + ", whose changes Postgres could not supply");
+        }
+        return warnings;
+    }
+
+    private boolean followsGap(MachineView view, StreamState stream, long offset) {
+        if (offset > stream.earliest()) {
+            return !lookup.gaps(view, stream, offset - 1, offset).isEmpty();
+        }
+        int former = lookup.before(view, stream, stream.earliest()).epoch();
+        return offset < stream.end()
+                && former > 0
+                && former != lookup.before(view, stream, stream.earliest() + 1).epoch();
+    }
+
+    /** Returns the stored offset for one that a client wants next. */
+    static long ofOffset(MachineView view, StreamState stream, long shown) {
+        long offset = ClientOffsets.next(stream, shown);
+        if (offset < stream.earliest()) {
+            throw refused(
+                    ErrorCode.OFFSET_TRIMMED,
+                    view,
+                    stream,
+                    "expected an offset from " + shown(stream, stream.earliest()) + " on, but got "
+                            + Offsets.format(shown) + ": it was trimmed; begin at the earliest");
+        }
+        return offset;
+    }
+
+    private long ofTime(MachineView view, StreamState stream, long micros) {
+        Instant time = Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
+        Instant now = wallClock.instant();
+        long offset = lookup.ofTime(view, stream, micros);
+        if (offset == stream.end() && time.isAfter(now.plus(CLOCK_SKEW))) {
+            throw refused(
+                    ErrorCode.OFFSET_OUT_OF_RANGE,
+                    view,
+                    stream,
+                    "the time " + time + " lies in the future, because it is " + now.truncatedTo(ChronoUnit.SECONDS)
+                            + " now; check its zone, or name the end of the stream as latest");
+        }
+        OptionalLong trimmed = trimmedMicros(view, stream);
+        if (stream.earliest() > 0 && !(trimmed.isPresent() ? trimmed.getAsLong() < micros : time.isAfter(now))) {
+            throw trimmed(view, stream, "the time " + time);
+        }
+        return offset;
+    }
+
+    private long ofLsn(MachineView view, StreamState stream, Lsn lsn) {
+        int epoch = lookup.epochOf(view, stream, lsn);
+        SourcePosition deleted = lookup.before(view, stream, stream.earliest());
+        // The position of a message can lie one byte before the LSN that names it.
+        Lsn lowest = lsn.isAligned() && !lsn.equals(Lsn.ZERO) ? lsn.plus(-1) : lsn;
+        boolean isWhole = stream.earliest() == 0
+                || (!deleted.equals(SourcePosition.ORIGIN)
+                        && SourcePosition.firstOf(epoch, lowest).isAfter(deleted));
+        if (!isWhole) {
+            throw trimmed(view, stream, "the LSN " + lsn);
+        }
+        return lookup.ofLsn(view, stream, epoch, lsn);
+    }
+
+    /** If no stored event lies before the offset, the position is refused as it is for a reader that goes forwards. */
+    private static void requireBefore(StreamState stream, long offset, Runnable forwards) {
+        if (offset == stream.earliest() && offset > 0) {
+            forwards.run();
+        }
+    }
+
+    /** No deleted event was committed later. Without a record the oldest batch tells it, because its time includes earlier ones. */
+    private static OptionalLong trimmedMicros(MachineView view, StreamState stream) {
+        OptionalLong recorded = view.trims().trimmedMicros(stream.id());
+        return recorded.isPresent()
+                ? recorded
+                : view.batchTimesAt(stream.id(), stream.earliest()).stream()
+                        .mapToLong(BatchTimes::maxCommitMicros)
+                        .findFirst();
+    }
+
+    private static Refused trimmed(MachineView view, StreamState stream, String position) {
+        OptionalLong trimmed = trimmedMicros(view, stream);
+        boolean isKnown = view.trims().trimmedMicros(stream.id()).isPresent();
+        return refused(
+                ErrorCode.OFFSET_TRIMMED,
+                view,
+                stream,
+                "retention " + (isKnown ? "has" : "may have") + " deleted events from " + position + " on; stream '"
+                        + stream.name() + "' is whole from the offset " + shown(stream, stream.earliest())
+                        + (trimmed.isPresent()
+                                ? ", or from the time " + Timestamps.format(trimmed.getAsLong() + 1)
+                                : "")
+                        + "; for all that is left, begin at the earliest");
+    }
+
+    private static Refused refused(ErrorCode code, MachineView view, StreamState stream, String detail) {
+        return new Refused(code, detail, stream.shown(stream.earliest()), stream.shown(stream.end()))
+                .withLogIndex(view.appliedIndex());
+    }
+
+    private static String shown(StreamState stream, long offset) {
+        return Offsets.format(stream.shown(offset));
+    }
+}
