@@ -1408,7 +1408,7 @@ paths:
         required: false
       - name: at
         in: query
-        description: "Begins with the event at this offset. `earliest` is the oldest event, and `latest` the end of the stream."
+        description: "Begins with the event at this offset, LSN, or time with its zone. `earliest` is the oldest event, and `latest` the end of the stream."
         schema:
           type: string
         required: false
@@ -1613,9 +1613,9 @@ paths:
       - streams
       summary: "Read or search events, in either direction."
       description: |-
-        A request with a parameter other than `at`, `after`, `offset`,
-        `limit`, `wait` and `transform` is a search: it stops after about half a second, and `scan` says
-        what it has covered. Messages to a queue are left out unless the key may receive from it.
+        A request with a time, an LSN, or a parameter other than `at`,
+        `after`, `offset`, `limit`, `wait` and `transform` is a search: it stops after about half a second, and
+        `scan` says what it has covered. Messages to a queue are left out unless the key may receive from it.
       security:
       - bearer:
         - read
@@ -1628,7 +1628,7 @@ paths:
         required: true
       - name: at
         in: query
-        description: "Begins with the event at this offset. `earliest` is the oldest event, and `latest` the end of the stream."
+        description: "Begins with the event at this offset, LSN, or time with its zone. `earliest` is the oldest event, and `latest` the end of the stream."
         schema:
           type: string
         required: false
@@ -1818,7 +1818,7 @@ paths:
         required: true
       - name: at
         in: query
-        description: "Begins with the event at this offset. `earliest` is the oldest event, and `latest` the end of the stream."
+        description: "Begins with the event at this offset, LSN, or time with its zone. `earliest` is the oldest event, and `latest` the end of the stream."
         schema:
           type: string
         required: false

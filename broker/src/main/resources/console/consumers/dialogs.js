@@ -4,7 +4,7 @@ import {useForm, useQuery, useSettled} from '../api/hooks.js';
 import {useTables} from '../events/parts.js';
 import {seekText} from '../logic/consumers.js';
 import {offset} from '../logic/format.js';
-import {POSITION_FORMS, positionOf} from '../logic/position.js';
+import {positionForms, positionOf} from '../logic/position.js';
 import {fieldsOf, transformOf} from '../logic/transform.js';
 import {actionForm} from '../ui/action.js';
 import {Choice, Field, fieldRow, Select} from '../ui/form.js';
@@ -33,7 +33,7 @@ export const Seek = component(({group}) => {
         ['latest', 'The end', 'Skips all that waits.'],
     ]}),
     kind === 'position' && Field({label: 'Position', value: typed, onInput: (text) => set({typed: text}), code: true,
-        hint: POSITION_FORMS}),
+        hint: positionForms(preferences.get().utc)}),
     to && loaded(preview, (seek) => notice(skips ? 'warn' : 'info', h('strong', seekText(seek)),
         h('p', 'Receipts of messages in flight become invalid. Dead letters stay.'))));
 });

@@ -5,7 +5,7 @@ import {href} from '../logic/address.js';
 import {ACTIONS} from '../logic/events.js';
 import {count, counted} from '../logic/format.js';
 import {wantsMore} from '../logic/listing.js';
-import {POSITION_FORMS, positionOf} from '../logic/position.js';
+import {positionForms, positionOf} from '../logic/position.js';
 import {commandLine, words} from '../logic/shell.js';
 import {go} from '../shell/router.js';
 import {button} from '../ui/button.js';
@@ -59,7 +59,7 @@ const Filters = component(({route, stream, choice}) => {
             ...[...new Set([...ACTIONS, 'message', 'gap', 'schema', fields.actions])].filter(Boolean).map(same)]}),
         Field({label: 'Expression', value: fields.where, onInput: (where) => set({where}), code: true, placeholder: 'record.amount > 100'}),
         Field({label: 'From', value: fields.from, onInput: (from) => set({from}), placeholder: 'Offset, time or LSN'}),
-        button({label: 'Search'}))), fields.invalid && notice('bad', POSITION_FORMS));
+        button({label: 'Search'}))), fields.invalid && notice('bad', positionForms(preferences.get().utc)));
 });
 
 /** @param {string} word @returns {[string, string]} */

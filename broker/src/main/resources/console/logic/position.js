@@ -3,7 +3,12 @@
 /** @type {Record<string, number>} */
 const UNIT_MILLIS = {s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000};
 
-export const POSITION_FORMS = 'Enter an offset (4711), an LSN (0/16B3748), a time (2026-11-21 10:00) or an age (15m).';
+/** A date, a time up to its milliseconds, its microseconds, and a zone. */
+const TIME = /^(\d{4}-\d\d-\d\d)(?:[ T](\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?)((?<=\.\d{3})\d{1,3})? ?(Z|UTC|[+-]\d\d(?::?\d\d)?)?)?$/;
+
+/** @param {boolean} utc */
+export const positionForms = (utc) => 'Enter an offset (4711), an LSN (0/16B3748), a time (2026-11-21 10:00) or an age (15m). '
+    + `A time without a zone is in ${utc ? 'UTC' : Intl.DateTimeFormat().resolvedOptions().timeZone}.`;
 
 /**
  * @param {string} typed
@@ -20,9 +25,13 @@ export function positionOf(typed, utc, nowMillis) {
         return {lsn: text.toUpperCase()};
     }
     const [, amount, unit = ''] = /^-?(\d{1,5}) ?([smhd])(?:in)?(?: ago)?$/.exec(text) ?? [];
-    const [, day, time = '00:00', zone = utc ? 'Z' : ''] = /^(\d{4}-\d\d-\d\d)(?:[ T]([\d:.]+) ?(Z|[+-]\d\d:\d\d)?)?$/.exec(text) ?? [];
-    const millis = amount ? nowMillis - Number(amount) * (UNIT_MILLIS[unit] ?? 0) : day ? Date.parse(`${day}T${time}${zone}`) : NaN;
-    return Number.isNaN(millis) ? undefined : {time: new Date(millis).toISOString()};
+    if (amount) {
+        return {time: new Date(nowMillis - Number(amount) * (UNIT_MILLIS[unit] ?? 0)).toISOString()};
+    }
+    const [, day, time = '00:00', micros = '', zone = utc ? 'Z' : ''] = TIME.exec(text) ?? [];
+    const offset = zone === 'UTC' ? 'Z' : zone.replace(/^([+-]\d\d):?(\d\d)?$/, (_, hours, minutes = '00') => `${hours}:${minutes}`);
+    const millis = day ? Date.parse(`${day}T${time}${offset}`) : NaN;
+    return Number.isNaN(millis) ? undefined : {time: new Date(millis).toISOString().replace('Z', `${micros}Z`)};
 }
 
 /** As the command line takes it. @param {Api.Start} start */

@@ -25,6 +25,11 @@ public sealed interface StartPosition {
     /** Offset that is not resolved yet. */
     long UNRESOLVED = -1;
 
+    /** True for a time or an LSN, whose offset only the log can tell. */
+    default boolean needsSearch() {
+        return this instanceof AtTime || this instanceof AtLsn;
+    }
+
     /** True if both request the same position, whatever offset it resolved to. */
     default boolean isSameRequest(StartPosition other) {
         return equals(other);

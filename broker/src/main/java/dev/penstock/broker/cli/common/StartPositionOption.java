@@ -1,11 +1,14 @@
 package dev.penstock.broker.cli.common;
 
+import dev.penstock.base.text.TimeText;
 import dev.penstock.client.StartAt;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.zone.ZoneRulesException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -15,11 +18,11 @@ import picocli.CommandLine.TypeConversionException;
 /** The options {@code --at} and {@code --after}, which mean the same in every command. */
 public final class StartPositionOption {
 
-    private static final String FORMS =
-            "earliest, latest, an offset, a time (2026-11-21T10:00:00Z or -15m) or @lsn:0/16B3748";
+    public static final String FORMS =
+            "earliest, latest, an offset, a time (2026-11-21T10:00:00Z, '2026-11-21 10:00', 2026-11-21 or -15m) or an LSN (0/16B3748)";
 
     private static final Pattern OFFSET = Pattern.compile("[0-9]{1,18}");
-    private static final String LSN = "@lsn:";
+    private static final Pattern LSN = Pattern.compile("@lsn:(.*)|(\\p{XDigit}{1,8}/\\p{XDigit}{1,8})");
 
     @Option(
             names = "--at",
@@ -58,7 +61,7 @@ public final class StartPositionOption {
         return after != null;
     }
 
-    public static StartAt parse(String text) {
+    public static StartAt parse(String text, Session session) {
         if (text.equals("earliest")) {
             return StartAt.earliest();
         }
@@ -68,20 +71,36 @@ public final class StartPositionOption {
         if (OFFSET.matcher(text).matches()) {
             return StartAt.at(text);
         }
-        if (text.startsWith(LSN)) {
-            return StartAt.lsn(text.substring(LSN.length()));
+        Matcher lsn = LSN.matcher(text);
+        if (lsn.matches()) {
+            return StartAt.lsn(Objects.requireNonNullElse(lsn.group(1), text));
         }
-        return StartAt.time(time(text, FORMS));
+        return StartAt.time(time(text, FORMS, session));
     }
 
-    /** @param forms valid forms of the argument, for the error message */
-    public static Instant time(String text, String forms) {
+    /**
+     * Takes a time without a zone in that of this machine, and says so.
+     *
+     * @param forms valid forms of the argument, for the error message
+     */
+    public static Instant time(String text, String forms, Session session) {
         try {
-            return text.startsWith("-")
-                    ? Instant.now().minus(DurationOption.parse(text.substring(1)))
-                    : OffsetDateTime.parse(text).toInstant();
+            if (text.startsWith("-")) {
+                return Instant.now().minus(DurationOption.parse(text.substring(1)));
+            }
+            ZoneId zone = ZoneId.systemDefault();
+            Instant time = TimeText.parse(text, zone);
+            if (TimeText.withZone(text).isEmpty()) {
+                session.err().println("'" + text + "' is taken in this machine's zone " + zone + ", as " + time);
+            }
+            return time;
+        } catch (ZoneRulesException e) {
+            throw new CommandFailed(ExitCode.USAGE, String.valueOf(e.getMessage()), "");
         } catch (DateTimeException | TypeConversionException e) {
-            throw new CommandFailed(ExitCode.USAGE, "expected " + forms + ", but got '" + text + "'", "");
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "expected " + forms + ", but got '" + text + "'",
+                    "the zone of a time is Z, UTC, an offset such as +01, or a name such as Europe/Berlin");
         }
     }
 }

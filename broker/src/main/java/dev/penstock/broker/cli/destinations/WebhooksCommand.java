@@ -105,7 +105,7 @@ public final class WebhooksCommand extends ParentCommand {
 
         @Override
         public void run() {
-            GroupSpec group = newGroup.of(webhook)
+            GroupSpec group = newGroup.of(webhook, session)
                     .with(transform.withFormat(endpoint.formatOfTransform()).with(settings, Transform::none));
             group = (ordering == Ordering.key ? group.inOrder() : group).with(endpoint.generated.update());
             group = backfill.applyTo(group, session, consent);

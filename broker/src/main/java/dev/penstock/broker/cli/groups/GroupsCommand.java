@@ -126,7 +126,7 @@ public final class GroupsCommand extends ParentCommand {
         }
 
         private GroupSpec spec() {
-            GroupSpec spec = newGroup.of(group).with(transform.with(settings, Transform::none));
+            GroupSpec spec = newGroup.of(group, session).with(transform.with(settings, Transform::none));
             spec = ordering == Ordering.key ? spec.inOrder() : spec;
             spec = pulse ? spec.forPulse() : spec;
             for (Map.Entry<String, String> column : keyColumns.entrySet()) {

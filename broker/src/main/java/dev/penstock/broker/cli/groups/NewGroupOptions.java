@@ -1,5 +1,6 @@
 package dev.penstock.broker.cli.groups;
 
+import dev.penstock.broker.cli.common.Session;
 import dev.penstock.broker.cli.common.StartPositionOption;
 import dev.penstock.broker.cli.streams.EventOptions;
 import dev.penstock.client.GroupSpec;
@@ -31,9 +32,9 @@ public final class NewGroupOptions {
             description = "Only events for which this filter is true. To test it first: penstock filters test.")
     private @Nullable String where;
 
-    public GroupSpec of(String name) {
+    public GroupSpec of(String name, Session session) {
         GroupSpec group = GroupSpec.named(name)
-                .from(StartPositionOption.parse(position.or(start).orElse("latest")));
+                .from(StartPositionOption.parse(position.or(start).orElse("latest"), session));
         group = events.narrow(stream.isEmpty() ? group : group.on(stream));
         return where == null ? group : group.matching(where);
     }

@@ -44,7 +44,7 @@ class SeekCommand extends ClientCommand.OfGroup implements Runnable {
     @Override
     public void run() {
         StartAt position = start.or(to)
-                .map(StartPositionOption::parse)
+                .map(text -> StartPositionOption.parse(text, session))
                 .orElseThrow(() -> new CommandFailed(ExitCode.USAGE, "expected --at POSITION or --after OFFSET", ""));
         PenstockClient client = session.client();
         if (!dryRun && consent.willAsk()) {

@@ -110,10 +110,10 @@ public final class AuditCommand extends ClientCommand implements Runnable {
                 .collect(Collectors.joining(", "));
     }
 
-    private static String time(String name, String text) {
+    private String time(String name, String text) {
         return text.isEmpty()
                 ? ""
-                : "&" + name + "=" + StartPositionOption.time(text, "a time (2026-11-21T10:00:00Z or -2h)");
+                : "&" + name + "=" + StartPositionOption.time(text, "a time (2026-11-21T10:00:00Z or -2h)", session);
     }
 
     private static JsonNode parsed(String json) {

@@ -127,11 +127,11 @@ public final class EventsCommand extends ClientCommand implements Runnable {
                 .filteredBy(events.tables(), events.actions(), where)
                 .withPreview(session.isJson() ? 0 : PREVIEW_BYTES);
         if (from != null) {
-            StartAt start = StartPositionOption.parse(from);
+            StartAt start = StartPositionOption.parse(from, session);
             query = query.startingAt(start instanceof StartAt.Word ? new StartAt.Named("at", from) : start);
         } else if (time != null) {
             query = query.startingAt(
-                    StartAt.time(StartPositionOption.time(time, "--time 2026-11-21T10:00:00Z or -15m")));
+                    StartAt.time(StartPositionOption.time(time, "--time 2026-11-21T10:00:00Z or -15m", session)));
         } else if (lsn != null) {
             query = query.startingAt(StartAt.lsn(lsn));
         }

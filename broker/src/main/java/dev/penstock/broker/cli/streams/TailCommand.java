@@ -166,7 +166,7 @@ public final class TailCommand extends ClientCommand implements Runnable {
         if (from.equals("earliest")) {
             return client.stream(stream).earliest();
         }
-        StartAt.Named start = (StartAt.Named) StartPositionOption.parse(from);
+        StartAt.Named start = (StartAt.Named) StartPositionOption.parse(from, session);
         if (!start.what().equals("offset")) {
             EventSearch.Page first = client.search(stream)
                     .list(EventQuery.OLDEST.startingAt(start).withPreview(256), 1);

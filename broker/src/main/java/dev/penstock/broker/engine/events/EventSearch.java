@@ -82,7 +82,7 @@ public final class EventSearch {
             long from = positions.first(scan.view(), of, start);
             Page page = new Walk(scan, wanted, 1).page(from, of.end());
             // The further pages of a search begin at offsets, and the search itself lists the gaps.
-            return start instanceof StartPosition.AtTime || start instanceof StartPosition.AtLsn
+            return start.needsSearch()
                     ? new Page(
                             page.events(), page.scanned(), positions.warnings(scan.view(), of, start, from, of.end()))
                     : page;

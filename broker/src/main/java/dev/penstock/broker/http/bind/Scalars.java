@@ -3,6 +3,7 @@ package dev.penstock.broker.http.bind;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.base.text.TimeText;
 import dev.penstock.broker.http.Durations;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.storage.json.JsonSlice;
@@ -11,7 +12,6 @@ import dev.penstock.storage.model.Lsn;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.function.Function;
 
 /**
@@ -60,7 +60,7 @@ public final class Scalars {
                     json,
                     name,
                     "a time with its zone, such as 2026-11-21T10:00:00Z,",
-                    text -> OffsetDateTime.parse(text).toInstant());
+                    text -> TimeText.withZone(text).orElseThrow(IllegalArgumentException::new));
         } else if (type == Lsn.class) {
             return parsed(json, name, "an LSN such as 0/16B3748", Lsn::parse);
         } else if (type == JsonNode.class || type == ObjectNode.class) {

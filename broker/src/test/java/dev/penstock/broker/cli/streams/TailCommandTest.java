@@ -15,6 +15,7 @@ import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.model.Retention;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,6 +93,21 @@ class TailCommandTest extends OnFakeApi {
         try (TestNode node = nodeWithTwoTables()) {
             assertThat(tail(node, "--where record.amount>").exitCode()).isEqualTo(ExitCode.USAGE);
             assertThat(tail(node, "--table orders").err()).contains("schema.table");
+        }
+    }
+
+    @Test
+    void shouldTakeATimeAsPeopleHaveItAndSayWhichZoneItHasTaken() throws IOException {
+        try (TestNode node = nodeWithTwoTables()) {
+            node.readsStored = true;
+            node.log.viewed = Optional.of(node.stored);
+
+            CliRun date = tail(node, "--at 2001-02-03 --limit 1");
+
+            assertThat(offsets(date)).containsExactly(0);
+            assertThat(date.err()).contains("'2001-02-03' is taken in this machine's zone " + ZoneId.systemDefault());
+            assertThat(offsets(tail(node, "--at -9000d --limit 1"))).containsExactly(0);
+            assertThat(offsets(tail(node, "--at 0/1 --limit 1"))).containsExactly(0);
         }
     }
 

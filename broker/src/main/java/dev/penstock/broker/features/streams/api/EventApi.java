@@ -18,6 +18,7 @@ import dev.penstock.base.text.Offsets;
 import dev.penstock.broker.engine.events.EventReader.Page;
 import dev.penstock.broker.engine.events.EventSearch;
 import dev.penstock.broker.engine.events.EventSelector;
+import dev.penstock.broker.engine.events.Positions;
 import dev.penstock.broker.engine.events.RenderedEvent;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.http.HttpFailure;
@@ -178,9 +179,9 @@ record EventApi(
         return List.of(
                 API.get("/v1/streams/{stream}/events", Access.stream())
                         .named("readEvents", """
-                                Read or search events, in either direction. A request with a parameter other than `at`, `after`, `offset`,
-                                `limit`, `wait` and `transform` is a search: it stops after about half a second, and `scan` says
-                                what it has covered. Messages to a queue are left out unless the key may receive from it.""")
+                                Read or search events, in either direction. A request with a time, an LSN, or a parameter other than `at`,
+                                `after`, `offset`, `limit`, `wait` and `transform` is a search: it stops after about half a second, and
+                                `scan` says what it has covered. Messages to a queue are left out unless the key may receive from it.""")
                         .parameters(EventsQuery.class)
                         .returns(200, EventPage.class, "Up to 4 MiB of events.")
                         .responseHeader(CurrentReads.BEHIND, CurrentReads.BEHIND_MEANS)
@@ -205,8 +206,9 @@ record EventApi(
         if (query.order().equals("desc")) {
             return current.orMarked(exchange, () -> newestFirst(exchange, query));
         }
-        boolean isSearch = exchange.request().hasQueryBeside("at", "after", "offset", "limit", "wait", "transform");
         StartPosition start = query.start().orElseGet(StartPosition.Earliest::new);
+        boolean isSearch = start.needsSearch()
+                || exchange.request().hasQueryBeside("at", "after", "offset", "limit", "wait", "transform");
         return end.refuseOtherBranches(
                         query.stream(),
                         start instanceof StartPosition.AtOffset at ? at.offset() : 0,
@@ -242,7 +244,7 @@ record EventApi(
         }
         try (MachineView view = state.openView()) {
             StreamState found = Streams.named(stream, state, view);
-            return found.shown(start.resolve(found.earliest(), found.end()));
+            return found.shown(Positions.uncached().first(view, found, start));
         }
     }
 

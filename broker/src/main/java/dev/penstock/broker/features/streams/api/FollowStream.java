@@ -8,6 +8,7 @@ import dev.penstock.base.ports.Refused;
 import dev.penstock.base.ports.Streams;
 import dev.penstock.broker.engine.events.EventReader.Page;
 import dev.penstock.broker.engine.events.EventSelector;
+import dev.penstock.broker.engine.events.Positions;
 import dev.penstock.broker.engine.events.ReaderTransforms;
 import dev.penstock.broker.engine.settings.PatternLevel;
 import dev.penstock.broker.http.HttpFailure;
@@ -249,14 +250,13 @@ public final class FollowStream {
         if (start instanceof StartPosition.AtOffset at) {
             return read(stream, at.offset(), selector);
         }
-        StreamState found;
+        long first;
         try (MachineView view = state.openView()) {
-            found = Streams.named(stream, state, view);
+            StreamState found = Streams.named(stream, state, view);
+            first = found.shown(Positions.uncached().first(view, found, start));
         }
         // Nothing is read at the end: it must have no events, even if the stream grows at this moment.
-        return start instanceof StartPosition.Latest
-                ? new Page(List.of(), found.shown(found.end()), true)
-                : read(stream, found.shown(found.earliest()), selector);
+        return start instanceof StartPosition.Latest ? new Page(List.of(), first, true) : read(stream, first, selector);
     }
 
     private Page read(String stream, long offset, EventSelector selector) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.text.Offsets;
+import dev.penstock.base.text.TimeText;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.bind.As;
 import dev.penstock.broker.http.bind.Codec;
@@ -16,6 +17,7 @@ import dev.penstock.broker.http.bind.Schemas;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.StartPosition;
 import java.io.IOException;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -104,6 +106,26 @@ public final class StartPositions implements Codec<StartPosition> {
             return new StartPosition.Latest();
         }
         throw notUnderstood(name);
+    }
+
+    /** Reads a position from the parameter of a query. */
+    static StartPosition parse(String text, String name) {
+        try {
+            if (text.equals("earliest") || text.equals("latest")) {
+                return text.equals("latest") ? new StartPosition.Latest() : new StartPosition.Earliest();
+            }
+            if (text.indexOf('-') > 0) {
+                Instant time = TimeText.withZone(text).orElseThrow(IllegalArgumentException::new);
+                return new StartPosition.AtTime(micros(time), StartPosition.UNRESOLVED);
+            }
+            return text.contains("/")
+                    ? new StartPosition.AtLsn(Lsn.parse(text), StartPosition.UNRESOLVED)
+                    : new StartPosition.AtOffset(Offsets.parse(text));
+        } catch (DateTimeException | IllegalArgumentException e) {
+            throw HttpFailure.invalid(
+                    "expected an offset such as 0000000000004711, a time with its zone, an LSN, earliest or latest for '"
+                            + name + "', but got '" + HttpFailure.shown(text) + "'");
+        }
     }
 
     private static HttpFailure notUnderstood(String name) {
