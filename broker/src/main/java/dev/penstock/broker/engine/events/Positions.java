@@ -6,7 +6,6 @@ import dev.penstock.base.text.Offsets;
 import dev.penstock.base.text.Timestamps;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.BatchTimes;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StartPosition;
@@ -28,6 +27,9 @@ public final class Positions {
 
     /** A time may lie this far ahead, because the clocks of a client, a node and Postgres differ. */
     public static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
+
+    /** Concurrent transactions take their commit times in another order than they reach the WAL. */
+    private static final long DISORDER_MICROS = 1_000_000;
 
     private static final int MAX_NAMED_GAPS = 5;
 
@@ -191,13 +193,13 @@ public final class Positions {
         }
     }
 
-    /** No deleted event was committed later. Without a record the oldest batch tells it, because its time includes earlier ones. */
+    /** No deleted event was committed later. Without a record the oldest batch that is left gives a bound. */
     private static OptionalLong trimmedMicros(MachineView view, StreamState stream) {
         OptionalLong recorded = view.trims().trimmedMicros(stream.id());
         return recorded.isPresent()
                 ? recorded
                 : view.batchTimesAt(stream.id(), stream.earliest()).stream()
-                        .mapToLong(BatchTimes::maxCommitMicros)
+                        .mapToLong(oldest -> oldest.maxCommitMicros() + DISORDER_MICROS)
                         .findFirst();
     }
 

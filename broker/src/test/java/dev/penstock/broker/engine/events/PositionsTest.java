@@ -129,10 +129,6 @@ class PositionsTest {
         void trim() {
             run(new RetentionCommand.SetRetention(1, new Retention(0, 1, 0)));
             run(new RetentionCommand.Trim(1, 1 + random.nextInt(4)));
-            try (MachineView view = log.openView()) {
-                // Retention takes longer to empty a stream than commits can be out of order.
-                micros += view.stream(1).orElseThrow().bytes() == 0 ? 30 : 0;
-            }
         }
 
         void restore() {
@@ -238,7 +234,7 @@ class PositionsTest {
                                 ErrorCode.OFFSET_TRIMMED);
             }
             if (stream.earliest() < stream.end()) {
-                assertThat(past.resolve(view, time(past.micros + 1))).isEqualTo(stream.end());
+                assertThat(past.resolve(view, time(past.micros + 1_000_001))).isEqualTo(stream.end());
             }
         });
     }
