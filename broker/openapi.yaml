@@ -102,7 +102,7 @@ paths:
         "410":
           $ref: "#/components/responses/Problem.OFFSET_TRIMMED"
         "503":
-          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
     get:
       operationId: listGroups
       tags:
@@ -466,11 +466,11 @@ paths:
         "404":
           $ref: "#/components/responses/Problem.UNKNOWN_GROUP"
         "409":
-          $ref: "#/components/responses/Problem.GROUP_CHANGED"
+          $ref: "#/components/responses/Problem.GROUP_CHANGED.UPGRADE_UNFINISHED"
         "410":
           $ref: "#/components/responses/Problem.OFFSET_ABANDONED.OFFSET_TRIMMED"
         "503":
-          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
   /v1/groups/{group}/retry-now:
     post:
       operationId: retryGroupNow
@@ -1681,6 +1681,12 @@ paths:
           type: string
           pattern: "^[0-9A-Fa-f]{1,8}/[0-9A-Fa-f]{1,8}$"
         required: false
+      - name: until
+        in: query
+        description: "Lists only the stored events before this offset, LSN, or time with its zone. It excludes `wait`."
+        schema:
+          type: string
+        required: false
       - name: tables
         in: query
         description: "Tables or patterns, separated by commas."
@@ -1882,6 +1888,53 @@ paths:
           $ref: "#/components/responses/Problem.OFFSET_ABANDONED.OFFSET_TRIMMED"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OVERLOADED.SOURCE_UNAVAILABLE"
+  /v1/streams/{stream}/end:
+    get:
+      operationId: findEnd
+      tags:
+      - streams
+      summary: Find the offset before which a replay up to a position ends.
+      description: |-
+        It waits some seconds until the stream has
+        all changes from before that position, and refuses the request otherwise.
+      security:
+      - bearer:
+        - read
+      parameters:
+      - name: stream
+        in: path
+        schema:
+          type: string
+          pattern: "^[A-Za-z0-9_-]{1,75}$"
+        required: true
+      - name: until
+        in: query
+        description: "An offset, an LSN, a time with its zone, or `latest`."
+        schema:
+          type: string
+        required: true
+      responses:
+        "200":
+          description: The end.
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ReplayEnd"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST.OFFSET_OUT_OF_RANGE"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.UNKNOWN_STREAM"
+        "410":
+          $ref: "#/components/responses/Problem.OFFSET_ABANDONED.OFFSET_TRIMMED"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE"
   /v1/filters/test:
     post:
       operationId: testFilter
@@ -6878,8 +6931,8 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-    Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED:
-      description: The cluster has no leader at the moment (`NO_LEADER`). The request may or may not have been applied (`OUTCOME_UNKNOWN`). The node is overloaded (`OVERLOADED`).
+    Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE:
+      description: The cluster has no leader at the moment (`NO_LEADER`). The request may or may not have been applied (`OUTCOME_UNKNOWN`). The node is overloaded (`OVERLOADED`). The source database does not answer (`SOURCE_UNAVAILABLE`).
       headers:
         Retry-After:
           description: The seconds to wait before the request is repeated.
@@ -6891,6 +6944,17 @@ components:
             $ref: "#/components/schemas/Problem"
     Problem.INVALID_REQUEST:
       description: The request is not valid (`INVALID_REQUEST`).
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED:
+      description: The cluster has no leader at the moment (`NO_LEADER`). The request may or may not have been applied (`OUTCOME_UNKNOWN`). The node is overloaded (`OVERLOADED`).
+      headers:
+        Retry-After:
+          description: The seconds to wait before the request is repeated.
+          schema:
+            type: string
       content:
         application/problem+json:
           schema:
@@ -7025,17 +7089,6 @@ components:
             $ref: "#/components/schemas/Problem"
     Problem.SOURCE_CONFLICT.DOCUMENTS_CONFLICT.UPGRADE_UNFINISHED:
       description: The state of the source does not allow this (`SOURCE_CONFLICT`). Different documents or another timer have this name (`DOCUMENTS_CONFLICT`). The cluster's upgrade is not finished (`UPGRADE_UNFINISHED`).
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-    Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED.SOURCE_UNAVAILABLE:
-      description: The cluster has no leader at the moment (`NO_LEADER`). The request may or may not have been applied (`OUTCOME_UNKNOWN`). The node is overloaded (`OVERLOADED`). The source database does not answer (`SOURCE_UNAVAILABLE`).
-      headers:
-        Retry-After:
-          description: The seconds to wait before the request is repeated.
-          schema:
-            type: string
       content:
         application/problem+json:
           schema:
@@ -8533,6 +8586,10 @@ components:
         start_offset:
           type: string
           pattern: "^[0-9]{16,19}$"
+        until:
+          type: string
+          pattern: "^[0-9]{16,19}$"
+          description: "The offset before which the group ends, if it has an end."
         visibility_timeout:
           type: string
           pattern: "^[0-9]+m?s$"
@@ -8627,6 +8684,8 @@ components:
           enum:
           - active
           - paused
+          - finished
+          description: Only a group with an end can be `finished`.
         queue_attributes:
           type: object
           additionalProperties:
@@ -9409,6 +9468,7 @@ components:
           - queue
           - duplicate
           - backfill
+          - end
         detail:
           type: string
         condition:
@@ -9583,6 +9643,10 @@ components:
         start_offset:
           type: string
           pattern: "^[0-9]{16,19}$"
+        until:
+          type: string
+          pattern: "^[0-9]{16,19}$"
+          description: "The offset before which the group ends, if it has an end."
         visibility_timeout:
           type: string
           pattern: "^[0-9]+m?s$"
@@ -9677,6 +9741,8 @@ components:
           enum:
           - active
           - paused
+          - finished
+          description: Only a group with an end can be `finished`.
         queue_attributes:
           type: object
           additionalProperties:
@@ -10448,6 +10514,9 @@ components:
           minimum: 0
           maximum: 100000
           description: "Messages that may be leased at a time. A receive waits while that many are. Default: 0, no limit."
+        until:
+          $ref: "#/components/schemas/Start"
+          description: "The group gets only the events before this position. Then it has finished, and holds no retention."
         delivery:
           type: string
           enum:
@@ -12734,6 +12803,15 @@ components:
           type: string
           description: "The host and HTTP port of the new node, if they are not those of the member."
       additionalProperties: false
+    ReplayEnd:
+      type: object
+      properties:
+        offset:
+          type: string
+          pattern: "^[0-9]{16,19}$"
+          description: The first offset that is not before the position.
+      required:
+      - offset
     ResourceChange:
       type: object
       properties:
@@ -13075,6 +13153,11 @@ components:
       properties:
         to:
           $ref: "#/components/schemas/Start"
+        until:
+          anyOf:
+          - $ref: "#/components/schemas/Start"
+          - type: "null"
+          description: "The group then gets only the events before this position. Null removes its end, and by default it keeps it."
         dry_run:
           type: boolean
           description: Returns the new position without moving the group. The default is `false`.
@@ -13785,6 +13868,10 @@ components:
           type: integer
           format: int64
           description: "The number of events from `to` to the end, before any filter."
+        until:
+          type: string
+          pattern: "^[0-9]{16,19}$"
+          description: "The offset before which the group ends, if it has an end."
         matching:
           $ref: "#/components/schemas/MatchingEvents"
         warnings:

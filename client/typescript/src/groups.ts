@@ -30,6 +30,8 @@ export interface GroupSettings {
     name: string;
     stream?: string;
     start?: 'earliest' | 'latest' | {at: string} | {after: string} | {offset: string} | {time: string} | {lsn: string};
+    /** The group gets only the events before this position. */
+    until?: 'latest' | {at: string} | {after: string} | {time: string} | {lsn: string};
     filter?: Filter;
     transform?: Transform;
     /** Delivers a delete for a row that leaves the filter or is deleted. */
@@ -54,7 +56,9 @@ export interface GroupSettings {
     paced_backfill?: boolean;
 }
 
-export interface Group extends Omit<GroupSettings, 'backfill' | 'paced_backfill'> {
+export interface Group extends Omit<GroupSettings, 'backfill' | 'paced_backfill' | 'until'> {
+    /** The offset before which the group ends. */
+    until?: string;
     stream: string;
     visibility_timeout: string;
     created_at: string;

@@ -9,6 +9,8 @@ export interface SearchOptions<P extends string = string, A extends AnyAction = 
     order?: 'asc' | 'desc' | undefined;
     /** The first event. Default: the newest or the oldest one. */
     from?: {at: string} | {after: string} | {offset: string} | {time: string} | {lsn: string} | undefined;
+    /** Only events before this offset, LSN, or time with its zone. */
+    until?: string | undefined;
     tables?: readonly P[] | undefined;
     actions?: readonly A[] | undefined;
     /** An expression such as `record.amount > 100`. An event on which it fails is listed too, with `filter_error`. */
@@ -37,7 +39,7 @@ export interface GroupTrace {
     filter_error?: string;
     dead_letter?: string;
     blocked_by?: {offset: string; state: string; last_error?: string};
-    mismatch?: {kind: 'table' | 'action' | 'where' | 'mode' | 'queue' | 'duplicate' | 'backfill'; detail: string; condition?: string};
+    mismatch?: {kind: 'table' | 'action' | 'where' | 'mode' | 'queue' | 'duplicate' | 'backfill' | 'end'; detail: string; condition?: string};
 }
 
 interface EventPage<E> {
@@ -57,8 +59,8 @@ type Query = Record<string, string | undefined>;
 
 /** Yields the stored events that the options select. */
 export async function* search<E extends AnyEvent>(get: Get, stream: string, options: SearchOptions<string, AnyAction>): AsyncGenerator<E, void, undefined> {
-    const {order = 'desc', from = {}, tables = [], actions = [], where} = options;
-    yield* pages<E>(get, `${streamPath(stream)}/events`, {order, tables: list(tables), actions: list(actions), where}, from);
+    const {order = 'desc', from = {}, tables = [], actions = [], where, until} = options;
+    yield* pages<E>(get, `${streamPath(stream)}/events`, {order, tables: list(tables), actions: list(actions), where, until}, from);
 }
 
 /** Yields the events that were committed together with this one, oldest first. */

@@ -218,9 +218,10 @@ export const acceptLoss = (group) => post(['groups', group, 'accept-loss'], word
 /** @type {(group: string, offset: string) => Api.Action<unknown>} */
 export const discard = (group, offset) => post(['groups', group, 'discard'], words('groups discard', [group, offset]), {offset});
 
-/** @type {(group: string, to: Api.Start, dryRun?: boolean) => Api.Action<Api.Seek>} */
-export const seek = (group, to, dryRun) =>
-    post(['groups', group, 'seek'], words('groups seek', [group], {'at': positionWord(to), 'dry-run': dryRun}), {to, dry_run: dryRun});
+/** @type {(group: string, to: Api.Start, options?: {dryRun?: boolean, noEnd?: boolean}) => Api.Action<Api.Seek>} */
+export const seek = (group, to, {dryRun, noEnd} = {}) => post(['groups', group, 'seek'],
+    words('groups seek', [group], {'at': positionWord(to), 'no-end': noEnd, 'dry-run': dryRun}),
+    {to, dry_run: dryRun, ...(noEnd && {until: null})});
 
 /** @type {(group: string, numbers?: string[], offset?: string) => Api.Action<{redriven: number, next: string | null}>} */
 export const redrive = (group, numbers, offset) => post(['groups', group, 'redrive'],

@@ -3,7 +3,7 @@ import * as actions from '../api/actions.js';
 import {useForm, useQuery, useSettled} from '../api/hooks.js';
 import {useTables} from '../events/parts.js';
 import {seekText} from '../logic/consumers.js';
-import {offset} from '../logic/format.js';
+import {offset, sentence} from '../logic/format.js';
 import {positionForms, positionOf} from '../logic/position.js';
 import {fieldsOf, transformOf} from '../logic/transform.js';
 import {actionForm} from '../ui/action.js';
@@ -16,14 +16,15 @@ import {TransformFields, TransformTrial} from './transform.js';
 
 /** The button works only once the preview of that very position is shown. @type {Component<{group: Api.Group}>} */
 export const Seek = component(({group}) => {
-    const [{kind, typed, openedAt}, set] = useForm({kind: 'position', typed: '15m', openedAt: Date.now()});
+    const [{kind, typed, ending, openedAt}, set] = useForm({kind: 'position', typed: '15m', ending: 'keep', openedAt: Date.now()});
+    const noEnd = ending === 'remove';
     const to = kind === 'position' ? positionOf(typed, preferences.get().utc, openedAt) : /** @type {Api.Start} */ (kind);
     const settled = useSettled(to);
     const isSettled = JSON.stringify(settled) === JSON.stringify(to);
-    const preview = useQuery(isSettled && to && actions.seek(group.name, to, true));
+    const preview = useQuery(isSettled && to && actions.seek(group.name, to, {dryRun: true, noEnd}));
     const skips = Boolean(preview.data?.matching?.skipped);
     return actionForm({
-        action: to && preview.data && actions.seek(group.name, to), label: skips ? 'Skip the events' : 'Seek',
+        action: to && preview.data && actions.seek(group.name, to, {noEnd}), label: skips ? 'Skip the events' : 'Seek',
         look: skips ? 'danger' : 'primary',
         done: (seek) => `${group.name} continues at offset ${offset(seek.to)}.`,
     },
@@ -34,7 +35,11 @@ export const Seek = component(({group}) => {
     ]}),
     kind === 'position' && Field({label: 'Position', value: typed, onInput: (text) => set({typed: text}), code: true,
         hint: positionForms(preferences.get().utc)}),
-    to && loaded(preview, (seek) => notice(skips ? 'warn' : 'info', h('strong', seekText(seek)),
+    group.until && Select({label: 'End', value: ending, onChange: (value) => set({ending: value}), options: [
+        ['keep', `Before offset ${offset(group.until)}`], ['remove', 'No end'],
+    ]}),
+    to && loaded(preview, (seek) => notice(skips || seek.warnings ? 'warn' : 'info', h('strong', seekText(seek)),
+        seek.warnings?.map((warning) => h('p', sentence(warning))),
         h('p', 'Receipts of messages in flight become invalid. Dead letters stay.'))));
 });
 

@@ -3,7 +3,7 @@ import * as queries from '../api/queries.js';
 import {me} from '../api/session.js';
 import {href} from '../logic/address.js';
 import {filterText, waiting} from '../logic/consumers.js';
-import {count, counted, duration, seconds, UNKNOWN} from '../logic/format.js';
+import {count, counted, duration, offset, seconds, UNKNOWN} from '../logic/format.js';
 import {allows} from '../logic/scopes.js';
 import {transformText} from '../logic/transform.js';
 import {ageChart, backlogChart, latencyChart, throughputChart, useStats} from '../overview/charts.js';
@@ -83,6 +83,7 @@ export function settingsCard(group, actions) {
         ['After failures', most > 0 ? `a dead letter after delivery ${count(most)}` : 'retried without a limit'],
         ...limitFacts(group),
         sink !== undefined && ['Dead letters go to', nameLink(href(['consumers', sink]), sink)],
+        group.until !== undefined && ['Ends', `before offset ${offset(group.until)}`],
         ['Retention',
             `keeps what this group has not acknowledged${group.retention === 'hold' ? '' : ', unless the stream limits time or size'}`],
         Boolean(group.lost_at_most) && ['Lost to retention', `at most ${counted(group.lost_at_most ?? 0, 'message')}`],

@@ -66,6 +66,9 @@ export function groupStatus(group, nowMillis, alerts = []) {
     if (group.dead_letters) {
         return {tone: 'warn', word: 'Dead letters'};
     }
+    if (group.state === 'finished') {
+        return {tone: 'idle', word: 'Finished'};
+    }
     if (group.delayed && !group.delay && !group.queue) {
         return {tone: 'warn', word: 'Retrying'};
     }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param from the first event; null for the newest or the oldest one, by the order
  * @param where a filter expression; empty for all events
  * @param previewBytes size above which the values of a row are cut; 0 for whole events
+ * @param until only events before this position are listed; null for all
  */
 public record EventQuery(
         boolean newestFirst,
@@ -18,7 +19,8 @@ public record EventQuery(
         List<String> tables,
         List<String> actions,
         String where,
-        int previewBytes) {
+        int previewBytes,
+        @Nullable StartAt until) {
 
     public static final EventQuery NEWEST = new EventQuery(true, null, List.of(), List.of(), "", 0);
     public static final EventQuery OLDEST = new EventQuery(false, null, List.of(), List.of(), "", 0);
@@ -31,16 +33,30 @@ public record EventQuery(
         actions = List.copyOf(actions);
     }
 
+    public EventQuery(
+            boolean newestFirst,
+            @Nullable StartAt from,
+            List<String> tables,
+            List<String> actions,
+            String where,
+            int previewBytes) {
+        this(newestFirst, from, tables, actions, where, previewBytes, null);
+    }
+
+    public EventQuery endingBefore(StartAt position) {
+        return new EventQuery(newestFirst, from, tables, actions, where, previewBytes, position);
+    }
+
     public EventQuery startingAt(StartAt position) {
-        return new EventQuery(newestFirst, position, tables, actions, where, previewBytes);
+        return new EventQuery(newestFirst, position, tables, actions, where, previewBytes, until);
     }
 
     public EventQuery filteredBy(List<String> onlyTables, List<String> onlyActions, String expression) {
-        return new EventQuery(newestFirst, from, onlyTables, onlyActions, expression, previewBytes);
+        return new EventQuery(newestFirst, from, onlyTables, onlyActions, expression, previewBytes, until);
     }
 
     public EventQuery withPreview(int bytes) {
-        return new EventQuery(newestFirst, from, tables, actions, where, bytes);
+        return new EventQuery(newestFirst, from, tables, actions, where, bytes, until);
     }
 
     Map<String, String> parameters() {
@@ -53,6 +69,15 @@ public record EventQuery(
         parameters.put("actions", String.join(",", actions));
         parameters.put("where", where);
         parameters.put("preview", previewBytes == 0 ? "" : Integer.toString(previewBytes));
+        parameters.put("until", until == null ? "" : text(until));
         return parameters;
+    }
+
+    /** Returns a position as the parameter {@code until} takes it. */
+    static String text(StartAt position) {
+        if (position instanceof StartAt.Named named) {
+            return named.what().equals("after") ? Long.toString(Long.parseLong(named.value()) + 1) : named.value();
+        }
+        return ((StartAt.Word) position).word();
     }
 }

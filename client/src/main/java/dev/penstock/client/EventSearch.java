@@ -71,10 +71,28 @@ public final class EventSearch {
 
     private final Requests requests;
     private final String streamPath;
+    private final Transform transform;
 
     EventSearch(Requests requests, String stream) {
+        this(requests, "/v1/streams/" + Requests.encoded(stream), Transform.none());
+    }
+
+    private EventSearch(Requests requests, String streamPath, Transform transform) {
         this.requests = requests;
-        this.streamPath = "/v1/streams/" + Requests.encoded(stream);
+        this.streamPath = streamPath;
+        this.transform = transform;
+    }
+
+    /** Returns a search whose lists, events and transactions are as this transform leaves them. It gives no histories. */
+    public EventSearch transformedBy(Transform given) {
+        return new EventSearch(requests, streamPath, given);
+    }
+
+    /** Returns the offset before which a replay up to this position ends, once the stream has all earlier changes. */
+    public String end(StartAt until) {
+        return call("/end", Map.of("until", EventQuery.text(until)), ObjectNode.class)
+                .path("offset")
+                .asText();
     }
 
     /** @param limit 1 to 1,000 */
@@ -136,7 +154,7 @@ public final class EventSearch {
      * @param states such as {@code dead}; empty for all
      */
     public EventTrace trace(String event, @Nullable String group, List<String> states) {
-        return get(
+        return call(
                 eventPath(event) + "/trace",
                 Map.of("group", Objects.requireNonNullElse(group, ""), "state", String.join(",", states)),
                 EventTrace.class);
@@ -181,8 +199,14 @@ public final class EventSearch {
         return "/events/" + Requests.encoded(event);
     }
 
-    /** Leaves out the parameters that are empty. */
     private <T> T get(String path, Map<String, String> parameters, Class<T> type) {
+        Map<String, String> all = new TreeMap<>(parameters);
+        all.put("transform", transform.isNone() ? "" : Json.text(transform));
+        return call(path, all, type);
+    }
+
+    /** Leaves out the parameters that are empty. */
+    private <T> T call(String path, Map<String, String> parameters, Class<T> type) {
         StringBuilder target = new StringBuilder(streamPath).append(path);
         new TreeMap<>(parameters).forEach((name, value) -> {
             if (!value.isEmpty()) {

@@ -155,7 +155,12 @@ public record GroupInfo(@JsonValue ObjectNode json) {
         return json.path("oldest_unsettled_age").asDouble();
     }
 
-    /** {@code active} or {@code paused}. */
+    /** The offset before which the group ends; empty if it has no end. */
+    public String until() {
+        return json.path("until").asText("");
+    }
+
+    /** {@code active} or {@code paused}; {@code finished} if it has an end, and nothing is left before it. */
     public String state() {
         return json.path("state").asText("");
     }

@@ -30,6 +30,11 @@ public final class GroupSpec {
         return with("start", position.toJson());
     }
 
+    /** Delivers only the events before this position. The group has then {@linkplain GroupInfo#state finished}. */
+    public GroupSpec until(StartAt position) {
+        return with("until", position.toJson());
+    }
+
     public GroupSpec visibleAfter(Duration timeout) {
         return with("visibility_timeout", Json.duration(timeout));
     }

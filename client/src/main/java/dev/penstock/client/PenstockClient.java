@@ -227,10 +227,11 @@ public final class PenstockClient {
      * PenstockException#NO_ANSWER} check the position of the group.
      */
     public Sought seek(String group, StartAt to, boolean dryRun) {
-        Map<String, Object> body = new LinkedHashMap<>();
-        body.put("to", to.toJson());
-        body.put("dry_run", dryRun);
-        return requests.call("POST", groupPath(group, "/seek"), Json.write(body), dryRun, Sought.class);
+        return seek(group, Seek.to(to), dryRun);
+    }
+
+    public Sought seek(String group, Seek seek, boolean dryRun) {
+        return seek.run(requests, group, dryRun);
     }
 
     /** Sources of the cluster, and their backfills. */

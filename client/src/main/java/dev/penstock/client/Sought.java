@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param matching what the group's filter selects; null unless it was a dry run
  * @param moved number of events between the two offsets, negative backwards; null unless a restore has made the offsets jump there
  * @param warnings about the gaps that the group has before it
+ * @param until the offset before which the group ends; null if it has no end
  */
 public record Sought(
         String from,
@@ -20,7 +21,8 @@ public record Sought(
         long events,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Matching matching,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long moved,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String until) {
 
     public Sought {
         warnings = warnings == null ? List.of() : List.copyOf(warnings);
@@ -45,7 +47,7 @@ public record Sought(
     }
 
     public Sought(String from, String to, long events, @Nullable Matching matching, @Nullable Long moved) {
-        this(from, to, events, matching, moved, List.of());
+        this(from, to, events, matching, moved, List.of(), null);
     }
 
     /** JSON of the HTTP API, in one line. */

@@ -191,6 +191,7 @@ final class NodeHttp implements AutoCloseable {
                         () -> caughtUp(config, services.keyCatchUp),
                         current,
                         services.retention,
+                        services.commits,
                         stream),
                 readers,
                 responses));

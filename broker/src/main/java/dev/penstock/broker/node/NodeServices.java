@@ -105,6 +105,7 @@ final class NodeServices {
             System::nanoTime,
             MemberChanges.WAIT_MILLIS);
     final GroupService groups;
+    final ReplicatedCommits commits;
     final GroupWaits waits;
     final Optional<TestService> tests;
     final Sampler sampler;
@@ -141,12 +142,13 @@ final class NodeServices {
                 network.counters().responseMemory().turn(),
                 System::nanoTime);
         readers = new SourceReaders(groups.delivery().sourceLog(), ports, sources, backups.guard(), paced::rowsAllowed);
+        commits = new ReplicatedCommits(sources, readers);
         waits = open.add(
                 "waits",
                 new GroupWaits(
                         ports,
                         ports,
-                        new ReplicatedCommits(sources, readers),
+                        commits,
                         batches,
                         network.counters().responseMemory().turn(),
                         CopyRecords::awaited));

@@ -312,6 +312,7 @@ public final class TestNode implements AutoCloseable {
                 () -> caughtUp,
                 current,
                 new StreamRetention(stored, stored, stored),
+                commits,
                 main);
         List<Route> routes = new ArrayList<>(ApiRoutes.of(ports, readers, responses));
 

@@ -121,11 +121,13 @@ public enum CommandType {
             GroupCommand.DeleteGroup.class,
             (out, c) -> out.zigzag(c.groupId()).zigzag(c.generation()),
             in -> new GroupCommand.DeleteGroup(in.integer(), in.zigzag())),
-    SEEK_GROUP(
-            18,
-            GroupCommand.SeekGroup.class,
-            (out, c) -> ModelCodec.writeStart(out.zigzag(c.groupId()).zigzag(c.generation()), c.to()),
-            in -> new GroupCommand.SeekGroup(in.integer(), in.zigzag(), ModelCodec.readStart(in))),
+    SEEK_GROUP(18, GroupCommand.SeekGroup.class, GroupCodec::writeSeek, GroupCodec::readSeek),
+    SEEK_WITH_SETTINGS(
+            90,
+            Feature.GROUP_ENDS,
+            GroupCommand.SeekWithSettings.class,
+            GroupCodec::writeSeekWithSettings,
+            GroupCodec::readSeekWithSettings),
     UPDATE_GROUP(19, GroupCommand.UpdateGroup.class, GroupCodec::writeUpdate, GroupCodec::readUpdate),
     PUT_KEY(
             20,

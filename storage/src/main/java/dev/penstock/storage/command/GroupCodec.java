@@ -70,6 +70,23 @@ final class GroupCodec {
                 new GroupCommand.UpdateGroup(c.groupId(), c.generation(), c.planVersion(), change), readParts(in));
     }
 
+    static void writeSeek(ByteWriter out, GroupCommand.SeekGroup c) {
+        ModelCodec.writeStart(out.zigzag(c.groupId()).zigzag(c.generation()), c.to());
+    }
+
+    static GroupCommand.SeekGroup readSeek(ByteReader in) {
+        return new GroupCommand.SeekGroup(in.integer(), in.zigzag(), ModelCodec.readStart(in));
+    }
+
+    static void writeSeekWithSettings(ByteWriter out, GroupCommand.SeekWithSettings c) {
+        writeSeek(out, c.seek());
+        ModelCodec.writeFields(out, c.settings());
+    }
+
+    static GroupCommand.SeekWithSettings readSeekWithSettings(ByteReader in) {
+        return new GroupCommand.SeekWithSettings(readSeek(in), ModelCodec.readFields(in));
+    }
+
     /** Reads the body of a retired tag as the command that has the same effect. */
     static GroupCommand readRetired(int tag, ByteReader in) {
         return switch (tag) {

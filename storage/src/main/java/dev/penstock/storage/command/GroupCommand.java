@@ -5,6 +5,7 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.model.Webhook;
 import dev.penstock.storage.model.WebhookPart;
 import java.util.SortedMap;
@@ -58,6 +59,9 @@ public sealed interface GroupCommand extends Command {
      * Repeated: refused, because the generation has changed. Only the client repeats it, after a look at the group.
      */
     record SeekGroup(int groupId, long generation, StartPosition to) implements GroupCommand {}
+
+    /** Seeks the group, and changes further settings if that succeeds. Repeated: refused, as the seek is. */
+    record SeekWithSettings(SeekGroup seek, TaggedFields settings) implements GroupCommand {}
 
     /**
      * Changes a group's configuration, pause or tags, each independently of the others. A change that plans depend on

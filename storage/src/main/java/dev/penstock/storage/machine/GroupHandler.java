@@ -201,6 +201,23 @@ final class GroupHandler {
         return new Reply.SeekDone(group.generation, from, group.readPosition);
     }
 
+    Reply seek(ApplyContext entry, GroupCommand.SeekWithSettings c) {
+        Group group = state.group(c.seek().groupId());
+        if (group == null) {
+            return Refusal.unknownGroup(c.seek().groupId());
+        }
+        TaggedFields settings = group.config.settings().changedBy(c.settings());
+        String fault = settings.fault();
+        Reply reply = fault == null ? seek(entry, c.seek()) : Refusal.malformed(fault);
+        if (reply instanceof Reply.SeekDone) {
+            SettingsTable.change(entry.tx, SettingsTable.ofGroup(group.id), group.config.settings(), settings);
+            group.config = group.config.withSettings(settings);
+            group.planVersion = entry.index;
+            group.changedWallMillis = entry.wallMillis;
+        }
+        return reply;
+    }
+
     private static void endGeneration(ApplyContext entry, Group group) {
         GroupPastTable.delete(entry.tx, group.id);
         if (group.unsettledRows() > 0 || group.blocked.size() > 0) {

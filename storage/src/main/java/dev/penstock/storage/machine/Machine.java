@@ -259,6 +259,7 @@ public final class Machine {
             case RECORD_SINK -> groups.record(entry, (GroupCommand.RecordSink) command);
             case DELETE_GROUP -> groups.delete(entry, (GroupCommand.DeleteGroup) command);
             case SEEK_GROUP -> groups.seek(entry, (GroupCommand.SeekGroup) command);
+            case SEEK_WITH_SETTINGS -> groups.seek(entry, (GroupCommand.SeekWithSettings) command);
             case UPDATE_GROUP -> updates.update(entry, (GroupCommand.UpdateGroup) command);
             case UPDATE_QUEUE -> {
                 GroupCommand.UpdateQueue queue = (GroupCommand.UpdateQueue) command;

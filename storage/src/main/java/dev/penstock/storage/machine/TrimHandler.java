@@ -156,7 +156,7 @@ final class TrimHandler {
         for (Group group : groups) {
             if (group.config.hold()) {
                 MachineState.updateLowWatermark(entry.tx, group);
-                held = Math.min(held, group.lowWatermark);
+                held = group.config.holds(group.lowWatermark) ? Math.min(held, group.lowWatermark) : held;
             }
             if (group.exhausted > 0) {
                 exhausted = Math.min(
@@ -171,11 +171,12 @@ final class TrimHandler {
     /** Moves the group's start over events that it had not read, and over waiting events behind blocked keys. */
     private static long pass(ApplyContext entry, Group group, long from, long to) {
         long lost = 0;
+        long wanted = Math.min(to, group.config.endOffset());
         long waiting = Math.max(Math.max(from, group.startOffset), group.blocked.lowestOffset());
-        if (waiting < Math.min(to, group.readPosition)) {
-            lost += Math.min(to, group.readPosition) - waiting;
+        if (waiting < Math.min(wanted, group.readPosition)) {
+            lost += Math.min(wanted, group.readPosition) - waiting;
         }
-        lost += Math.max(0, to - group.readPosition);
+        lost += Math.max(0, wanted - group.readPosition);
         skipTo(entry, group, to);
         group.losses = group.losses.plus(lost, entry.wallMillis);
         if (lost > 0) {

@@ -93,7 +93,8 @@ public enum Feature {
     SQL_CONDITIONS(9, "Conditions that are SQL but no filter (`2c`). An older node reads every text as a filter."),
     JOINED_TABLES(9, "The joined tables in the version of a derived table."),
     COMPACT_2(9, "The form `compact-2` of responses, and the acknowledgements of a larger receive."),
-    TRIMMED_TIMES(10, "The latest commit time among the deleted events of a stream (`32`).");
+    TRIMMED_TIMES(10, "The latest commit time among the deleted events of a stream (`32`)."),
+    GROUP_ENDS(10, "The end of a group (its field 7).");
 
     /** The feature level of this program. It becomes that of the cluster when the upgrade is finished. */
     public static final int LATEST_LEVEL =

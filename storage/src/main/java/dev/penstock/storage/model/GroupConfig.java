@@ -1,5 +1,6 @@
 package dev.penstock.storage.model;
 
+import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,9 @@ public record GroupConfig(
 
     /** The further setting that holds the transform. The machine only copies it, for dead letters that leave the group. */
     public static final int TRANSFORM_TAG = 1;
+
+    /** The further setting with the end of the group. The machine reads its first eight bytes, which are a stored offset. */
+    public static final int END_TAG = 7;
 
     /** The further setting with the type of a sink. The machine only looks whether it is there. */
     public static final int SINK_TAG = 10;
@@ -117,6 +121,17 @@ public record GroupConfig(
     /** Returns whether the leader writes the group's messages to a destination other than a webhook's endpoint. */
     public boolean isSink() {
         return settings.has(SINK_TAG);
+    }
+
+    /** Returns the offset from which the group gets no events, or {@link Long#MAX_VALUE} if it has no end. */
+    public long endOffset() {
+        byte[] end = settings.get(END_TAG);
+        return end.length < Long.BYTES ? Long.MAX_VALUE : ByteBuffer.wrap(end).getLong();
+    }
+
+    /** Returns whether the group's retention pin keeps events, if this is its low watermark. */
+    public boolean holds(long lowWatermark) {
+        return hold && lowWatermark < endOffset();
     }
 
     public GroupConfig withSettings(TaggedFields replaced) {

@@ -36,7 +36,7 @@ public final class GroupTable {
     public static long lowestHeld(KeyReader reader, int streamId) {
         return all(reader).stream()
                 .filter(row -> row.state().streamId() == streamId
-                        && row.state().config().hold())
+                        && row.state().config().holds(row.lowWatermark()))
                 .mapToLong(Row::lowWatermark)
                 .min()
                 .orElse(Long.MAX_VALUE);

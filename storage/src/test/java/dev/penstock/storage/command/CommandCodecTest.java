@@ -41,6 +41,7 @@ class CommandCodecTest {
                     GoldenCommands.ofBackups(),
                     GoldenCommands.ofOmissions(),
                     GoldenCommands.ofSinkRecords(),
+                    GoldenCommands.ofGroupEnds(),
                     GoldenVersions.commands(),
                     GoldenDocuments.commands(),
                     GoldenCommands.ofWebhooks())

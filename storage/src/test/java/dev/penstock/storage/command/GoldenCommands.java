@@ -376,6 +376,15 @@ public final class GoldenCommands {
                 new GroupCommand.RecordSink(1, SinkRecord.Kind.WRITTEN, 0, new byte[] {4}));
     }
 
+    /** Commands of feature level 10 for the end of a group, which the entry 3 has created. The second comes too late. */
+    public static List<Command> ofGroupEnds() {
+        GroupCommand.SeekGroup seek = new GroupCommand.SeekGroup(1, 3, new StartPosition.Earliest());
+        return List.of(
+                new GroupCommand.SeekWithSettings(
+                        seek, TaggedFields.NONE.with(GroupConfig.END_TAG, new byte[] {0, 0, 0, 0, 0, 0, 0, 9, 2})),
+                new GroupCommand.SeekWithSettings(seek, TaggedFields.NONE.removing(GroupConfig.END_TAG)));
+    }
+
     /** Commands of feature level 6 for histories. */
     public static List<Command> ofHistories() {
         return List.of(

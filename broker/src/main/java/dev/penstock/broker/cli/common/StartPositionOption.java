@@ -18,7 +18,7 @@ import picocli.CommandLine.TypeConversionException;
 /** The options {@code --at} and {@code --after}, which mean the same in every command. */
 public final class StartPositionOption {
 
-    public static final String FORMS =
+    private static final String FORMS =
             "earliest, latest, an offset, a time (2026-11-21T10:00:00Z, '2026-11-21 10:00', 2026-11-21 or -15m) or an LSN (0/16B3748)";
 
     private static final Pattern OFFSET = Pattern.compile("[0-9]{1,18}");

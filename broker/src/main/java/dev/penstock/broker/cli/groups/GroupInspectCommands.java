@@ -66,6 +66,9 @@ final class GroupInspectCommands {
                     .row("lost to it at most", group.lostAtMost())
                     .row("filter failures", group.filterFailures())
                     .row("oldest unsettled", Quantities.age(group.oldestUnsettledAge()));
+            if (!group.until().isEmpty()) {
+                table.row("ends before", group.until());
+            }
             JsonNode limit = group.json().at("/activity/limited_by");
             if (limit.isTextual()) {
                 table.row("limited by", limit.asText());

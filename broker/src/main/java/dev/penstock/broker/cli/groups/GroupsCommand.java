@@ -6,6 +6,7 @@ import dev.penstock.broker.cli.common.ParentCommand;
 import dev.penstock.broker.cli.common.Quantities;
 import dev.penstock.broker.cli.common.SettingOptions;
 import dev.penstock.broker.cli.common.TextTable;
+import dev.penstock.broker.cli.common.UntilOption;
 import dev.penstock.broker.cli.streams.TransformOptions;
 import dev.penstock.client.GroupInfo;
 import dev.penstock.client.GroupSpec;
@@ -64,6 +65,9 @@ public final class GroupsCommand extends ParentCommand {
 
         @Mixin
         private final NewGroupOptions newGroup = new NewGroupOptions();
+
+        @Mixin
+        private final UntilOption until = new UntilOption();
 
         /** Names of the HTTP API. */
         private enum Ordering {
@@ -128,6 +132,7 @@ public final class GroupsCommand extends ParentCommand {
         private GroupSpec spec() {
             GroupSpec spec = newGroup.of(group, session).with(transform.with(settings, Transform::none));
             spec = ordering == Ordering.key ? spec.inOrder() : spec;
+            spec = until.position(session).map(spec::until).orElse(spec);
             spec = pulse ? spec.forPulse() : spec;
             for (Map.Entry<String, String> column : keyColumns.entrySet()) {
                 spec = spec.inOrderOf(column.getKey(), List.of(column.getValue().split(",")));

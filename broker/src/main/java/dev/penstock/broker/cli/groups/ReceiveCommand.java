@@ -93,6 +93,9 @@ public final class ReceiveCommand extends ClientCommand.OfGroup implements Runna
         if (group.state().equals("paused")) {
             return ": the group is paused; resume it with penstock groups resume " + group.name();
         }
+        if (group.state().equals("finished")) {
+            return ": the group has finished, because it ends before the offset " + group.until();
+        }
         return group.inFlight() + group.delayed() == 0
                 ? ""
                 : ": " + group.inFlight() + " in flight, " + group.delayed() + " delayed; see penstock groups messages "

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
         },
         footer = {
             "",
-            "To replay events without moving a group, create another one: penstock groups create again --start earliest",
+            "To replay events without moving a group, create another one: penstock groups create again --at -2h --until -1h",
             "",
             "Example: penstock replay orders-worker --at -15m --dry-run"
         })

@@ -7,8 +7,10 @@ import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.Quantities;
 import dev.penstock.broker.cli.common.StartPositionOption;
 import dev.penstock.broker.cli.common.TextTable;
+import dev.penstock.broker.cli.common.UntilOption;
 import dev.penstock.client.GroupInfo;
 import dev.penstock.client.PenstockClient;
+import dev.penstock.client.Seek;
 import dev.penstock.client.Sought;
 import dev.penstock.client.StartAt;
 import java.util.Objects;
@@ -35,6 +37,14 @@ class SeekCommand extends ClientCommand.OfGroup implements Runnable {
             description = "Other names for --at.")
     private @Nullable String to;
 
+    @Mixin
+    private final UntilOption until = new UntilOption();
+
+    @Option(
+            names = "--no-end",
+            description = "Remove the end that --until has given the group. By default it keeps it.")
+    private boolean noEnd;
+
     @Option(names = "--dry-run", description = "Show the number of events, and change nothing.")
     private boolean dryRun;
 
@@ -46,16 +56,24 @@ class SeekCommand extends ClientCommand.OfGroup implements Runnable {
         StartAt position = start.or(to)
                 .map(text -> StartPositionOption.parse(text, session))
                 .orElseThrow(() -> new CommandFailed(ExitCode.USAGE, "expected --at POSITION or --after OFFSET", ""));
+        if (noEnd && until.isGiven()) {
+            throw new CommandFailed(ExitCode.USAGE, "--until and --no-end exclude each other", "");
+        }
+        Seek moved = Seek.to(position);
+        Seek seek = noEnd
+                ? moved.withoutEnd()
+                : until.position(session).map(moved::until).orElse(moved);
         PenstockClient client = session.client();
         if (!dryRun && consent.willAsk()) {
             GroupInfo before = client.group(group);
-            Sought planned = client.seek(group, position, true);
+            Sought planned = client.seek(group, seek, true);
             session.warn(planned.warnings());
             consent.ask("group '" + group + "', which has a backlog of " + before.backlog() + ", would move from "
                     + planned.from() + " to " + planned.to() + ": " + effect(planned)
-                    + matching(planned).map(text -> "; " + text).orElse(""));
+                    + matching(planned).map(text -> "; " + text).orElse("")
+                    + end(planned).map(text -> "; " + text).orElse(""));
         }
-        Sought sought = client.seek(group, position, dryRun);
+        Sought sought = client.seek(group, seek, dryRun);
         if (session.isJson()) {
             session.out().println(sought.toJson());
         } else {
@@ -64,12 +82,20 @@ class SeekCommand extends ClientCommand.OfGroup implements Runnable {
                     .print(session.out());
         }
         session.warn(sought.warnings());
+        end(sought).ifPresent(session.err()::println);
         if (dryRun) {
             matching(sought).ifPresent(session.err()::println);
             session.err().println("nothing was changed (--dry-run)");
         } else {
             session.err().println("moved " + group + ": " + effect(sought));
         }
+    }
+
+    private Optional<String> end(Sought seek) {
+        return Optional.ofNullable(seek.until())
+                .map(offset -> "the group ends before the offset " + offset
+                        + ", and gets no later change until you run: penstock replay " + group + " --at " + offset
+                        + " --no-end");
     }
 
     private static Optional<String> matching(Sought seek) {

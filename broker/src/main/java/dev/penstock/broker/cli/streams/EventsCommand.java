@@ -4,13 +4,16 @@ import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.StartPositionOption;
+import dev.penstock.broker.cli.common.UntilOption;
 import dev.penstock.client.Event;
 import dev.penstock.client.EventQuery;
 import dev.penstock.client.EventSearch;
 import dev.penstock.client.StartAt;
+import dev.penstock.client.Transform;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,7 +41,9 @@ public final class EventsCommand extends ClientCommand implements Runnable {
     @Option(names = "--where", paramLabel = "EXPRESSION", description = "Only events for which this filter is true.")
     private String where = "";
 
-    @Option(names = "--oldest-first", description = "List from old to new, as --after and --at earliest do.")
+    @Option(
+            names = "--oldest-first",
+            description = "List from old to new, as --after, --at earliest, and --until with a start do.")
     private boolean oldestFirst;
 
     @Mixin
@@ -56,6 +61,12 @@ public final class EventsCommand extends ClientCommand implements Runnable {
     @Option(names = "--lsn", paramLabel = "LSN", description = "Start at this commit LSN, such as 0/16B3748.")
     private @Nullable String lsn;
 
+    @Mixin
+    private final UntilOption until = new UntilOption();
+
+    @Mixin
+    private final TransformOptions.Whole transformOptions = new TransformOptions.Whole();
+
     @Option(names = "--id", paramLabel = "EVENT", description = "Print only the event with this id or offset, as JSON.")
     private @Nullable String id;
 
@@ -65,12 +76,19 @@ public final class EventsCommand extends ClientCommand implements Runnable {
             description = "List the transaction of the event with this id or offset, oldest first.")
     private @Nullable String transaction;
 
+    private Transform transform = Transform.none();
+    private Optional<StartAt> end = Optional.empty();
+
     @Override
     public void run() {
         offset = position.or(offset).orElse(null);
-        oldestFirst |= position.isAfter() || "earliest".equals(offset);
+        oldestFirst |= position.isAfter()
+                || "earliest".equals(offset)
+                || (until.isGiven() && (offset != null || time != null || lsn != null));
         checkOptions();
-        EventSearch search = options.search(session);
+        transform = transformOptions.over(Transform.none());
+        EventSearch search = options.search(session).transformedBy(transform);
+        end = until.offset(search, session);
         if (id != null) {
             session.out().println(search.event(id));
             return;
@@ -98,7 +116,11 @@ public final class EventsCommand extends ClientCommand implements Runnable {
             session.printPage("events", found, next);
         }
         if (next != null) {
-            session.err().println("there may be more: --at " + next + (oldestFirst ? " --oldest-first" : ""));
+            session.err()
+                    .println("there may be more: --at " + next + (oldestFirst ? " --oldest-first" : "")
+                            + end.filter(any -> oldestFirst)
+                                    .map(offset -> " --until " + ((StartAt.Named) offset).value())
+                                    .orElse(""));
         } else if (left == options.limit()) {
             session.err().println("no event was found");
         }
@@ -110,12 +132,13 @@ public final class EventsCommand extends ClientCommand implements Runnable {
         }
         boolean searches = time != null
                 || lsn != null
+                || until.isGiven()
                 || !where.isEmpty()
                 || !events.tables().isEmpty()
                 || !events.actions().isEmpty();
         if ((id != null && (searches || offset != null || transaction != null)) || (transaction != null && searches)) {
             throw new CommandFailed(
-                    ExitCode.USAGE, "expected --id or --transaction alone, without a filter or a start", "");
+                    ExitCode.USAGE, "expected --id or --transaction alone, without a filter, a start or an end", "");
         }
     }
 
@@ -125,7 +148,8 @@ public final class EventsCommand extends ClientCommand implements Runnable {
         }
         EventQuery query = (oldestFirst ? EventQuery.OLDEST : EventQuery.NEWEST)
                 .filteredBy(events.tables(), events.actions(), where)
-                .withPreview(session.isJson() ? 0 : PREVIEW_BYTES);
+                .withPreview(session.isJson() || transform.isShaped() ? 0 : PREVIEW_BYTES);
+        query = end.map(query::endingBefore).orElse(query);
         if (from != null) {
             StartAt start = StartPositionOption.parse(from, session);
             query = query.startingAt(start instanceof StartAt.Word ? new StartAt.Named("at", from) : start);
@@ -139,7 +163,7 @@ public final class EventsCommand extends ClientCommand implements Runnable {
     }
 
     private void print(Event event) {
-        session.out().println(TailCommand.line(event));
+        session.out().println(transform.isShaped() ? event.toString() : TailCommand.line(event));
         if (event.json().has("filter_error")) {
             session.err()
                     .println("warning: the filter fails on event " + event.offset() + ": "

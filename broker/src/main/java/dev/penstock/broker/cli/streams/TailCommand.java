@@ -4,6 +4,7 @@ import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.StartPositionOption;
+import dev.penstock.broker.cli.common.UntilOption;
 import dev.penstock.client.Event;
 import dev.penstock.client.EventPage;
 import dev.penstock.client.EventQuery;
@@ -19,6 +20,7 @@ import dev.penstock.client.Transform;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -29,7 +31,7 @@ import picocli.CommandLine.Parameters;
 /** Follows a stream. Needs no group, and leases nothing. */
 @Command(
         name = "tail",
-        description = "Prints the events of a stream as they arrive, until Ctrl-C.",
+        description = "Prints the events of a stream as they arrive, up to --until or Ctrl-C.",
         footer = {"", "Example: penstock tail --at -15m --table public.orders --where 'record.amount > 100'"})
 public final class TailCommand extends ClientCommand implements Runnable {
 
@@ -49,6 +51,9 @@ public final class TailCommand extends ClientCommand implements Runnable {
             paramLabel = "POSITION",
             description = "Another name for --at. Default: latest, which prints new events only.")
     private @Nullable String alias;
+
+    @Mixin
+    private final UntilOption until = new UntilOption();
 
     @Option(names = "--limit", paramLabel = "N", defaultValue = "0", description = "End after this number of events.")
     private long limit;
@@ -74,13 +79,49 @@ public final class TailCommand extends ClientCommand implements Runnable {
         }
         left = limit > 0 ? limit : Long.MAX_VALUE;
         transform = transformOptions.over(Transform.none());
-        String offset = firstOffset(client);
+        if (until.isGiven() && position.or(alias).isEmpty()) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "expected --at or --after with --until",
+                    "--at earliest begins with the oldest event");
+        }
+        Optional<StartAt> end = until.offset(client.search(stream), session);
         session.cli().endWithOutput().run();
-        if (events.tables().isEmpty() && events.actions().isEmpty() && where.isEmpty() && transform.isNone()) {
-            printAll(client, offset);
+        if (end.isPresent()) {
+            printRange(client, end.get());
+        } else if (showsAll()) {
+            printAll(client, firstOffset(client));
         } else {
+            String first = firstOffset(client);
             warnOfFilter(client);
-            printSelected(client, offset);
+            printSelected(client, first);
+        }
+    }
+
+    private boolean showsAll() {
+        return events.tables().isEmpty() && events.actions().isEmpty() && where.isEmpty() && transform.isNone();
+    }
+
+    private void printRange(PenstockClient client, StartAt end) {
+        EventSearch search = client.search(stream).transformedBy(transform);
+        EventQuery query = EventQuery.OLDEST
+                .filteredBy(events.tables(), events.actions(), where)
+                .endingBefore(end);
+        String from = position.or(alias).orElseThrow();
+        StartAt next = StartPositionOption.parse(from, session) instanceof StartAt.Named named
+                ? named
+                : new StartAt.Named("at", from);
+        if (!showsAll()) {
+            warnOfFilter(client);
+        }
+        while (wantsMore()) {
+            EventSearch.Page page = search.list(query.startingAt(next), (int) Math.min(PAGE_EVENTS, left));
+            session.warn(page.warnings());
+            page.events().forEach(this::print);
+            if (page.scan().complete()) {
+                return;
+            }
+            next = StartAt.at(page.scan().to());
         }
     }
 

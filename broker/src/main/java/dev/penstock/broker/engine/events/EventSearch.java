@@ -74,25 +74,33 @@ public final class EventSearch {
                 timeOver);
     }
 
-    /** Returns the events from the position on. */
-    public Page oldestFirst(String stream, StartPosition start, Wanted wanted, BooleanSupplier timeOver) {
+    /** Returns the stored events from one position on, and before another. */
+    public Page oldestFirst(
+            String stream, StartPosition start, StartPosition until, Wanted wanted, BooleanSupplier timeOver) {
         try (StreamScan scan = scan(stream, timeOver)) {
             Positions positions = Positions.uncached();
             StreamState of = scan.stream();
             long from = positions.first(scan.view(), of, start);
-            Page page = new Walk(scan, wanted, 1).page(from, of.end());
+            long to = positions.inside(scan.view(), of, until);
+            if (from > to && !(until instanceof StartPosition.Latest)) {
+                throw new Refused(ErrorCode.INVALID_REQUEST, "expected an end that is not before the start");
+            }
+            Page page = new Walk(scan, wanted, 1).page(from, to);
             // The further pages of a search begin at offsets, and the search itself lists the gaps.
             return start.needsSearch()
-                    ? new Page(
-                            page.events(), page.scanned(), positions.warnings(scan.view(), of, start, from, of.end()))
+                    ? new Page(page.events(), page.scanned(), positions.warnings(scan.view(), of, start, from, to))
                     : page;
         }
     }
 
-    /** Returns the events up to the position, including those at its offset, time or LSN. */
-    public Page newestFirst(String stream, StartPosition start, Wanted wanted, BooleanSupplier timeOver) {
+    /** Returns the events up to the position, including those at its offset, time or LSN, as far as they lie before {@code until}. */
+    public Page newestFirst(
+            String stream, StartPosition start, StartPosition until, Wanted wanted, BooleanSupplier timeOver) {
         try (StreamScan scan = scan(stream, timeOver)) {
-            long to = Positions.uncached().after(scan.view(), scan.stream(), start);
+            Positions positions = Positions.uncached();
+            long to = Math.min(
+                    positions.after(scan.view(), scan.stream(), start),
+                    positions.inside(scan.view(), scan.stream(), until));
             return new Walk(scan, wanted, -1).page(to - 1, scan.stream().earliest() - 1);
         }
     }

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * mode rows no deletion and no truncate is wanted. Messages to queues are their queues' own: a group over changes gets them only
  * if it names the action. A queue that is sent to gets the messages of its own name, and gaps. The rows of
  * a backfill for one group match only the filter {@linkplain #of of} that group. A schema event needs its action named, and
- * passes every expression. A derived table needs its name in {@code tables}.
+ * passes every expression. A derived table needs its name in {@code tables}. Nothing matches from the end of a group on.
  */
 public final class GroupFilter {
 
@@ -66,6 +66,8 @@ public final class GroupFilter {
     /** 0 if the filter belongs to no group. */
     private final int groupId;
 
+    private final long endOffset;
+
     private GroupFilter(
             FilterNames names,
             Set<Action> actions,
@@ -84,9 +86,12 @@ public final class GroupFilter {
         this.expression = expression;
         this.queue = queue;
         this.removals = null;
+        this.endOffset = Long.MAX_VALUE;
     }
 
-    private GroupFilter(GroupFilter plain, FilterNames names, String expression, @Nullable Removals removals) {
+    private GroupFilter(
+            GroupFilter plain, FilterNames names, String expression, @Nullable Removals removals, long endOffset) {
+        this.endOffset = endOffset;
         this.groupId = plain.groupId;
         this.names = names;
         this.actions = plain.actions;
@@ -112,12 +117,17 @@ public final class GroupFilter {
                         group.id())
                 : compile(group.config().filter(), group.config().mode(), group.id(), followsMigrations(group.config()))
                         .followingTables(group.followsTables())
-                        .withRemovalsOf(group);
+                        .withRemovalsAndEndOf(group);
     }
 
-    private GroupFilter withRemovalsOf(GroupState group) {
+    private GroupFilter withRemovalsAndEndOf(GroupState group) {
         Removals found = where == null ? null : Removals.of(group, where);
-        return found == null ? this : new GroupFilter(this, names, expression + found.verdictKey(), found);
+        return new GroupFilter(
+                this,
+                names,
+                found == null ? expression : expression + found.verdictKey(),
+                found,
+                group.config().endOffset());
     }
 
     /** Present if the filter also selects the events with which rows leave it. Only the filter {@linkplain #of of} a group can. */
@@ -214,7 +224,17 @@ public final class GroupFilter {
     }
 
     private GroupFilter with(FilterNames other) {
-        return new GroupFilter(this, other, expression, removals);
+        return new GroupFilter(this, other, expression, removals, endOffset);
+    }
+
+    /** Returns this filter with another end. */
+    public GroupFilter until(long offset) {
+        return new GroupFilter(this, names, expression, removals, offset);
+    }
+
+    /** See {@link GroupConfig#endOffset}. */
+    public long endOffset() {
+        return endOffset;
     }
 
     public TableFilter tables() {
@@ -248,9 +268,9 @@ public final class GroupFilter {
     public boolean[] subjects(BatchHeader header, StreamNames stream, long baseOffset) {
         List<EventSubject> subjects = header.subjects();
         boolean[] wanted = new boolean[subjects.size()];
-        boolean isForOther = header.groupId() != 0 && header.groupId() != groupId;
+        boolean isOut = baseOffset >= endOffset || (header.groupId() != 0 && header.groupId() != groupId);
         for (int i = 0; i < wanted.length; i++) {
-            wanted[i] = !isForOther && wants(subjects.get(i), stream, baseOffset, baseOffset + header.eventCount());
+            wanted[i] = !isOut && wants(subjects.get(i), stream, baseOffset, baseOffset + header.eventCount());
         }
         return wanted;
     }
@@ -315,7 +335,8 @@ public final class GroupFilter {
     /** Whether an event of a matching subject is wanted by its index. A queue does not want duplicates. */
     public boolean wants(LogBatch batch, int i) {
         return (wants(batch.columns().action(i)) || (groupId != 0 && beginsBackfill(batch, i)))
-                && (queue == null || !batch.isDuplicate(i));
+                && (queue == null || !batch.isDuplicate(i))
+                && batch.baseOffset() + i < endOffset;
     }
 
     /**

@@ -6,13 +6,18 @@ import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.GroupCommandExecutor;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.engine.events.Positions;
+import dev.penstock.broker.engine.settings.GroupEnd;
+import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.TaggedFields;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /** Moves the read positions of groups. Thread-safe, never blocks; futures complete exceptionally with {@link Refused} only. */
@@ -23,8 +28,10 @@ public final class GroupSeeks {
      *
      * @param moved number of events between the two offsets, negative for a seek backwards
      * @param events number of events from {@code to} on, before the filter
+     * @param until the end of the group after the seek
      */
-    public record SeekResult(long logIndex, long from, long to, long moved, long events, List<String> warnings) {}
+    public record SeekResult(
+            long logIndex, long from, long to, long moved, long events, OptionalLong until, List<String> warnings) {}
 
     private final GroupCommandExecutor commands;
     private final AppliedState state;
@@ -36,35 +43,72 @@ public final class GroupSeeks {
         this.positions = positions;
     }
 
-    CompletableFuture<SeekResult> seek(String group, StartPosition to, boolean dryRun) {
-        if (!dryRun) {
-            return commands.onGroup(
-                    group,
-                    found -> new GroupCommand.SeekGroup(found.id(), found.generation(), resolved(found, to)),
-                    (found, index, reply) -> {
-                        Reply.SeekDone done = CommandExecutor.expect(Reply.SeekDone.class, reply);
-                        try (MachineView view = state.openView()) {
-                            return result(view, index, found, to, done.from(), done.to());
-                        }
-                    });
+    /** @param end the change of the group's {@link GroupEnd}, which may be none */
+    CompletableFuture<SeekResult> seek(String group, StartPosition to, TaggedFields end, boolean dryRun) {
+        if (dryRun) {
+            return commands.withGroup(group, (view, found) -> {
+                StreamState stream = view.stream(found.streamId()).orElseThrow();
+                long target = checked(view, found, to, end).resolve(stream.earliest(), stream.end());
+                return CompletableFuture.completedFuture(result(
+                        view,
+                        view.appliedIndex(),
+                        found,
+                        to,
+                        end,
+                        new Reply.SeekDone(0, found.readPosition(), target)));
+            });
         }
-        return commands.withGroup(group, (view, found) -> {
-            StreamState stream = view.stream(found.streamId()).orElseThrow();
-            long target = positions.inside(view, stream, to);
-            return CompletableFuture.completedFuture(
-                    result(view, view.appliedIndex(), found, to, found.readPosition(), target));
+        return commands.onGroup(group, found -> command(found, to, end), (found, index, reply) -> {
+            Reply.SeekDone done = CommandExecutor.expect(Reply.SeekDone.class, reply);
+            try (MachineView view = state.openView()) {
+                return result(view, index, found, to, end, done);
+            }
         });
     }
 
-    private SeekResult result(MachineView view, long index, GroupState group, StartPosition asked, long from, long to) {
+    /** It is the released command unless the end changes. */
+    private Command command(GroupState group, StartPosition to, TaggedFields end) {
+        try (MachineView view = state.openView()) {
+            GroupCommand.SeekGroup seek =
+                    new GroupCommand.SeekGroup(group.id(), group.generation(), checked(view, group, to, end));
+            return end.differingFrom(group.config().settings()).isEmpty()
+                    ? seek
+                    : new GroupCommand.SeekWithSettings(seek, end);
+        }
+    }
+
+    /** Returns the resolved position. The latest one may lie beyond the group's end, because that is how a queue is purged. */
+    private StartPosition checked(MachineView view, GroupState group, StartPosition to, TaggedFields end) {
         StreamState stream = view.stream(group.streamId()).orElseThrow();
+        StartPosition resolved = positions.resolved(view, stream, to);
+        if (!end.isEmpty() || !(to instanceof StartPosition.Latest)) {
+            GroupEnd.of(changed(group, end))
+                    .ifPresent(last -> last.requireFrom(stream, resolved.resolve(stream.earliest(), stream.end())));
+        }
+        return resolved;
+    }
+
+    private static GroupConfig changed(GroupState group, TaggedFields end) {
+        return group.config().withSettings(group.config().settings().changedBy(end));
+    }
+
+    private SeekResult result(
+            MachineView view,
+            long index,
+            GroupState group,
+            StartPosition asked,
+            TaggedFields end,
+            Reply.SeekDone done) {
+        StreamState stream = view.stream(group.streamId()).orElseThrow();
+        long until = changed(group, end).endOffset();
         return new SeekResult(
                 index,
-                stream.shown(from),
-                stream.shown(to),
-                to - from,
-                stream.end() - to,
-                positions.warnings(view, stream, asked, to, stream.end()));
+                stream.shown(done.from()),
+                stream.shown(done.to()),
+                done.to() - done.from(),
+                Math.max(0, Math.min(until, stream.end()) - done.to()),
+                until == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(stream.shown(until)),
+                positions.warnings(view, stream, asked, done.to(), until));
     }
 
     /**
@@ -84,12 +128,5 @@ public final class GroupSeeks {
                             CommandExecutor.expect(Reply.SeekDone.class, reply);
                             return index;
                         }));
-    }
-
-    private StartPosition resolved(GroupState group, StartPosition position) {
-        try (MachineView view = state.openView()) {
-            StreamState stream = view.stream(group.streamId()).orElseThrow();
-            return positions.resolved(view, stream, position);
-        }
     }
 }

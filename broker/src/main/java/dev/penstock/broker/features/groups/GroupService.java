@@ -37,6 +37,7 @@ import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.TaggedFields;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -266,7 +267,12 @@ public final class GroupService implements AutoCloseable {
     public List<String> warningsOfStart(GroupState group) {
         try (MachineView view = state.openView()) {
             StreamState stream = view.stream(group.streamId()).orElseThrow();
-            return positions.warnings(view, stream, group.requestedStart(), group.startOffset(), stream.end());
+            return positions.warnings(
+                    view,
+                    stream,
+                    group.requestedStart(),
+                    group.startOffset(),
+                    group.config().endOffset());
         }
     }
 
@@ -361,7 +367,13 @@ public final class GroupService implements AutoCloseable {
     }
 
     public CompletableFuture<GroupSeeks.SeekResult> seek(String group, StartPosition to, boolean dryRun) {
-        return seeks.seek(group, to, dryRun);
+        return seeks.seek(group, to, TaggedFields.NONE, dryRun);
+    }
+
+    /** @param end the change of the group's {@link GroupEnd} */
+    public CompletableFuture<GroupSeeks.SeekResult> seek(
+            String group, StartPosition to, TaggedFields end, boolean dryRun) {
+        return seeks.seek(group, to, end, dryRun);
     }
 
     /** See {@link GroupSeeks#seekInGeneration}. */

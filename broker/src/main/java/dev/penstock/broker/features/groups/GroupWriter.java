@@ -10,6 +10,7 @@ import dev.penstock.base.ports.Streams;
 import dev.penstock.broker.engine.delivery.RetryService;
 import dev.penstock.broker.engine.events.Positions;
 import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.settings.GroupEnd;
 import dev.penstock.broker.engine.settings.PatternLevel;
 import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.expressions.Where;
@@ -112,6 +113,7 @@ public final class GroupWriter {
             StreamState of = Streams.named(stream, state, view);
             if (view.group(name).isEmpty()) {
                 PatternLevel.require(state, config);
+                GroupEnd.of(config).ifPresent(end -> end.requireFrom(of, positions.inside(view, of, start)));
             }
             // A repeated request must find the same group, whatever the cluster has recorded in it since.
             GroupConfig recorded = view.group(name)

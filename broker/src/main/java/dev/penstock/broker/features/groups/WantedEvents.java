@@ -51,7 +51,7 @@ final class WantedEvents {
             restart(start);
         }
         Optional<LogBatch> next = log.at(to);
-        while (next.isPresent()) {
+        while (next.isPresent() && to < filter.endOffset()) {
             LogBatch batch = next.get();
             if (events == 0) {
                 from = to;
@@ -95,12 +95,16 @@ final class WantedEvents {
 
     /** Up to {@code end}; what is not counted yet by the share of what was. */
     long events(long end) {
-        return to >= end || seen == 0 ? events : events + Math.round((double) seenWanted / seen * (end - to));
+        return seen == 0 ? events : events + Math.round((double) seenWanted / seen * uncounted(end));
     }
 
     /** Up to {@code end}, if the filter wants all that is not counted yet. */
     long atMost(long end) {
-        return events + Math.max(0, end - to);
+        return events + uncounted(end);
+    }
+
+    private long uncounted(long end) {
+        return Math.max(0, Math.min(end, filter.endOffset()) - to);
     }
 
     /** The offset of the first one, or of one before it in the same batch. */

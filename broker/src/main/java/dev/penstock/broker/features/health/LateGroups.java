@@ -26,7 +26,8 @@ final class LateGroups {
             List<Place> places = groups.stream()
                     .filter(group -> group.streamId() == stream.id() && !group.paused())
                     .map(group -> new Place(group, Math.max(stream.earliest(), oldest(view, group))))
-                    .filter(place -> place.offset < stream.end())
+                    .filter(place -> place.offset
+                            < Math.min(stream.end(), place.group.config().endOffset()))
                     .sorted(Comparator.comparingLong(Place::offset))
                     .toList();
             int old = countOld(

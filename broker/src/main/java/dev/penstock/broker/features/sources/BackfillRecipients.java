@@ -1,6 +1,7 @@
 package dev.penstock.broker.features.sources;
 
 import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.settings.GroupEnd;
 import dev.penstock.broker.http.bind.Doc;
 import dev.penstock.broker.http.bind.Safe;
 import dev.penstock.expressions.EventShape;
@@ -50,6 +51,9 @@ public record BackfillRecipients(
 
     /** Tells the tables whose rows the group can get. A filter that only a newer version can read may select anything. */
     static Predicate<TableName> tablesOf(GroupState group, StreamTables versions, List<DocumentState> documents) {
+        if (GroupEnd.of(group.config()).isPresent()) {
+            return table -> false;
+        }
         Optional<GroupFilter> filter = GroupFilter.ifReadable(group).map(found -> found.today(versions));
         if (filter.isEmpty()) {
             return table -> true;

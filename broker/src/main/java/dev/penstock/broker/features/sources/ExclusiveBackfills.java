@@ -5,6 +5,7 @@ import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.settings.GroupEnd;
 import dev.penstock.sinks.types.settings.MigrationField;
 import dev.penstock.sinks.types.settings.SinkFields;
 import dev.penstock.storage.command.BackfillCommand;
@@ -67,8 +68,10 @@ public final class ExclusiveBackfills {
             if (selected.isEmpty()) {
                 throw new Refused(
                         ErrorCode.INVALID_REQUEST,
-                        "group '" + name + "' would get no row, because its filter leaves out the table or the"
-                                + " action read");
+                        "group '" + name + "' would get no row, because "
+                                + (GroupEnd.of(group.config()).isPresent()
+                                        ? "it has an end"
+                                        : "its filter leaves out the table or the action read"));
             }
             return new Target(
                     group,

@@ -2,6 +2,7 @@ package dev.penstock.broker.node.api;
 
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.DefaultStream;
+import dev.penstock.base.ports.SourceCommits;
 import dev.penstock.broker.engine.events.EventSearch;
 import dev.penstock.broker.features.deadletters.api.DeadLetterApi;
 import dev.penstock.broker.features.groups.GroupService;
@@ -10,6 +11,7 @@ import dev.penstock.broker.features.groups.api.ReceiveResponses;
 import dev.penstock.broker.features.groups.stats.Sampler;
 import dev.penstock.broker.features.history.api.HistoryApi;
 import dev.penstock.broker.features.sources.BackfillService;
+import dev.penstock.broker.features.streams.ReplayEnds;
 import dev.penstock.broker.features.streams.StreamRetention;
 import dev.penstock.broker.features.streams.api.EventPages;
 import dev.penstock.broker.features.streams.api.FilterRuns;
@@ -49,15 +51,17 @@ public final class ApiRoutes {
             Supplier<CompletableFuture<Boolean>> caughtUp,
             CurrentReads current,
             StreamRetention retention,
+            SourceCommits commits,
             DefaultStream defaultStream) {}
 
     private ApiRoutes() {}
 
     public static List<Route> of(Ports ports, ReaderPool readers, ReceiveResponses responses) {
         GroupService groups = ports.groups();
+        ReplayEnds ends = new ReplayEnds(ports.state(), ports.commits(), readers);
         List<Route> routes = new ArrayList<>();
         routes.addAll(new GroupRoutes(groups, ports.backfills(), ports.settings(), ports.sampler(), ports.search())
-                .routes(responses, readers, ports.defaultStream()));
+                .routes(responses, readers, ports.defaultStream(), ends));
         routes.addAll(
                 new DeadLetterApi(groups.deadLetters(), readers, new WebhookGuard(groups.appliedState())).routes());
         routes.addAll(new StreamRoutes(
@@ -70,7 +74,7 @@ public final class ApiRoutes {
                         ports.retention(),
                         ports.tokens(),
                         ports.warnings())
-                .routes(ports.backfills().filterCheck(), readers, ports.defaultStream()));
+                .routes(ports.backfills().filterCheck(), readers, ports.defaultStream(), ends));
         routes.addAll(new HistoryApi(ports.search(), readers, ports.current()).routes());
         return routes;
     }

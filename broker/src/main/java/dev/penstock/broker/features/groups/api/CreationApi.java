@@ -4,6 +4,7 @@ import static dev.penstock.base.ports.ErrorCode.GROUP_EXISTS;
 import static dev.penstock.base.ports.ErrorCode.GROUP_LIMIT;
 import static dev.penstock.base.ports.ErrorCode.OFFSET_OUT_OF_RANGE;
 import static dev.penstock.base.ports.ErrorCode.OFFSET_TRIMMED;
+import static dev.penstock.base.ports.ErrorCode.SOURCE_UNAVAILABLE;
 import static dev.penstock.base.ports.ErrorCode.UNKNOWN_STREAM;
 import static dev.penstock.base.ports.ErrorCode.UPGRADE_UNFINISHED;
 
@@ -14,13 +15,16 @@ import dev.penstock.base.ports.DefaultStream;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.engine.planning.PulseMark;
+import dev.penstock.broker.engine.settings.GroupEnd;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.GroupWriter;
 import dev.penstock.broker.features.sources.BackfillRecipients;
 import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.broker.features.sources.api.BackfillApi;
 import dev.penstock.broker.features.sources.api.SourceRequests;
+import dev.penstock.broker.features.streams.ReplayEnds;
 import dev.penstock.broker.features.streams.api.FilterMembers;
+import dev.penstock.broker.features.streams.api.StartPositions;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.bind.As;
 import dev.penstock.broker.http.bind.Doc;
@@ -59,12 +63,17 @@ record CreationApi(
         BackfillService backfills,
         SettingCodec codec,
         ReaderPool readers,
-        DefaultStream defaultStream) {
+        DefaultStream defaultStream,
+        ReplayEnds ends) {
 
     record NewGroup(
             @As(GroupNames.OfGroup.class) String name,
             @JsonUnwrapped NewConsumer consumer,
             @JsonUnwrapped @As(Settings.class) SettingValues settings,
+
+            @Doc("The group gets only the events before this position. Then it has finished, and holds no retention.")
+            @As(StartPositions.class)
+            Optional<StartPosition> until,
 
             @Doc(
                     "With `pulse`, the group is for the stream of this name in the client of Prisma Pulse. It takes a `filter` with exactly one table, `start`, and `retention`, which is `hold` by default.")
@@ -105,7 +114,8 @@ record CreationApi(
                                 GROUP_LIMIT,
                                 UPGRADE_UNFINISHED,
                                 OFFSET_OUT_OF_RANGE,
-                                OFFSET_TRIMMED)
+                                OFFSET_TRIMMED,
+                                SOURCE_UNAVAILABLE)
                         .handle(call ->
                                 create(call.body(), call.exchange().request().json()))
                         .around(handler -> fresh.before(handler, groups::state))
@@ -135,8 +145,15 @@ record CreationApi(
         }
         StartPosition start = request.consumer().start();
         GroupBackfill.Wanted wanted = request.consumer().wantedBackfill();
+        if (request.until().isPresent() && (isPulse || wanted != GroupBackfill.Wanted.NONE)) {
+            throw HttpFailure.invalid(
+                    "expected 'until' without a backfill, whose rows would come after the end, and not for Prisma Pulse");
+        }
         if (wanted == GroupBackfill.Wanted.NONE) {
-            return store(name, stream, start, config, isPulse)
+            return request.until()
+                    .map(until -> ended(config, stream, until, known))
+                    .orElseGet(() -> CompletableFuture.completedFuture(config))
+                    .thenCompose(whole -> store(name, stream, start, whole, isPulse))
                     .thenApply(created -> reply(created, stream, Optional.empty()));
         }
         List<String> tables = GroupBackfill.tables(backfills, stream, config.filter(), "group");
@@ -147,6 +164,17 @@ record CreationApi(
                         .thenCompose(created -> backfill.start(
                                         created.existed() ? created.group().createdWallMillis() : Long.MAX_VALUE)
                                 .thenApply(ids -> reply(created, stream, Optional.of(new Group.Begun(ids, others))))));
+    }
+
+    /** A repeated request keeps the offset that the first one has found. */
+    private CompletableFuture<GroupConfig> ended(
+            GroupConfig config, String stream, StartPosition until, Optional<GroupState> known) {
+        GroupEnd.requireLevel(groups.appliedState());
+        return known.flatMap(group -> GroupEnd.of(group.config()))
+                .filter(end -> end.asked().isSameRequest(until))
+                .map(CompletableFuture::completedFuture)
+                .orElseGet(() -> ends.find(stream, until).thenApply(offset -> new GroupEnd(offset, until)))
+                .thenApply(end -> end.addedTo(config));
     }
 
     private void requireDelivery(String name, String wanted) {

@@ -5,6 +5,7 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.broker.engine.settings.GroupEnd;
 import dev.penstock.broker.features.groups.GroupDescription;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.sources.BackfillRecipients;
@@ -25,7 +26,10 @@ import java.util.stream.Stream;
 /** The response about a group. Only its description has the progress, and only its creation the backfills. */
 record Group(
         @JsonUnwrapped GroupSetup setup,
-        @Safe Optional<State> state,
+
+        @Safe @Doc("Only a group with an end can be `finished`.")
+        Optional<State> state,
+
         @JsonUnwrapped Optional<GroupProgress> progress,
         @JsonUnwrapped Optional<Missing> missing,
         @JsonUnwrapped Warnings warnings,
@@ -33,10 +37,14 @@ record Group(
 
     enum State {
         ACTIVE,
-        PAUSED;
+        PAUSED,
+        FINISHED;
 
         static State of(GroupState group) {
-            return group.paused() ? PAUSED : ACTIVE;
+            if (group.paused()) {
+                return PAUSED;
+            }
+            return GroupEnd.isReached(group) ? FINISHED : ACTIVE;
         }
     }
 

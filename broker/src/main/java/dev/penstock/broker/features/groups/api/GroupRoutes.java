@@ -6,6 +6,7 @@ import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.LossService;
 import dev.penstock.broker.features.groups.stats.Sampler;
 import dev.penstock.broker.features.sources.BackfillService;
+import dev.penstock.broker.features.streams.ReplayEnds;
 import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.WebhookGuard;
@@ -17,13 +18,15 @@ import java.util.List;
 public record GroupRoutes(
         GroupService groups, BackfillService backfills, SettingCodec codec, Sampler sampler, EventSearch search) {
 
-    public List<Route> routes(ReceiveResponses responses, ReaderPool readers, DefaultStream defaultStream) {
+    public List<Route> routes(
+            ReceiveResponses responses, ReaderPool readers, DefaultStream defaultStream, ReplayEnds ends) {
         WebhookGuard guard = new WebhookGuard(groups.appliedState());
         FreshPublication fresh = new FreshPublication(backfills.filterCheck(), defaultStream);
         List<Route> routes = new ArrayList<>();
-        routes.addAll(new CreationApi(groups, backfills, codec, readers, defaultStream).routes(fresh));
+        routes.addAll(new CreationApi(groups, backfills, codec, readers, defaultStream, ends).routes(fresh));
         routes.addAll(new GroupApi(groups, backfills, codec, sampler, readers).routes(fresh));
-        routes.addAll(new RepairApi(groups, new LossService(groups, groups.appliedState()), search, readers).routes());
+        routes.addAll(
+                new RepairApi(groups, new LossService(groups, groups.appliedState()), search, readers, ends).routes());
         routes.addAll(new MessageApi(groups, responses, guard).routes());
         routes.add(new InspectionApi(groups, readers, guard).route());
         routes.add(new TraceApi(groups, readers).route());

@@ -2,6 +2,7 @@ package dev.penstock.broker.features.groups.api;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.broker.engine.settings.GroupEnd;
 import dev.penstock.broker.features.groups.GroupDelivery;
 import dev.penstock.broker.features.streams.api.FilterMembers;
 import dev.penstock.broker.features.streams.api.KeyColumnsMember;
@@ -30,6 +31,10 @@ record GroupSetup(
         @Safe @Doc("The name of the group as an SQS queue.") String sqsQueue,
         @Safe @As(StartPositions.class) StartPosition start,
         @Safe @As(Codecs.Offset.class) long startOffset,
+
+        @Safe @Doc("The offset before which the group ends, if it has an end.") @As(Codecs.Offset.class)
+        Optional<Long> until,
+
         @JsonUnwrapped @As(Settings.class) Map<String, JsonNode> settings,
         @Safe @As(FilterMembers.class) EventFilter filter,
         @Safe GroupConfig.Ordering ordering,
@@ -67,6 +72,7 @@ record GroupSetup(
                         ? new StartPosition.AtOffset(numbering.shown(at.offset()))
                         : group.requestedStart(),
                 numbering.shown(group.startOffset()),
+                GroupEnd.of(config).map(end -> numbering.shown(end.offset())),
                 GroupSettings.shown(config),
                 config.filter(),
                 config.ordering(),

@@ -5,6 +5,7 @@ import static dev.penstock.base.ports.ErrorCode.NOT_FOUND;
 import static dev.penstock.base.ports.ErrorCode.OFFSET_ABANDONED;
 import static dev.penstock.base.ports.ErrorCode.OFFSET_OUT_OF_RANGE;
 import static dev.penstock.base.ports.ErrorCode.OFFSET_TRIMMED;
+import static dev.penstock.base.ports.ErrorCode.SOURCE_UNAVAILABLE;
 import static dev.penstock.base.ports.ErrorCode.UPGRADE_UNFINISHED;
 import static dev.penstock.broker.features.groups.api.GroupApi.action;
 
@@ -12,31 +13,44 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.penstock.base.ports.GroupCommandExecutor;
 import dev.penstock.broker.engine.events.EventSearch;
 import dev.penstock.broker.engine.events.StreamScan;
+import dev.penstock.broker.engine.planning.PulseMark;
+import dev.penstock.broker.engine.settings.GroupEnd;
 import dev.penstock.broker.features.groups.GroupSeeks;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.GroupWriter;
 import dev.penstock.broker.features.groups.LossService;
 import dev.penstock.broker.features.groups.inspect.SeekPreview;
+import dev.penstock.broker.features.streams.ReplayEnds;
 import dev.penstock.broker.features.streams.api.StartPositions;
+import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.bind.As;
 import dev.penstock.broker.http.bind.Codecs;
 import dev.penstock.broker.http.bind.Default;
 import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.Patch;
 import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.broker.http.route.Reply;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
+import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.TaggedFields;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /** The routes with which an operator moves a group, or deals with its failed and lost messages. Thread-safe. */
-record RepairApi(GroupService groups, LossService losses, EventSearch search, ReaderPool readers) {
+record RepairApi(GroupService groups, LossService losses, EventSearch search, ReaderPool readers, ReplayEnds ends) {
 
     record SeekGroupRequest(
             @As(StartPositions.class) StartPosition to,
+
+            @Doc(
+                    "The group then gets only the events before this position. Null removes its end, and by default it keeps it.")
+            @As(StartPositions.class)
+            Patch<StartPosition> until,
 
             @Doc("Returns the new position without moving the group.") @Default("false")
             boolean dryRun) {}
@@ -50,6 +64,9 @@ record RepairApi(GroupService groups, LossService losses, EventSearch search, Re
 
             @Doc("The number of events from `to` to the end, before any filter.")
             long events,
+
+            @Doc("The offset before which the group ends, if it has an end.") @As(Codecs.Offset.class)
+            Optional<Long> until,
 
             Optional<MatchingEvents> matching,
 
@@ -85,7 +102,12 @@ record RepairApi(GroupService groups, LossService losses, EventSearch search, Re
                         .named("seekGroup", "Move a group to another position. Earlier receipts become invalid.")
                         .body(SeekGroupRequest.class)
                         .returns(200, Sought.class, "The old and the new position.")
-                        .fails(OFFSET_OUT_OF_RANGE, OFFSET_TRIMMED, OFFSET_ABANDONED)
+                        .fails(
+                                OFFSET_OUT_OF_RANGE,
+                                OFFSET_TRIMMED,
+                                OFFSET_ABANDONED,
+                                UPGRADE_UNFINISHED,
+                                SOURCE_UNAVAILABLE)
                         .handle(call -> seek(call.parameters().group(), call.body()))
                         .onLeader(Repeat.NEVER),
                 action("retry-now")
@@ -119,25 +141,57 @@ record RepairApi(GroupService groups, LossService losses, EventSearch search, Re
     }
 
     private CompletableFuture<Reply<Sought>> seek(String group, SeekGroupRequest request) {
-        return groups.seek(group, request.to(), request.dryRun())
+        return end(group, request.until())
+                .thenCompose(end -> groups.seek(group, request.to(), end, request.dryRun()))
                 .thenCompose(result -> request.dryRun()
-                        ? readers.search(timeOver -> sought(result, Optional.of(count(group, result.to(), timeOver))))
+                        ? readers.search(timeOver -> sought(result, Optional.of(count(group, result, timeOver))))
                         : sought(result, Optional.empty()).now());
     }
 
-    private MatchingEvents count(String group, long to, BooleanSupplier timeOver) {
+    /** Returns the change of the group's end. */
+    private CompletableFuture<TaggedFields> end(String name, Patch<StartPosition> given) {
+        if (given.value().isEmpty()) {
+            return CompletableFuture.completedFuture(given.isGiven() ? GroupEnd.REMOVED : TaggedFields.NONE);
+        }
+        GroupEnd.requireLevel(groups.appliedState());
+        StartPosition until = given.value().get();
+        try (MachineView view = groups.appliedState().openView()) {
+            GroupState group = GroupCommandExecutor.named(view, name);
+            if (group.config().isSink() || group.config().queue().isPresent() || PulseMark.isOn(view, group)) {
+                throw HttpFailure.invalid(
+                        "expected a group of changes or a webhook with 'until', because a sink, a queue and a stream of Prisma Pulse have no end");
+            }
+            if (view.backfills(group.streamId()).stream()
+                    .anyMatch(one -> one.groupId() == group.id() && !one.phase().isOver())) {
+                throw HttpFailure.invalid(
+                        "expected no 'until' while a backfill for the group is unfinished, because its rows would come after the end");
+            }
+            return ends.find(view.stream(group.streamId()).orElseThrow().name(), until)
+                    .thenApply(offset -> new GroupEnd(offset, until).stored());
+        }
+    }
+
+    private MatchingEvents count(String group, GroupSeeks.SeekResult seek, BooleanSupplier timeOver) {
         try (StreamScan scan = search.scanForGroup(group, timeOver)) {
             SeekPreview found = SeekPreview.of(
                     scan,
                     GroupCommandExecutor.named(scan.view(), group),
-                    scan.stream().stored(to));
+                    scan.stream().stored(seek.to()),
+                    seek.until().stream().map(scan.stream()::stored).findFirst().orElse(Long.MAX_VALUE));
             return new MatchingEvents(found.events(), found.again(), found.skipped(), found.exact());
         }
     }
 
     private static Reply<Sought> sought(GroupSeeks.SeekResult result, Optional<MatchingEvents> matching) {
         Optional<Long> moved = Optional.of(result.moved()).filter(events -> events != result.to() - result.from());
-        return Reply.ok(new Sought(result.from(), result.to(), moved, result.events(), matching, result.warnings()))
+        return Reply.ok(new Sought(
+                        result.from(),
+                        result.to(),
+                        moved,
+                        result.events(),
+                        result.until().stream().boxed().findFirst(),
+                        matching,
+                        result.warnings()))
                 .withLogIndex(result.logIndex());
     }
 

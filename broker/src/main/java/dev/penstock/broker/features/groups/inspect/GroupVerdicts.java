@@ -41,8 +41,10 @@ final class GroupVerdicts {
         EventFilter filter = group.config().filter();
         GroupConfig.Mode mode = group.config().mode();
         boolean follows = group.followsTables();
-        // These verdicts depend on the group's name or id.
-        if (group.config().queue().isPresent() || event.batch().header().groupId() == group.id()) {
+        // These verdicts depend on the group's name, id or end.
+        if (group.config().queue().isPresent()
+                || event.batch().header().groupId() == group.id()
+                || event.offset() >= group.config().endOffset()) {
             return Optional.of(own(group));
         }
         Verdict byIndex = known.computeIfAbsent(

@@ -29,7 +29,8 @@ public record Mismatch(Kind kind, String detail, Optional<String> condition) {
         MODE,
         QUEUE,
         DUPLICATE,
-        BACKFILL
+        BACKFILL,
+        END
     }
 
     private Mismatch(Kind kind, String detail) {
@@ -38,6 +39,9 @@ public record Mismatch(Kind kind, String detail, Optional<String> condition) {
 
     /** Empty if the filter selects the event. The filter decides, and this class only names the rule. */
     static Optional<Mismatch> of(GroupState group, GroupFilter filter, LogBatch batch, int i) {
+        if (batch.baseOffset() + i >= filter.endOffset()) {
+            return Optional.of(new Mismatch(Kind.END, "The group ends before this event."));
+        }
         int subject = batch.columns().subject(i);
         if (!filter.subjects(batch)[subject]) {
             return Optional.of(

@@ -13,7 +13,7 @@ import java.util.Queue;
 /**
  * What a group would get after a seek, by its current filter.
  *
- * @param events all from the new position to the end of the stream
+ * @param events all from the new position to the end of the stream or the group
  * @param again those of them that lie before the group's read position
  * @param skipped those that a seek forwards passes, from the read position on
  * @param exact false if the time did not suffice, so that the numbers are estimated from samples of the whole range
@@ -26,12 +26,14 @@ public record SeekPreview(long events, long again, long skipped, boolean exact) 
     /** Shorter parts would read the same batches several times. */
     private static final int MIN_PART_EVENTS = 10_000;
 
-    /** Blocks on the store. */
-    public static SeekPreview of(StreamScan scan, GroupState group, long to) {
-        GroupFilter filter = GroupFilter.ifReadable(group).orElseGet(() -> GroupFilter.compile(EventFilter.ALL));
+    /** Blocks on the store. The offset {@code end} is that of the group after the seek. */
+    public static SeekPreview of(StreamScan scan, GroupState group, long to, long end) {
+        GroupFilter filter = GroupFilter.ifReadable(group)
+                .orElseGet(() -> GroupFilter.compile(EventFilter.ALL))
+                .until(end);
         long position = group.readPosition();
-        List<Part> between = parts(scan, Math.min(to, position), Math.max(to, position));
-        List<Part> after = parts(scan, Math.max(to, position), Long.MAX_VALUE);
+        List<Part> between = parts(scan, Math.min(to, position), Math.min(Math.max(to, position), end));
+        List<Part> after = parts(scan, Math.max(to, position), end);
         Queue<Part> unfinished = new ArrayDeque<>(between);
         unfinished.addAll(after);
         // Every part gets a sample, however late it is.

@@ -97,9 +97,19 @@ record EventApi(
 
             @Doc("Like `time`, for a commit LSN.") Optional<Lsn> lsn,
 
+            @Doc("Lists only the stored events before this offset, LSN, or time with its zone. It excludes `wait`.")
+            Optional<String> until,
+
             @JsonUnwrapped FilterMembers.InQuery selection,
             @JsonUnwrapped EventPreview preview,
             @JsonUnwrapped ReaderTransform transform) {
+
+        StartPosition end() {
+            if (until.isPresent() && maxWait.isPresent()) {
+                throw HttpFailure.invalid("expected no 'wait' with 'until', because only stored events are listed");
+            }
+            return StartPositions.parse(until.orElse("latest"), "until");
+        }
 
         Optional<StartPosition> start() {
             if (order.equals("desc") && from.after().isPresent()) {
@@ -263,7 +273,7 @@ record EventApi(
     }
 
     private CompletableFuture<Response> oldestFirst(Exchange exchange, EventsQuery query, StartPosition start) {
-        return poll(exchange, start, wanted(exchange, query), query.untilNanos())
+        return poll(exchange, start, query.end(), wanted(exchange, query), query.untilNanos())
                 .thenApply(page -> found(page, page.scanned().to()));
     }
 
@@ -273,18 +283,19 @@ record EventApi(
         if (query.maxWait().isPresent()) {
             throw HttpFailure.invalid("expected no 'wait' with order=desc, because new events come only at the end");
         }
-        return readers.search(timeOver -> search.newestFirst(query.stream(), start, wanted, timeOver))
+        StartPosition until = query.end();
+        return readers.search(timeOver -> search.newestFirst(query.stream(), start, until, wanted, timeOver))
                 .thenApply(page -> found(
                         page, page.scanned().complete() ? null : page.scanned().from() - 1));
     }
 
     /** Waits only until there is something to scan, so that a reader with a narrow filter does not search after each append. */
     private CompletableFuture<EventSearch.Page> poll(
-            Exchange exchange, StartPosition start, EventSearch.Wanted wanted, long untilNanos) {
+            Exchange exchange, StartPosition start, StartPosition until, EventSearch.Wanted wanted, long untilNanos) {
         String stream = GroupNames.ofStream(exchange);
         // Registered before the read, so that no growth falls between the two.
         StreamGrowth.StreamWaiter grown = growth.watch();
-        return readers.search(timeOver -> search.oldestFirst(stream, start, wanted, timeOver))
+        return readers.search(timeOver -> search.oldestFirst(stream, start, until, wanted, timeOver))
                 .thenCompose(page -> {
                     long leftNanos = untilNanos - System.nanoTime();
                     if (page.scanned().from() < page.scanned().to() || leftNanos <= 0) {
@@ -298,6 +309,7 @@ record EventApi(
                                                     exchange,
                                                     new StartPosition.AtOffset(
                                                             page.scanned().to()),
+                                                    until,
                                                     wanted,
                                                     untilNanos)
                                             : CompletableFuture.completedFuture(page),

@@ -4,6 +4,7 @@ import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.DefaultStream;
 import dev.penstock.broker.engine.events.EventSearch;
 import dev.penstock.broker.features.sources.FilterCheck;
+import dev.penstock.broker.features.streams.ReplayEnds;
 import dev.penstock.broker.features.streams.StreamRetention;
 import dev.penstock.broker.http.auth.StreamTokens;
 import dev.penstock.broker.http.route.CurrentReads;
@@ -30,13 +31,14 @@ public record StreamRoutes(
         StreamTokens tokens,
         LeaderWarnings warnings) {
 
-    public List<Route> routes(FilterCheck check, ReaderPool readers, DefaultStream defaultStream) {
+    public List<Route> routes(FilterCheck check, ReaderPool readers, DefaultStream defaultStream, ReplayEnds ends) {
         StreamGrowth growth = new StreamGrowth(state);
         StreamEnd end = new StreamEnd(state, growth, caughtUp);
         FollowStream follow = new FollowStream(pages, state, growth, end, readers, FollowStream.HEARTBEAT);
         List<Route> routes = new ArrayList<>(new StreamApi(state, retention, readers, follow).routes());
         routes.add(new TokenApi(tokens, state, warnings, readers).route());
         routes.addAll(new EventApi(pages, search, state, growth, end, readers, current).routes());
+        routes.add(new EndApi(state, ends).route());
         routes.addAll(new TrialApi(filters, search, check, readers, defaultStream).routes());
         return routes;
     }

@@ -191,9 +191,10 @@ record TrialApi(
                     (input, stored) ->
                             Pieces.joined(RecordWriter.pieces(result(input, stored, renderer, request.preview()))));
             EventSearch.Page page = request.offset()
-                    .map(offset -> search.oldestFirst(stream, new StartPosition.AtOffset(offset), wanted, timeOver))
-                    .orElseGet(
-                            () -> reversed(search.newestFirst(stream, new StartPosition.Latest(), wanted, timeOver)));
+                    .map(offset -> search.oldestFirst(
+                            stream, new StartPosition.AtOffset(offset), new StartPosition.Latest(), wanted, timeOver))
+                    .orElseGet(() -> reversed(search.newestFirst(
+                            stream, new StartPosition.Latest(), new StartPosition.Latest(), wanted, timeOver)));
             Warnings warnings = Warnings.of(check.warnings(selection.events(), selection.shown(), stream));
             return Reply.ok(new TestedTransform(
                     page.events().stream()

@@ -29,8 +29,10 @@ class SeekPreviewTest {
 
             try (StreamScan late = StreamScan.open(groups.log, "main", () -> true);
                     StreamScan patient = StreamScan.open(groups.log, "main", () -> false)) {
-                assertThat(SeekPreview.of(late, group, 0)).isEqualTo(new SeekPreview(10_000, 10_000, 0, false));
-                assertThat(SeekPreview.of(patient, group, 30_001)).isEqualTo(new SeekPreview(9_999, 9_999, 0, true));
+                assertThat(SeekPreview.of(late, group, 0, Long.MAX_VALUE))
+                        .isEqualTo(new SeekPreview(10_000, 10_000, 0, false));
+                assertThat(SeekPreview.of(patient, group, 30_001, Long.MAX_VALUE))
+                        .isEqualTo(new SeekPreview(9_999, 9_999, 0, true));
             }
         }
     }

@@ -118,7 +118,12 @@ class SearchEventsApiTest extends OnTestNode {
                 before > 0;
                 before = pages.get(pages.size() - 1).scanned().from()) {
             pages.add(new EventSearch(node.stored)
-                    .newestFirst("main", new StartPosition.AtOffset(before - 1), wanted, () -> true));
+                    .newestFirst(
+                            "main",
+                            new StartPosition.AtOffset(before - 1),
+                            new StartPosition.Latest(),
+                            wanted,
+                            () -> true));
         }
 
         assertThat(pages).hasSizeGreaterThan(4);
