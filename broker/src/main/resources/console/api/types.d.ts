@@ -67,7 +67,7 @@ declare namespace Api {
     type Fate = Schema<'GroupVerdict'>;
     type Trace = Schema<'Trace'>;
     /** The console reads a stream without a transform, and always as a search. */
-    type EventPage = Required<Omit<Schema<'EventPage'>, 'events'>> & {events: Event[]};
+    type EventPage = Required<Omit<Schema<'EventPage'>, 'events' | 'warnings'>> & {events: Event[]};
     type Transaction = Omit<Schema<'TransactionPage'>, 'events'> & {events: Event[]};
 
     type Filter = Form<'Filter'>;

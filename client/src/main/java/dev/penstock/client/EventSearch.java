@@ -167,6 +167,10 @@ public final class EventSearch {
      * @param progress gets what each request has covered
      */
     public RowHistory history(String table, String key, int limit, Consumer<Scan> progress) {
+        if (!transform.isNone()) {
+            throw new IllegalStateException(
+                    "expected a search without a transform, because a history shows whole rows");
+        }
         Map<String, ObjectNode> byOffset = new LinkedHashMap<>();
         Set<ObjectNode> similarKeys = new LinkedHashSet<>();
         // Not among the other parameters, because the empty text is a key too.
@@ -174,7 +178,7 @@ public final class EventSearch {
         String cursor = "";
         while (true) {
             String left = Integer.toString(Math.min(MAX_PAGE_ITEMS, limit - byOffset.size()));
-            Versions page = get(path, Map.of("table", table, "limit", left, "cursor", cursor), Versions.class);
+            Versions page = call(path, Map.of("table", table, "limit", left, "cursor", cursor), Versions.class);
             page.versions()
                     .forEach(version -> byOffset.put(version.at("/event/offset").asText(), version));
             for (ObjectNode update : page.revised()) {

@@ -108,7 +108,9 @@ class SeekCommand extends ClientCommand.OfGroup implements Runnable {
     private static String effect(Sought seek) {
         long forward =
                 Objects.requireNonNullElse(seek.moved(), Long.parseLong(seek.to()) - Long.parseLong(seek.from()));
-        String moved = Quantities.count(Math.abs(forward), "event") + " of the stream";
+        // A group with an end reads only up to there.
+        String moved =
+                Quantities.count(forward < 0 ? Math.min(-forward, seek.events()) : forward, "event") + " of the stream";
         return (forward > 0 ? "it skips " + moved + ", " : forward < 0 ? "it reads " + moved + " again, " : "it ")
                 + "drops its unacknowledged messages before the new position, and its receipts become invalid";
     }

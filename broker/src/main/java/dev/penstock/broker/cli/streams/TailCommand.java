@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
 /** Follows a stream. Needs no group, and leases nothing. */
 @Command(
         name = "tail",
-        description = "Prints the events of a stream as they arrive, up to --until or Ctrl-C.",
+        description = "Prints events as they arrive, up to --until or Ctrl-C.",
         footer = {"", "Example: penstock tail --at -15m --table public.orders --where 'record.amount > 100'"})
 public final class TailCommand extends ClientCommand implements Runnable {
 

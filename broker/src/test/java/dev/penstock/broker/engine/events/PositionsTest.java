@@ -286,7 +286,7 @@ class PositionsTest {
         do {
             past.gap();
         } while (past.begun <= past.last.commitLsn().value() + 8);
-        long gap = past.events.size() - 1;
+        long gap = past.events.size() - 1L;
         past.append();
 
         try (MachineView view = past.log.openView()) {

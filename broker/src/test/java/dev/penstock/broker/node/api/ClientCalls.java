@@ -37,8 +37,8 @@ final class ClientCalls {
 
     private static final String CLIENT = PenstockClient.class.getPackageName();
 
-    /** Only a group takes this option, and the same class describes webhooks and sinks. */
-    private static final Set<String> ONLY_OF_GROUPS = Set.of("forPulse", "visibleAfter");
+    /** Only a group takes these options, and the same class describes webhooks and sinks. */
+    private static final Set<String> ONLY_OF_GROUPS = Set.of("forPulse", "visibleAfter", "until");
 
     private final List<Sent> sent = new CopyOnWriteArrayList<>();
     private final Set<Class<?>> visited = new HashSet<>();
