@@ -4,6 +4,7 @@ import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupState;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -51,6 +52,7 @@ public final class GroupCommandExecutor {
 
     public static Refused unknownGroup(MachineView view, String name) {
         return new Refused(ErrorCode.UNKNOWN_GROUP, "expected a known group, but there is no '" + name + "'")
+                .about(name, Optional.empty())
                 .withLogIndex(view.appliedIndex());
     }
 

@@ -3,6 +3,7 @@ package dev.penstock.broker.http;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.text.Excerpt;
 import java.util.Map;
+import java.util.Optional;
 
 /** A refused request, as data for the response. Has no stack trace. */
 public final class HttpFailure extends RuntimeException {
@@ -10,6 +11,7 @@ public final class HttpFailure extends RuntimeException {
 
     private final ErrorCode code;
     private final transient Map<String, String> members;
+    private final transient Optional<String> meant;
 
     public HttpFailure(ErrorCode code, String detail) {
         this(code, detail, Map.of());
@@ -17,9 +19,28 @@ public final class HttpFailure extends RuntimeException {
 
     /** @param members further members of the problem object */
     public HttpFailure(ErrorCode code, String detail, Map<String, String> members) {
+        this(code, detail, members, Optional.empty());
+    }
+
+    private HttpFailure(ErrorCode code, String detail, Map<String, String> members, Optional<String> meant) {
         super(detail, null, false, false);
         this.code = code;
         this.members = Map.copyOf(members);
+        this.meant = meant;
+    }
+
+    /** The same failure, with the name that the client probably meant. */
+    public HttpFailure suggesting(Optional<String> name) {
+        return new HttpFailure(code, detail(), members, name);
+    }
+
+    public Optional<String> meant() {
+        return meant;
+    }
+
+    /** Returns what follows a message to suggest the name that was meant; empty if there is none. */
+    public String suggestion() {
+        return meant.map(name -> "; did you mean '" + name + "'?").orElse("");
     }
 
     public static HttpFailure invalid(String detail) {

@@ -48,6 +48,7 @@ import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Router;
 import dev.penstock.broker.http.route.WebhookGuard;
+import dev.penstock.broker.http.route.WrongNames;
 import dev.penstock.broker.http.server.HttpServer;
 import dev.penstock.broker.http.server.ServerTls;
 import dev.penstock.broker.http.server.TrustedProxies;
@@ -60,6 +61,7 @@ import dev.penstock.broker.protocols.sequin.SequinRoutes;
 import dev.penstock.broker.protocols.sqs.QueueAddress;
 import dev.penstock.broker.protocols.sqs.SqsDefaults;
 import dev.penstock.broker.protocols.sqs.SqsForm;
+import dev.penstock.broker.protocols.sqs.operations.QueueRefusals;
 import dev.penstock.broker.protocols.sqs.operations.SqsRoutes;
 import dev.penstock.broker.protocols.sqs.query.QueryProtocol;
 import dev.penstock.expressions.settings.SettingCodec;
@@ -110,8 +112,10 @@ final class NodeHttp implements AutoCloseable {
         NewClusterGate gate =
                 new NewClusterGate(services.ports, services.ports, services::formedAtLevel, NewClusterGate.MAX_WAIT);
         CurrentReads current = new CurrentReads(services.keyCatchUp);
+        WrongNames wrongNames = new WrongNames(services.ports, readers);
         Router router = new Router(
-                routes(config, network, services, tokens, readers, current).stream()
+                routes(config, network, services, tokens, readers, current, wrongNames).stream()
+                        .map(wrongNames::around)
                         .map(current::around)
                         .map(view::around)
                         .map(gate::around)
@@ -163,7 +167,8 @@ final class NodeHttp implements AutoCloseable {
             NodeServices services,
             StreamTokens tokens,
             ReaderPool readers,
-            CurrentReads current) {
+            CurrentReads current,
+            WrongNames wrongNames) {
         GroupService groups = services.groups;
         GroupCache groupCache = new GroupCache(groups, readers);
         DefaultStream stream = new DefaultStream(services.ports, config.source().map(source -> source.name()));
@@ -240,7 +245,8 @@ final class NodeHttp implements AutoCloseable {
                 stream,
                 new QueueAddress(
                         config.http().clientUrl(), () -> network.urls().all().values()));
-        routes.addAll(SqsRoutes.of(groups, groupCache, readers, responses, services.sending::send, sqs));
+        QueueRefusals refusals = new QueueRefusals(wrongNames, services.keyCatchUp);
+        routes.addAll(SqsRoutes.of(groups, groupCache, readers, responses, services.sending::send, refusals, sqs));
         routes.addAll(SequinRoutes.of(groups, responses, services.readers::host));
         Cursors cursors = new Cursors(
                 groups, services.backfills, cluster, new SourceTables(services.sources)::find, services.audit);

@@ -77,6 +77,7 @@ import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.http.route.Router;
 import dev.penstock.broker.http.route.WebhookGuard;
+import dev.penstock.broker.http.route.WrongNames;
 import dev.penstock.broker.http.server.HttpServer;
 import dev.penstock.broker.http.server.ServerTls;
 import dev.penstock.broker.http.server.TrustedProxies;
@@ -88,6 +89,7 @@ import dev.penstock.broker.protocols.pulse.PulseRoutes;
 import dev.penstock.broker.protocols.sequin.SequinRoutes;
 import dev.penstock.broker.protocols.sqs.SqsDefaults;
 import dev.penstock.broker.protocols.sqs.SqsForm;
+import dev.penstock.broker.protocols.sqs.operations.QueueRefusals;
 import dev.penstock.broker.protocols.sqs.operations.SqsRoutes;
 import dev.penstock.broker.protocols.sqs.query.QueryProtocol;
 import dev.penstock.expressions.settings.SettingCodec;
@@ -382,8 +384,15 @@ public final class TestNode implements AutoCloseable {
                 Path.of("target"));
         routes.addAll(
                 new VerificationApi(new Verifier(new Verifications(service, compared), stored), readers).routes());
+        WrongNames wrongNames = new WrongNames(service.appliedState(), readers);
         routes.addAll(SqsRoutes.of(
-                service, groupCache, readers, responses, groups.sending::send, SqsDefaults.defaults(main)));
+                service,
+                groupCache,
+                readers,
+                responses,
+                groups.sending::send,
+                new QueueRefusals(wrongNames, current.catchUp()),
+                SqsDefaults.defaults(main)));
         routes.addAll(SequinRoutes.of(service, responses, stream -> Optional.of("db.internal")));
         cursors = new Cursors(
                 service,
@@ -402,6 +411,7 @@ public final class TestNode implements AutoCloseable {
                 service.clock());
         router = new Router(
                 OpenApiRoutes.addedTo(routes, readers).stream()
+                        .map(wrongNames::around)
                         .map(current::around)
                         .map(new ViewFilter(new WebhookGuard(service.appliedState()))::around)
                         .map(this::observed)

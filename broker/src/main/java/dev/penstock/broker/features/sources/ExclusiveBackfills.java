@@ -3,6 +3,7 @@ package dev.penstock.broker.features.sources;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.ErrorCode;
+import dev.penstock.base.ports.GroupCommandExecutor;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.settings.GroupEnd;
@@ -52,7 +53,7 @@ public final class ExclusiveBackfills {
     public Target target(String source, String name, List<String> tables, String where, boolean paced) {
         checkAvailable(paced);
         try (MachineView view = state.openView()) {
-            GroupState group = named(view, name);
+            GroupState group = GroupCommandExecutor.named(view, name);
             if (view.source(source)
                     .filter(its -> its.streamId() == group.streamId())
                     .isEmpty()) {
@@ -116,7 +117,7 @@ public final class ExclusiveBackfills {
     public CompletableFuture<List<Long>> startOnce(String name, List<String> tables, boolean paced) {
         GroupState group;
         try (MachineView view = state.openView()) {
-            group = named(view, name);
+            group = GroupCommandExecutor.named(view, name);
         } catch (Refused deleted) {
             return CompletableFuture.failedFuture(deleted);
         }
@@ -178,11 +179,5 @@ public final class ExclusiveBackfills {
 
     private static List<Long> ids(Reply reply) {
         return CommandExecutor.expect(Reply.BackfillsStarted.class, reply).ids();
-    }
-
-    private static GroupState named(MachineView view, String name) {
-        return view.group(name)
-                .orElseThrow(() ->
-                        new Refused(ErrorCode.UNKNOWN_GROUP, "expected a known group, but there is no '" + name + "'"));
     }
 }

@@ -47,7 +47,9 @@ public interface ErrorForm {
                         Map.of(
                                 "earliest", Offsets.format(refused.earliest()),
                                 "latest", Offsets.format(refused.latest())));
-            default -> new HttpFailure(refused.code(), detail);
+            default ->
+                new HttpFailure(refused.code(), detail)
+                        .suggesting(refused.unknownGroup().flatMap(Refused.UnknownGroup::meant));
         };
     }
 

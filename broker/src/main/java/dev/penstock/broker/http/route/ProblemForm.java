@@ -61,7 +61,7 @@ public final class ProblemForm implements ErrorForm {
             out.writeStringField("title", code.title());
             out.writeNumberField("status", code.status());
             out.writeStringField("code", code.name());
-            out.writeStringField("detail", failure.detail());
+            out.writeStringField("detail", failure.detail() + failure.suggestion());
             out.writeStringField("request_id", requestId);
             for (Map.Entry<String, String> member : new TreeMap<>(failure.members()).entrySet()) {
                 out.writeStringField(member.getKey(), member.getValue());

@@ -2,6 +2,7 @@ package dev.penstock.broker.http.route;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 /**
@@ -22,7 +23,8 @@ public record Route(
         Wait named,
         ErrorForm form,
         RouteHandler handler,
-        Optional<Contract> contract) {
+        Optional<Contract> contract,
+        Explanation explanation) {
 
     /** The node that handles a request. */
     public enum Placement {
@@ -62,6 +64,14 @@ public record Route(
         long millis(Exchange exchange);
     }
 
+    /** Says more about a failure than the code that has raised it can know. */
+    public interface Explanation {
+        Explanation NONE = (exchange, failure) -> CompletableFuture.completedFuture(failure);
+
+        /** Completes with a failure of the same code, and never exceptionally. */
+        CompletableFuture<Throwable> of(Exchange exchange, Throwable failure);
+    }
+
     /** Starts a route that OpenAPI cannot describe, such as a WebSocket. All others start at {@link Api}. */
     public static Route of(String method, String path, Access access, ErrorForm form, RouteHandler handler) {
         return new Route(
@@ -75,7 +85,8 @@ public record Route(
                 Wait.NOT_NAMED,
                 form,
                 handler,
-                Optional.empty());
+                Optional.empty(),
+                Explanation.NONE);
     }
 
     /** Starts a route that is known by its {@code X-Amz-Target}, whatever the path. */
@@ -91,11 +102,24 @@ public record Route(
                 Wait.NOT_NAMED,
                 form,
                 handler,
-                Optional.empty());
+                Optional.empty(),
+                Explanation.NONE);
     }
 
     public Route onLeader(Repeat mayRepeat) {
-        return new Route(name, method, path, access, Placement.LEADER, mayRepeat, body, named, form, handler, contract);
+        return new Route(
+                name,
+                method,
+                path,
+                access,
+                Placement.LEADER,
+                mayRepeat,
+                body,
+                named,
+                form,
+                handler,
+                contract,
+                explanation);
     }
 
     /** For changes by which every node decides on later requests. */
@@ -111,25 +135,40 @@ public record Route(
                 named,
                 form,
                 handler,
-                contract);
+                contract,
+                explanation);
     }
 
     /** For reads: a node that lags would not know the client's last change. */
     public Route onLeaderIfAny() {
         return new Route(
-                name, method, path, access, Placement.LEADER_IF_ANY, Repeat.SAFE, body, named, form, handler, contract);
+                name,
+                method,
+                path,
+                access,
+                Placement.LEADER_IF_ANY,
+                Repeat.SAFE,
+                body,
+                named,
+                form,
+                handler,
+                contract,
+                explanation);
     }
 
     public Route withBatchBody() {
-        return new Route(name, method, path, access, placement, repeat, Body.BATCH, named, form, handler, contract);
+        return new Route(
+                name, method, path, access, placement, repeat, Body.BATCH, named, form, handler, contract, explanation);
     }
 
     public Route waiting(Wait wait) {
-        return new Route(name, method, path, access, placement, repeat, body, wait, form, handler, contract);
+        return new Route(
+                name, method, path, access, placement, repeat, body, wait, form, handler, contract, explanation);
     }
 
     public Route handledBy(RouteHandler other) {
-        return new Route(name, method, path, access, placement, repeat, body, named, form, other, contract);
+        return new Route(
+                name, method, path, access, placement, repeat, body, named, form, other, contract, explanation);
     }
 
     /** Puts a step before the handler, and before the request is bound. */
@@ -137,9 +176,28 @@ public record Route(
         return handledBy(step.apply(handler));
     }
 
+    /** The explanation gets the denials of the route's rule and the failures of its handler. */
+    public Route explainedBy(Explanation more) {
+        RouteHandler explained = exchange -> Router.call(exchange, this)
+                .exceptionallyCompose(failure ->
+                        more.of(exchange, Router.cause(failure)).thenCompose(CompletableFuture::failedFuture));
+        return new Route(name, method, path, access, placement, repeat, body, named, form, explained, contract, more);
+    }
+
     Route describedBy(Contract declared) {
         return new Route(
-                name, method, path, access, placement, repeat, body, named, form, handler, Optional.of(declared));
+                name,
+                method,
+                path,
+                access,
+                placement,
+                repeat,
+                body,
+                named,
+                form,
+                handler,
+                Optional.of(declared),
+                explanation);
     }
 
     /** Only what hands out events lets a request wait for them. */

@@ -213,7 +213,7 @@ public final class Router implements RequestHandler {
             Route route = allowed(exchange, match);
             finish(exchange, route, run(exchange, route));
         } catch (RuntimeException failure) {
-            failed(exchange, "unknown", form, failure);
+            refuse(exchange, match, form, failure);
         }
     }
 
@@ -236,7 +236,7 @@ public final class Router implements RequestHandler {
             Route route = allowed(inner, match);
             finish(inner, route, run(inner, route));
         } catch (RuntimeException failure) {
-            failed(inner, "unknown", operationForm, failure);
+            refuse(inner, match, operationForm, failure);
         }
     }
 
@@ -388,6 +388,13 @@ public final class Router implements RequestHandler {
                     .orElse(response);
             reply(exchange, route, Preconditions.applyTo(exchange, route, watched));
         }
+    }
+
+    private void refuse(Exchange exchange, Optional<Route.Match> match, ErrorForm form, Throwable failure) {
+        Ignored.outcome(match.map(found -> found.route().explanation())
+                .orElse(Route.Explanation.NONE)
+                .of(exchange, failure)
+                .thenAccept(explained -> failed(exchange, "unknown", form, explained)));
     }
 
     private void failed(Exchange exchange, String route, ErrorForm form, Throwable failure) {

@@ -14,7 +14,7 @@ final class SequinForm implements ErrorForm {
     @Override
     public Response render(HttpFailure failure, String requestId) {
         ErrorCode code = failure.code();
-        String summary = code == ErrorCode.UNKNOWN_GROUP ? NOT_FOUND : failure.detail();
+        String summary = (code == ErrorCode.UNKNOWN_GROUP ? NOT_FOUND : failure.detail()) + failure.suggestion();
         byte[] body = Json.bytes(out -> {
             out.writeStartObject();
             out.writeStringField("summary", summary);

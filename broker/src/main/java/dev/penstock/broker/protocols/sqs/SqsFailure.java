@@ -1,5 +1,7 @@
 package dev.penstock.broker.protocols.sqs;
 
+import java.util.Optional;
+
 /**
  * An error of SQS. Clients read the type in the body or the code in a header, depending on their language. Has no stack
  * trace.
@@ -88,7 +90,15 @@ public final class SqsFailure extends RuntimeException {
     }
 
     public static SqsFailure noSuchQueue() {
-        return new SqsFailure(SqsError.QUEUE_DOES_NOT_EXIST, "The specified queue does not exist.");
+        return noSuchQueue(Optional.empty());
+    }
+
+    /** @param meant the queue that the client probably meant */
+    static SqsFailure noSuchQueue(Optional<String> meant) {
+        return new SqsFailure(
+                SqsError.QUEUE_DOES_NOT_EXIST,
+                "The specified queue does not exist."
+                        + meant.map(name -> " Did you mean '" + name + "'?").orElse(""));
     }
 
     public static SqsFailure missing(String parameter) {

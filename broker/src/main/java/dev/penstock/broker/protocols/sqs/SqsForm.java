@@ -39,9 +39,9 @@ public final class SqsForm implements ErrorForm {
     }
 
     private static SqsFailure translate(HttpFailure failure) {
-        String detail = failure.detail();
+        String detail = failure.detail() + failure.suggestion();
         return switch (failure.code()) {
-            case UNKNOWN_GROUP, UNKNOWN_STREAM, UNKNOWN_EVENT -> SqsFailure.noSuchQueue();
+            case UNKNOWN_GROUP, UNKNOWN_STREAM, UNKNOWN_EVENT -> SqsFailure.noSuchQueue(failure.meant());
             case INVALID_RECEIPT -> new SqsFailure(SqsError.RECEIPT_HANDLE_IS_INVALID, detail);
             case IN_FLIGHT_LIMIT, GROUP_LIMIT -> new SqsFailure(SqsError.OVER_LIMIT, detail);
             case NOT_FOUND, METHOD_NOT_ALLOWED ->

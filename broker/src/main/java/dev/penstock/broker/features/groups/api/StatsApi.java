@@ -5,6 +5,7 @@ import static dev.penstock.base.ports.ErrorCode.UPGRADE_UNFINISHED;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.penstock.base.ports.AppliedState;
+import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.stats.History;
 import dev.penstock.broker.features.groups.stats.History.Slot;
@@ -148,7 +149,8 @@ public record StatsApi(History history, GroupService groups, AppliedState state,
 
     private GroupState watched(String name) {
         GroupState group = groups.state(name)
-                .orElseThrow(() -> new HttpFailure(UNKNOWN_GROUP, "expected a group, but there is no '" + name + "'"));
+                .orElseThrow(() -> new Refused(UNKNOWN_GROUP, "expected a group, but there is no '" + name + "'")
+                        .about(name, Optional.empty()));
         history.watch(name, clock.instant().getEpochSecond());
         return group;
     }

@@ -1,6 +1,5 @@
 package dev.penstock.broker.protocols.sqs.operations;
 
-import dev.penstock.broker.features.groups.GroupDescription;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.route.Exchange;
@@ -9,7 +8,6 @@ import dev.penstock.broker.http.route.RouteHandler;
 import dev.penstock.broker.protocols.sqs.SqsFailure;
 import dev.penstock.broker.protocols.sqs.SqsInput;
 import dev.penstock.broker.protocols.sqs.SqsResponses;
-import dev.penstock.storage.model.GroupConfig;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -42,17 +40,12 @@ final class ListQueues implements RouteHandler {
         return readers.read(groups::list).thenApply(all -> {
             List<String> names = all.stream()
                     .filter(described -> QueueAccess.mayList(exchange.identity(), described))
-                    .map(ListQueues::queueName)
+                    .map(described -> Queues.nameOf(described.group()))
                     .filter(name -> name.startsWith(prefix) && name.compareTo(after) > 0)
                     .sorted()
                     .toList();
             return render(exchange, names, maxResults);
         });
-    }
-
-    private static String queueName(GroupDescription described) {
-        boolean ordered = described.group().config().ordering() == GroupConfig.Ordering.KEY;
-        return Queues.nameOf(described.group().name(), ordered);
     }
 
     private Response render(Exchange exchange, List<String> names, OptionalInt maxResults) {

@@ -11,12 +11,16 @@ import dev.penstock.broker.protocols.sqs.SqsInput;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Access rules of operations on queues, whose name is in the body. Patterns of permissions apply to the queue's group.
  * Stateless.
  */
 final class QueueAccess {
+
+    /** The longest name of a group, with a suffix. */
+    private static final int MAX_NAME_CHARACTERS = 90;
 
     private QueueAccess() {}
 
@@ -44,8 +48,21 @@ final class QueueAccess {
     }
 
     static boolean mayList(Identity identity, GroupDescription queue) {
-        String name = queue.group().name();
+        return mayList(identity, queue.group().name());
+    }
+
+    static boolean mayList(Identity identity, String name) {
         return identity.sees(Scope.CONSUME, name) || identity.may(Scope.SEND, name);
+    }
+
+    /** The queue that a request names, also if no queue can have that name. */
+    static Optional<String> queueName(Exchange exchange) {
+        return Stream.of(
+                        names(exchange, "QueueUrl", url -> Optional.of(Queues.lastSegment(url))),
+                        names(exchange, "QueueName", Optional::of))
+                .flatMap(List::stream)
+                .filter(name -> !name.isEmpty() && name.length() <= MAX_NAME_CHARACTERS)
+                .findFirst();
     }
 
     private static List<String> ofUrl(Exchange exchange) {

@@ -60,6 +60,10 @@ final class Queues {
         return GroupName.queueOf(group, ordered);
     }
 
+    static String nameOf(GroupState group) {
+        return nameOf(group.name(), isOrdered(group));
+    }
+
     /** The queue that the request's QueueUrl names. */
     CompletableFuture<Queue> ofUrl(SqsInput input) {
         return named(lastSegment(input.requiredText("QueueUrl")));
@@ -78,7 +82,7 @@ final class Queues {
     }
 
     /** Only the last segment of the path counts. Clients may use any scheme, host, account and query. */
-    private static String lastSegment(String queueUrl) {
+    static String lastSegment(String queueUrl) {
         int query = queueUrl.indexOf('?');
         int end = query < 0 ? queueUrl.length() : query;
         while (end > 0 && queueUrl.charAt(end - 1) == '/') {
@@ -131,10 +135,10 @@ final class Queues {
 
     /** Refuses with the log index at which the queue did not exist. */
     private Queue none(String queueName) {
-        long logIndex = groups.describe(groupOf(queueName).orElseThrow(SqsFailure::noSuchQueue))
-                .logIndex();
-        throw new Refused(ErrorCode.UNKNOWN_GROUP, "the group of that name is a queue of the other type")
-                .withLogIndex(logIndex);
+        Refused none = new Refused(ErrorCode.UNKNOWN_GROUP, "no group is a queue of that name");
+        throw groupOf(queueName)
+                .map(group -> none.withLogIndex(groups.describe(group).logIndex()))
+                .orElse(none);
     }
 
     CompletableFuture<Optional<Queue>> find(String queueName) {

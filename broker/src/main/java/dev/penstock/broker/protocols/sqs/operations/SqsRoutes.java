@@ -27,6 +27,7 @@ public final class SqsRoutes {
             ReaderPool readers,
             ReceiveResponses responses,
             MessageSender sender,
+            QueueRefusals refusals,
             SqsDefaults settings) {
         Queues queues = new Queues(groupCache, groups, readers, settings);
         List<Route> routes = new ArrayList<>(messages(queues, groups, responses));
@@ -34,7 +35,16 @@ public final class SqsRoutes {
         routes.addAll(queues(queues, groups, readers, settings));
         routes.addAll(permissions(new QueuePermissions(queues, groups)));
         routes.addAll(moves(new MoveTasks(queues, groups, readers)));
-        return routes;
+        return routes.stream()
+                .map(route -> route.explainedBy(explanation(route, refusals)))
+                .toList();
+    }
+
+    private static Route.Explanation explanation(Route route, QueueRefusals refusals) {
+        return switch (route.name()) {
+            case "AmazonSQS.CreateQueue" -> refusals::ofCreation;
+            default -> refusals::ofName;
+        };
     }
 
     private static List<Route> messages(Queues queues, GroupService groups, ReceiveResponses responses) {

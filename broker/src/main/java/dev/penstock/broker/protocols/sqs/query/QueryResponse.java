@@ -85,7 +85,9 @@ final class QueryResponse {
             String[] parts = codeAndType.split(";", 2);
             String type = parts.length == 2 ? parts[1] : "Sender";
             if (parts[0].equals(SqsFailure.SqsError.QUEUE_DOES_NOT_EXIST.code())) {
-                return new Fault(status, type, parts[0], "The specified queue does not exist for this wsdl version.");
+                String message =
+                        object.path("message").asText().replace("not exist.", "not exist for this wsdl version.");
+                return new Fault(status, type, parts[0], message);
             }
             if (parts[0].equals(SqsFailure.SqsError.UNKNOWN_OPERATION.code())) {
                 return new Fault(

@@ -2,6 +2,7 @@ package dev.penstock.broker.protocols.sqs.send;
 
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.ErrorCode;
+import dev.penstock.base.ports.GroupCommandExecutor;
 import dev.penstock.base.ports.LeaderView;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.engine.events.RenderedEvent;
@@ -97,9 +98,7 @@ public final class SendService {
             throw Refused.notLeading();
         }
         try (MachineView view = state.openView()) {
-            GroupState group = view.group(name)
-                    .orElseThrow(() -> new Refused(
-                            ErrorCode.UNKNOWN_GROUP, "expected a known group, but there is no '" + name + "'"));
+            GroupState group = GroupCommandExecutor.named(view, name);
             if (group.config().queue().isEmpty()) {
                 throw new Refused(ErrorCode.INVALID_REQUEST, "group '" + name + "' is not sent to");
             }

@@ -11,6 +11,7 @@ import dev.penstock.storage.model.GroupConfig;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -106,7 +107,9 @@ class SqsProtocolTest extends OnTestNode {
                     400,
                     "com.amazonaws.sqs#QueueDoesNotExist",
                     "AWS.SimpleQueueService.NonExistentQueue",
-                    "The specified queue does not exist.");
+                    "The specified queue does not exist."
+                            + Map.of("orders.fifo", " Did you mean 'orders'?", "keyed", " Did you mean 'keyed.fifo'?")
+                                    .getOrDefault(name, ""));
         }
     }
 
