@@ -73,6 +73,26 @@ class WrongNamesTest extends OnTestNode {
         assertThat(response.text()).contains(end + "\"");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            CONSUMER   | SendMessage      | invoices    | AccessDenied         | nothing else can be sent to it.*delete_on_rejection to false
+            OTHERS     | SendMessageBatch | yields.fifo | AccessDenied         | nothing else can be sent to it.*max_retries to 0
+            SENDER     | SendMessage      | invoices    | UnsupportedOperation | nothing else can be sent to it.*max_retries to 0
+            CONSUMER   | SendMessage      | jobs        | AccessDenied         | lacks the scope send"
+            CONSUMES-X | SendMessage      | invoices    | AccessDenied         | lacks the scope send"
+            SENDER     | SendMessage      | job         | NonExistentQueue     | Did you mean 'jobs'
+            """)
+    void shouldSayThatAQueueOfChangesTakesNoSend(
+            String key, String operation, String queue, String code, String message) throws IOException {
+        client.sqs("CreateQueue", TestNode.ADMIN, "{\"QueueName\":\"jobs\"}");
+
+        RawClient.RawResponse response =
+                client.sqs(operation, bearer(key), "{\"QueueUrl\":\"" + queue + "\",\"MessageBody\":\"again\"}");
+
+        assertThat(response.header("x-amzn-query-error")).endsWith(code + ";Sender");
+        assertThat(response.text()).containsPattern(message);
+    }
+
     @Test
     void shouldNameTheQueueInTheQueryProtocol() throws IOException {
         assertThat(client.call("GET", "/?Action=GetQueueUrl&QueueName=yields", TestNode.CONSUMER, "")

@@ -51,6 +51,21 @@ public final class QueueRefusals {
                 }));
     }
 
+    /** No scope lets a key send to a queue of changes, so the denial must not ask for one. */
+    CompletableFuture<Throwable> ofSend(Exchange exchange, Throwable failure) {
+        if (!WrongNames.isDenial(failure)) {
+            return ofName(exchange, failure);
+        }
+        return search(
+                exchange,
+                failure,
+                (asked, groups) -> groups.stream()
+                                .anyMatch(group -> Queues.nameOf(group).equals(asked)
+                                        && group.config().queue().isEmpty())
+                        ? new HttpFailure(ErrorCode.FORBIDDEN, SendMessage.takesNoSend(asked))
+                        : WrongNames.suggesting(failure, asked, queues(groups)));
+    }
+
     private CompletableFuture<Throwable> search(
             Exchange exchange, Throwable failure, BiFunction<String, List<GroupState>, Throwable> explain) {
         return QueueAccess.queueName(exchange)

@@ -44,9 +44,14 @@ final class SendMessage implements RouteHandler {
 
     /** Refused where nothing can be sent. */
     static QueueConfig settingsOf(Queues.Queue queue) {
-        return queue.group()
-                .queue()
-                .orElseThrow(() -> SqsFailure.unsupported("The queue " + queue.name()
-                        + " receives the changes of a Postgres database; nothing else can be sent to it."));
+        return queue.group().queue().orElseThrow(() -> SqsFailure.unsupported(takesNoSend(queue.name())));
+    }
+
+    /** Such a send usually comes from a framework that retries a message by sending it again. */
+    static String takesNoSend(String queue) {
+        return "The queue " + queue
+                + " receives the changes of a Postgres database; nothing else can be sent to it, with any key."
+                + " To retry a message, do not delete it: it comes again after its visibility timeout."
+                + " In Symfony Messenger 7.4 or later, set retry_strategy.max_retries to 0 and the option delete_on_rejection to false.";
     }
 }

@@ -43,6 +43,7 @@ public final class SqsRoutes {
     private static Route.Explanation explanation(Route route, QueueRefusals refusals) {
         return switch (route.name()) {
             case "AmazonSQS.CreateQueue" -> refusals::ofCreation;
+            case "AmazonSQS.SendMessage", "AmazonSQS.SendMessageBatch" -> refusals::ofSend;
             default -> refusals::ofName;
         };
     }
