@@ -115,6 +115,11 @@ public final class ValueExpression {
         return RowDependence.isOfRow(whole.expression());
     }
 
+    /** Returns whether it reads {@code unchanged}, by itself or as a part of {@code event}. */
+    public boolean readsUnchanged() {
+        return members.containsKey(Fragment.UNCHANGED) || members.containsKey(Fragment.EVENT);
+    }
+
     public String source() {
         return source.text();
     }

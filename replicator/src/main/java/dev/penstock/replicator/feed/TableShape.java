@@ -69,6 +69,7 @@ public record TableShape(
     }
 
     /**
+     * @param toastable whether Postgres stores a large value of it out of line
      * @param alteredBy the transaction that added it, or last altered or dropped it
      * @param missing what rows have in it that were written before it was added, unless the table was rewritten since
      */

@@ -106,18 +106,23 @@ class PublicationWatchIT extends PostgresTestBase {
     void shouldKnowColumnsKeysAndOldValues() throws SQLException {
         source.sql(
                 "create table t(id int, note text, g int generated always as (id) stored, primary key (id) include (note))",
+                "create table s(id int primary key, code varchar(8))",
                 "create table r(id int primary key, note text) partition by list (id)",
                 "create table r1 partition of r default",
                 "alter table r1 replica identity full");
 
-        Coverage coverage = refreshed(source.publish("for table t, r with (publish_via_partition_root = true)"))
+        Coverage coverage = refreshed(source.publish("for table t, s, r with (publish_via_partition_root = true)"))
                 .coverage();
 
         assertThat(coverage.columns()).containsEntry("x.t", List.of("id", "note"));
-        assertThat(coverage.oldValues()).isEqualTo(Map.of("x.t", List.of("id")));
+        assertThat(coverage.oldValues()).isEqualTo(Map.of("x.t", List.of("id"), "x.s", List.of("id")));
         assertThat(coverage.publication().tables())
+                .hasEntrySatisfying(
+                        "x.s", small -> assertThat(small.toastable()).isEmpty())
                 .containsEntry(
-                        "x.t", new PublicationFacts.Table(List.of("id"), List.of(), List.of("g"), false, "", false));
+                        "x.t",
+                        new PublicationFacts.Table(
+                                List.of("id"), List.of(), List.of("g"), false, "", false, List.of("note")));
         assertThat(coverage.refusedWrites()).isEmpty();
     }
 }

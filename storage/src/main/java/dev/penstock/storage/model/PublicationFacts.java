@@ -55,6 +55,7 @@ public record PublicationFacts(
      * @param unlisted columns that the publication's column list leaves out
      * @param generated generated columns that are not published
      * @param rowFilter the publication's condition in SQL; empty if there is none
+     * @param toastable published columns whose large values Postgres stores out of line
      */
     public record Table(
             List<String> key,
@@ -62,11 +63,13 @@ public record PublicationFacts(
             List<String> generated,
             boolean hasColumnList,
             String rowFilter,
-            boolean partitioned) {
+            boolean partitioned,
+            List<String> toastable) {
         public Table {
             key = List.copyOf(key);
             unlisted = List.copyOf(unlisted);
             generated = List.copyOf(generated);
+            toastable = List.copyOf(toastable);
         }
     }
 

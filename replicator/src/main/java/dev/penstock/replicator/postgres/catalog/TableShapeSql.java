@@ -149,7 +149,7 @@ public final class TableShapeSql {
                     select array_agg(bytes{attname}) as names, array_agg(cast(atttypid as bigint)) as types,
                            array_agg(cast(atttypmod as bigint)) as modifiers, array_agg(attnotnull) as not_nulls,
                            array_agg(cast(cast(xmin as text) as bigint)) as xids, array_agg(attgenerated <> '') as generated,
-                        array_agg(attstorage <> 'p') as toastable,
+                        array_agg(attstorage in ('x', 'e') and (c.relkind = 'p' or c.reltoastrelid <> 0)) as toastable,
                            array_agg(case when attisdropped then 'DROPPED'
                                           when list.numbers @> to_jsonb(attnum) then 'PUBLISHED'
                                           when list.numbers is not null then 'NOT_LISTED'

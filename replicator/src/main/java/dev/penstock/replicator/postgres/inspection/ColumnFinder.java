@@ -28,10 +28,9 @@ import java.util.stream.Collectors;
 /** Reads which columns the events of published tables have. Stateless. */
 public final class ColumnFinder {
 
-    /** For each attribute of a table its declared dimensions, and whether Postgres may store a value out of line. */
+    /** For each attribute of a table its declared dimensions. */
     private static final String STORAGE = """
-            select cast(c.oid as bigint), array_agg(cast(a.attndims as int) order by a.attnum),
-                array_agg(a.attstorage in ('x', 'e') and (c.relkind = 'p' or c.reltoastrelid <> 0) order by a.attnum)
+            select cast(c.oid as bigint), array_agg(cast(a.attndims as int) order by a.attnum)
             from pg_class c join pg_attribute a on a.attrelid = c.oid and a.attnum > 0
             join pg_namespace n on n.oid = c.relnamespace
             where c.oid = any (cast(? as oid[]))
@@ -102,7 +101,6 @@ public final class ColumnFinder {
     private static List<Column> columns(TableShape table, ResultSet storage, IntFunction<JsonForm> forms)
             throws SQLException {
         Integer[] dimensions = (Integer[]) storage.getArray(2).getArray();
-        Boolean[] mayBeLarge = (Boolean[]) storage.getArray(3).getArray();
         boolean hasOldRow =
                 table.identity() == Relation.Identity.FULL && !table.key().partitioned();
         return table.publishedAttributes().stream()
@@ -112,7 +110,7 @@ public final class ColumnFinder {
                         forms.apply(one.column().type()),
                         dimensions[one.number() - 1],
                         table.isKey(one),
-                        mayBeLarge[one.number() - 1] && !table.isKey(one) && !hasOldRow))
+                        one.toastable() && !table.isKey(one) && !hasOldRow))
                 .toList();
     }
 }

@@ -76,7 +76,8 @@ public final class PublishedTables {
                 table.columns(one -> one.presence() != TableShape.Presence.PUBLISHED && one.generated()),
                 table.hasColumnList(),
                 rowFilters.getOrDefault(table.oid(), ""),
-                table.key().partitioned());
+                table.key().partitioned(),
+                table.columns(one -> one.presence() == TableShape.Presence.PUBLISHED && one.toastable()));
     }
 
     /** A sentence for each table whose updates or deletes Postgres refuses. */

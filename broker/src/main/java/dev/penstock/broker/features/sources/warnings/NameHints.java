@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The parts of warnings that suggest and list names. Stateless. */
@@ -32,8 +33,12 @@ final class NameHints {
 
     /** The first few tables, and the number of the others. */
     static String listed(List<TableName> tables) {
+        return listed(tables, TableName::text);
+    }
+
+    static String listed(List<TableName> tables, Function<TableName, String> text) {
         int others = tables.size() - MAX_LISTED;
-        return tables.stream().limit(MAX_LISTED).map(TableName::text).collect(Collectors.joining(", "))
+        return tables.stream().limit(MAX_LISTED).map(text).collect(Collectors.joining(", "))
                 + (others > 0 ? " and " + others + " more" : "");
     }
 }

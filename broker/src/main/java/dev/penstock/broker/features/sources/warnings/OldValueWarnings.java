@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -45,7 +46,8 @@ final class OldValueWarnings {
                                 ofDoubtfulDeletes(),
                                 ofLargeValues(config),
                                 ofKeyColumns(config.keyColumns()),
-                                ofFormat()),
+                                ofFormat(),
+                                ofUnnamedValues(config)),
                         all.entrySet().stream()
                                 .flatMap(one -> Stream.of(
                                         ofExpression(one.getKey(), one.getValue(), Action.UPDATE),
@@ -141,6 +143,37 @@ final class OldValueWarnings {
         return warning(Action.UPDATE, table -> true, text).or(() -> warning(Action.DELETE, table -> true, text));
     }
 
+    /** Other formats name such a value or have a placeholder for it. A sink that replaces whole rows reads it from the source. */
+    private Optional<Warning> ofUnnamedValues(GroupConfig config) {
+        if (config.isSink() || !(transform.shape() == Format.ROW || transform.hasBody())) {
+            return Optional.empty();
+        }
+        return warning(
+                Action.UPDATE,
+                table -> !unnamed(table).isEmpty(),
+                tables -> "an update lacks a large value (from about 2 kB) that it does not change, and "
+                        + (transform.hasBody() ? "transform.body" : "the format row")
+                        + " does not say so, so a consumer may take it for null. This can happen to "
+                        + NameHints.listed(
+                                tables, table -> table.text() + " (" + String.join(", ", unnamed(table)) + ")"));
+    }
+
+    private List<String> unnamed(TableName table) {
+        return shown(table, selection.mayBeUnchanged(table)).stream()
+                .filter(column -> !(transform.shape() instanceof MessageShape.Body body)
+                        || reliesOn(body.expression(), table, column))
+                .toList();
+    }
+
+    /** A column that it searches has a warning of its own, and one that it tests with {@code has} is expected to be missing. */
+    private static boolean reliesOn(ValueExpression body, TableName table, String column) {
+        Set<RowMember> read = body.members(Selection.ideal(table, Action.UPDATE));
+        boolean byName = read.contains(new RowMember(RowMember.Part.RECORD, column))
+                && body.columns().contains(column)
+                && !body.searchedColumns().contains(column);
+        return !body.readsUnchanged() && (byName || read.contains(new RowMember(RowMember.Part.RECORD, "")));
+    }
+
     private Optional<Warning> ofExpression(String setting, ValueExpression expression, Action action) {
         return warning(
                 action,
@@ -164,8 +197,13 @@ final class OldValueWarnings {
     }
 
     private List<String> shownWithoutOldValue(TableName table) {
+        return shown(table, withoutOldValue(table));
+    }
+
+    /** Returns the names that the transform gives those of the columns that it shows. */
+    private List<String> shown(TableName table, List<String> columns) {
         Optional<TableRules> rules = transform.columns().of(table);
-        return withoutOldValue(table).stream()
+        return columns.stream()
                 .flatMap(column -> rules.isEmpty() ? Stream.of(column) : rules.get().shownName(column).stream())
                 .toList();
     }

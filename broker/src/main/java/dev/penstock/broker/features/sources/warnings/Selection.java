@@ -102,6 +102,16 @@ final class Selection {
         return facts == null ? List.of() : facts.key();
     }
 
+    /** The columns whose large values an update lacks if it does not change them. */
+    List<String> mayBeUnchanged(TableName table) {
+        PublicationFacts.Table facts = published.facts().tables().get(table.text());
+        return facts == null
+                ? List.of()
+                : facts.toastable().stream()
+                        .filter(column -> !hasOldValue(table, column))
+                        .toList();
+    }
+
     /** The columns that updates and deletes have old values of; absent with REPLICA IDENTITY FULL. */
     Optional<List<String>> identity(TableName table) {
         return Optional.ofNullable(published.oldValues().get(table.text()));

@@ -39,7 +39,9 @@ class FilterWarningsTest {
                     "pub",
                     false,
                     List.of("truncate"),
-                    Map.of("public.users", new Table(ID, List.of("email"), List.of("initial"), true, "", false)),
+                    Map.of(
+                            "public.users",
+                            new Table(ID, List.of("email"), List.of("initial"), true, "", false, List.of())),
                     Map.of(
                             "public.notes", new Unpublished(Kind.TABLE, ""),
                             "public.links", new Unpublished(Kind.WITHOUT_IDENTITY, ""),

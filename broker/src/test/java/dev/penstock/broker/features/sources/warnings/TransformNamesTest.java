@@ -31,7 +31,9 @@ class TransformNamesTest {
                     "pub",
                     false,
                     List.of(),
-                    Map.of("public.users", new Table(List.of("id"), List.of("email"), List.of(), true, "", false)),
+                    Map.of(
+                            "public.users",
+                            new Table(List.of("id"), List.of("email"), List.of(), true, "", false, List.of())),
                     Map.of(
                             "public.user", new Unpublished(Kind.TABLE, ""),
                             "public.visits", new Unpublished(Kind.BY_PARTITIONS, ""))),
