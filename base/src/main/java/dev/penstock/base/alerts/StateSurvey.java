@@ -108,6 +108,7 @@ public record StateSurvey(
      * @param filterFailures events on which its filter failed within the last seconds
      * @param waits whether it has not got past an event that has been due for {@link #WAITING_MILLIS}
      * @param sink empty unless the group is a sink's
+     * @param unused empty unless the group is a queue that nobody sends to
      */
     public record Group(
             String name,
@@ -121,7 +122,8 @@ public record StateSurvey(
             boolean waits,
             Optional<Stall> stall,
             Optional<Sink> sink,
-            Unsent unsent) {
+            Unsent unsent,
+            Optional<UnusedQueue> unused) {
 
         public Group {
             missing = List.copyOf(missing);
@@ -140,6 +142,7 @@ public record StateSurvey(
                     || filterFails()
                     || waits
                     || stall.isPresent()
+                    || unused.isPresent()
                     || sink.filter(Sink::hasSomethingToReport).isPresent();
         }
 

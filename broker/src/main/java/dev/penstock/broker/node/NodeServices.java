@@ -20,6 +20,7 @@ import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.GroupStalls;
 import dev.penstock.broker.features.groups.GroupWork;
 import dev.penstock.broker.features.groups.PacedBackfills;
+import dev.penstock.broker.features.groups.UnusedQueues;
 import dev.penstock.broker.features.groups.stats.DeadLetterCounter;
 import dev.penstock.broker.features.groups.stats.Sampler;
 import dev.penstock.broker.features.groups.testing.TestService;
@@ -238,6 +239,7 @@ final class NodeServices {
                 backfills::wait,
                 backfills.filterCheck()::laterColumns,
                 new GroupStalls(groups, turn, OwnStatus::nowMillis)::of,
+                new UnusedQueues(groups.activities(), ports, turn, OwnStatus::nowMillis)::of,
                 new WorkSurveyor(
                         new SourceWork(
                                 () -> sources.toRead().stream()

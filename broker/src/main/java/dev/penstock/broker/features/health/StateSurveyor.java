@@ -4,6 +4,7 @@ import dev.penstock.base.alerts.DueWork;
 import dev.penstock.base.alerts.Stall;
 import dev.penstock.base.alerts.StateSurvey;
 import dev.penstock.base.alerts.UnsentValue;
+import dev.penstock.base.alerts.UnusedQueue;
 import dev.penstock.base.alerts.WithheldColumn;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.status.DocumentStatus;
@@ -57,6 +58,7 @@ public final class StateSurveyor {
      * @param missing tables and columns that a group needs and the source of this name does not publish
      * @param lacksFullIdentity by source and table
      * @param stalls by group id
+     * @param unusedQueues by group id
      */
     public record LeaderKnowledge(
             BiFunction<GroupState, String, GroupNeeds> missing,
@@ -67,6 +69,7 @@ public final class StateSurveyor {
             BiFunction<String, BackfillState, Optional<BackfillWait>> backfillWaits,
             Function<String, Map<String, List<String>>> laterColumns,
             BiFunction<MachineView, List<GroupState>, Map<Integer, Stall>> stalls,
+            BiFunction<MachineView, List<GroupState>, Map<Integer, UnusedQueue>> unusedQueues,
             WorkSurveyor work) {}
 
     private final AppliedState state;
@@ -157,6 +160,7 @@ public final class StateSurveyor {
                 StoredSink.all(view).stream().collect(Collectors.toMap(StoredSink::name, sink -> sink(view, sink)));
         Set<Integer> waiting = LateGroups.of(view, all, wallClock.millis() - StateSurvey.WAITING_MILLIS);
         Map<Integer, Stall> stalls = leader.stalls.apply(view, all);
+        Map<Integer, UnusedQueue> unused = leader.unusedQueues.apply(view, all);
         Map<Integer, Long> failures = recentFilterFailures(all, now);
         return all.stream()
                 .map(group -> {
@@ -179,7 +183,8 @@ public final class StateSurveyor {
                             waiting.contains(group.id()),
                             Optional.ofNullable(stalls.get(group.id())),
                             Optional.ofNullable(sinks.get(group.name())),
-                            new StateSurvey.Unsent(needs.oldValues(), unsent));
+                            new StateSurvey.Unsent(needs.oldValues(), unsent),
+                            Optional.ofNullable(unused.get(group.id())));
                 })
                 .filter(StateSurvey.Group::hasSomethingToReport)
                 .sorted(Comparator.comparing(StateSurvey.Group::name))

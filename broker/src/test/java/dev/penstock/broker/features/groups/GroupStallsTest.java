@@ -40,7 +40,19 @@ class GroupStallsTest extends OnOneGroup {
         }
         ClusterView cluster = new ClusterView("c", "n1", 0, 8, Map.of());
         var group = new StateSurvey.Group(
-                "g", "main", 0, 0, 0, List.of(), List.of(), 0, false, stall, Optional.empty(), Unsent.NONE);
+                "g",
+                "main",
+                0,
+                0,
+                0,
+                List.of(),
+                List.of(),
+                0,
+                false,
+                stall,
+                Optional.empty(),
+                Unsent.NONE,
+                Optional.empty());
         return GroupRules.all(cluster).stream()
                 .flatMap(rule -> rule.evaluate(cluster, List.of(group)))
                 .map(found -> found.summary().whole())

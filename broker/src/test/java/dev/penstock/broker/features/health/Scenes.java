@@ -12,6 +12,7 @@ import dev.penstock.base.alerts.Stall;
 import dev.penstock.base.alerts.StateSurvey;
 import dev.penstock.base.alerts.StateSurvey.Group;
 import dev.penstock.base.alerts.StateSurvey.Unsent;
+import dev.penstock.base.alerts.UnusedQueue;
 import dev.penstock.base.alerts.WithheldColumn;
 import dev.penstock.base.status.BackupStatus;
 import dev.penstock.base.status.DiskSpeed;
@@ -147,6 +148,8 @@ public final class Scenes {
             case FILTER_FAILING -> group(0, List.of(), 2, false, Optional.empty());
             case GROUP_STALLED -> stalled(new Stall(180_000, Stall.Cause.HANDLERS_FAIL, 12, true, 0));
             case MESSAGES_WAITING -> group(0, List.of(), 0, true, Optional.empty());
+            case QUEUE_SHADOWS_GROUP -> unused(new UnusedQueue("g", Optional.of("g.fifo"), true));
+            case QUEUE_UNUSED -> unused(new UnusedQueue("g", Optional.empty(), false));
             case WEBHOOK_DISABLED ->
                 group(
                         0,
@@ -258,7 +261,8 @@ public final class Scenes {
                 false,
                 Optional.empty(),
                 Optional.empty(),
-                Unsent.NONE);
+                Unsent.NONE,
+                Optional.empty());
     }
 
     private static Scene group(
@@ -280,7 +284,26 @@ public final class Scenes {
                         waits,
                         Optional.empty(),
                         sink,
-                        Unsent.NONE)));
+                        Unsent.NONE,
+                        Optional.empty())));
+    }
+
+    private static Scene unused(UnusedQueue queue) {
+        return new Scene()
+                .groups(List.of(new Group(
+                        "g",
+                        "shop",
+                        0,
+                        0,
+                        0,
+                        List.of(),
+                        List.of(),
+                        0,
+                        false,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Unsent.NONE,
+                        Optional.of(queue))));
     }
 
     private static Scene stalled(Stall stall) {
@@ -297,7 +320,8 @@ public final class Scenes {
                         false,
                         Optional.of(stall),
                         Optional.empty(),
-                        Unsent.NONE)));
+                        Unsent.NONE,
+                        Optional.empty())));
     }
 
     private static Scene withheld(WithheldColumn column) {
@@ -314,7 +338,8 @@ public final class Scenes {
                         false,
                         Optional.empty(),
                         Optional.empty(),
-                        Unsent.NONE)));
+                        Unsent.NONE,
+                        Optional.empty())));
     }
 
     private static Scene sink(String disabled, String failure, boolean hangs, OptionalLong gap) {
@@ -334,7 +359,19 @@ public final class Scenes {
         Optional<StateSurvey.Sink> sink = Optional.of(state);
         return new Scene()
                 .groups(List.of(new Group(
-                        "g", "shop", 0, 0, 0, List.of(), List.of(), 0, false, Optional.empty(), sink, Unsent.NONE)));
+                        "g",
+                        "shop",
+                        0,
+                        0,
+                        0,
+                        List.of(),
+                        List.of(),
+                        0,
+                        false,
+                        Optional.empty(),
+                        sink,
+                        Unsent.NONE,
+                        Optional.empty())));
     }
 
     private static Scene backups(Scene well, long ageMillis, String failure, boolean covered) {

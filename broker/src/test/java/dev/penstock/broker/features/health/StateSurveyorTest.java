@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.penstock.base.alerts.StateSurvey;
+import dev.penstock.base.alerts.UnusedQueue;
 import dev.penstock.broker.engine.delivery.ReceiveRequest;
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
@@ -12,6 +13,7 @@ import dev.penstock.broker.features.destinations.webhook.ServedWebhooks;
 import dev.penstock.broker.features.groups.GroupWork;
 import dev.penstock.broker.features.groups.LossService;
 import dev.penstock.broker.features.groups.ServedGroups;
+import dev.penstock.broker.features.groups.UnusedQueues;
 import dev.penstock.broker.features.sources.SourceWork;
 import dev.penstock.broker.features.sources.warnings.GroupNeeds;
 import dev.penstock.sinks.types.settings.SinkFields;
@@ -21,6 +23,7 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.TaggedFields;
@@ -62,6 +65,7 @@ class StateSurveyorTest {
                 (source, backfill) -> Optional.empty(),
                 source -> Map.of(),
                 (view, groups) -> Map.of(),
+                new UnusedQueues(served.groups.activities(), served.log, new LargeEventTurn(), () -> 0)::of,
                 new WorkSurveyor(
                         new SourceWork(Set::of, List::of),
                         new GroupWork(served.groups, new LargeEventTurn(), served.log::logTimeMillis),
@@ -97,6 +101,20 @@ class StateSurveyorTest {
                         group.sink().map(text).filter(said -> !said.isEmpty()).isPresent())
                 .map(StateSurvey.Group::name)
                 .toList();
+    }
+
+    @Test
+    void shouldFindAQueueThatShadowsAGroup() {
+        GroupConfig queue =
+                new GroupConfig.Builder().queue(QueueConfig.defaults()).build();
+        group("orders", new StartPosition.Latest());
+        served.groups
+                .create("Orders", "main", new StartPosition.Latest(), queue)
+                .join();
+
+        assertThat(survey(Clock.systemUTC()).groups())
+                .extracting(StateSurvey.Group::unused)
+                .containsExactly(Optional.of(new UnusedQueue("Orders", Optional.of("orders"), true)));
     }
 
     @Test
