@@ -47,8 +47,9 @@ public record HttpSettings(
 
         @ConfigKey(
                 key = "client_url",
-                doc = "The cluster's [one address for clients](../production/one-address.md): a load balancer, or a DNS"
-                        + " name with the addresses of all nodes. The same on all nodes.",
+                doc =
+                        "The cluster's [one address for clients](../production/one-address.md), which is that of a load balancer."
+                                + " The same on all nodes.",
                 pattern = HttpSettings.CLIENT_URL,
                 patternInWords = HttpSettings.CLIENT_URL_IN_WORDS)
         Optional<String> clientUrl) {

@@ -62,9 +62,11 @@ class FirstConsumerClusterIT {
                 .orElseThrow();
     }
 
-    /** Returns all code of these pages in one language. */
+    /** Returns the code of these pages in one language, without the commands for TLS. */
     static String code(String language) throws IOException {
-        return Stream.concat(blocks(PAGE), blocks(SDK_PAGE))
+        return Stream.concat(
+                        blocks(PAGE),
+                        blocks(SDK_PAGE).filter(block -> !block.group(1).equals("sh")))
                 .filter(block -> block.group(1).equals(language))
                 .map(block -> block.group(2))
                 .reduce(String::concat)

@@ -273,9 +273,14 @@ public record ClusterPlan(
         }
         steps.add("Keep " + shown(directory.resolve(CertificateFiles.AUTHORITY_KEY))
                 + " offline, not on a node: it issues certificates for nodes ('penstock certificates').");
+        if (clientUrl.isPresent() && http.size() > 1) {
+            steps.add("Put a load balancer at " + clientUrl.get()
+                    + ": docs/production/proxy.md. A DNS name with the addresses of all nodes"
+                    + " is not enough, because clients such as Spring's use only the first one.");
+        }
         if (hasHttps()) {
             steps.add("Clients must trust " + shown(directory.resolve(CertificateFiles.AUTHORITY))
-                    + ": docs/production/security.md");
+                    + ": docs/production/tls.md, and for the AWS SDK for Java docs/recipes/aws-sdk.md");
         } else if (clientUrl.isEmpty() && http.size() > 1) {
             steps.add("warning: there is no --client-url, and " + ClientEnvironment.ONE_NODE);
         }

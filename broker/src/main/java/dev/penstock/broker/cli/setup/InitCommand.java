@@ -51,8 +51,8 @@ public final class InitCommand implements Callable<Integer> {
             names = "--client-url",
             paramLabel = "URL",
             description =
-                    "One address for clients, with which AWS SDKs survive the loss of a node: a load balancer, or a DNS name with the"
-                            + " addresses of all nodes. With https the nodes get certificates for it, and use TLS.")
+                    "Address of a load balancer in front of the nodes, with which AWS SDKs survive the loss of a node."
+                            + " With https the nodes get certificates for it, and use TLS.")
     private @Nullable String clientUrl;
 
     @Option(

@@ -298,7 +298,9 @@ class InitCommandTest {
                         "AWS_ENDPOINT_URL_SQS=https://penstock.example:7800\n",
                         "PENSTOCK_URL=https://a.example:7800,",
                         "PENSTOCK_CA_FILE=");
-        assertThat(named.err()).doesNotContain("warning");
+        assertThat(named.err())
+                .contains("Put a load balancer at https://penstock.example:7800", "aws-sdk.md")
+                .doesNotContain("warning");
         assertThat(unnamed.err()).contains("an AWS SDK takes one address");
     }
 

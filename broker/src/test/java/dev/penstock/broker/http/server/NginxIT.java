@@ -38,7 +38,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 
-/** Runs the configuration in docs/production/proxy.md in front of a follower. Only its addresses are replaced. */
+/** Runs the configuration without TLS in docs/production/proxy.md in front of a follower. Only its addresses are replaced. */
 @Tag("slow")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class NginxIT {
@@ -78,7 +78,7 @@ class NginxIT {
 
     private String configuration(int port) throws IOException {
         String page = Files.readString(PAGE);
-        int start = page.indexOf("```nginx\n") + "```nginx\n".length();
+        int start = page.lastIndexOf("```nginx\n") + "```nginx\n".length();
         String documented = page.substring(start, page.indexOf("```", start))
                 .replaceAll("[abc]\\.example:7800", "127.0.0.1:" + nodes.follower.port())
                 .replace("listen 8080", "listen 127.0.0.1:" + port);
