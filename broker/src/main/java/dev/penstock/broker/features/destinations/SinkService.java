@@ -158,12 +158,11 @@ public final class SinkService {
                 });
     }
 
-    /** Returns the configuration of a sink's group with what its type adds to the filter, for the warnings before it is stored. */
+    /** Returns the configuration of a sink's group with its type and what that adds to the filter, for the warnings before it is stored. */
     public GroupConfig withDefaultsOfType(Wanted sink) {
-        return removals(sink.group.withSettings(sink.group
-                        .settings()
-                        .changedBy(creation(sink, sink.values).fields())))
-                .addedTo(sink.group);
+        GroupConfig stored = sink.group.withSettings(
+                sink.group.settings().changedBy(creation(sink, sink.values).fields()));
+        return removals(stored).addedTo(stored);
     }
 
     public boolean keepsCopy(Wanted sink) {
