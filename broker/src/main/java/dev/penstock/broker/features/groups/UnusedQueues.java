@@ -1,6 +1,5 @@
 package dev.penstock.broker.features.groups;
 
-import dev.penstock.base.alerts.GroupRule;
 import dev.penstock.base.alerts.UnusedQueue;
 import dev.penstock.base.ports.LeaderView;
 import dev.penstock.base.ports.Refused;
@@ -16,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -29,7 +29,7 @@ public final class UnusedQueues {
 
     private static final long INTERVAL_MILLIS = 5_000;
 
-    /** The time for which all searches together read their streams in each interval. */
+    /** The time in each interval for all searches of streams together, and again for those of similar names. */
     private static final long SEARCH_MILLIS = 25;
 
     /** A queue counts as polled for this long after a receive. */
@@ -40,6 +40,10 @@ public final class UnusedQueues {
         private final SentMessageSearch search;
         private long receives;
         private long polledUntilMillis = Long.MIN_VALUE;
+        private Optional<String> meant = Optional.empty();
+
+        /** The hash of the names among which {@code meant} was found. */
+        private int comparedWith;
 
         Watch(SentMessageSearch search) {
             this.search = search;
@@ -108,16 +112,30 @@ public final class UnusedQueues {
                 .filter(group -> !queues.containsKey(group))
                 .map(UnusedQueues::queueName)
                 .toList();
+        compareNames(queues, others);
         Map<Integer, UnusedQueue> found = new HashMap<>();
-        for (GroupState queue : queues.keySet()) {
+        queues.forEach((queue, watch) -> {
             String name = queueName(queue);
             List<String> shadowed = ofChanges.get(MeantGroup.stem(name));
-            // An alert names no more queues than this, and each comparison with all groups takes time.
-            List<String> known =
-                    shadowed != null ? shadowed : found.size() < GroupRule.MOST_SUBJECTS ? others : List.of();
-            found.put(queue.id(), new UnusedQueue(name, MeantGroup.of(name, known), shadowed != null));
-        }
+            found.put(
+                    queue.id(),
+                    shadowed == null
+                            ? new UnusedQueue(name, watch.meant, false)
+                            : new UnusedQueue(name, MeantGroup.of(name, shadowed), true));
+        });
         return found;
+    }
+
+    /** A comparison with thousands of names takes time, so its result is kept until they change. */
+    private void compareNames(Map<GroupState, Watch> queues, List<String> others) {
+        int hash = others.hashCode();
+        long untilMillis = nowMillis.getAsLong() + SEARCH_MILLIS;
+        queues.forEach((queue, watch) -> {
+            if (watch.comparedWith != hash && nowMillis.getAsLong() <= untilMillis) {
+                watch.meant = MeantGroup.of(queueName(queue), others);
+                watch.comparedWith = hash;
+            }
+        });
     }
 
     /** Returns the queues in order of name, without dead-letter queues, which are empty when all is well. */
