@@ -1,12 +1,6 @@
 package dev.penstock.client;
 
-import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.List;
-import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -17,39 +11,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GroupConsumer implements Runnable, AutoCloseable {
 
-    /** Time that a receive waits for messages. */
-    private static final Duration WAIT = Duration.ofSeconds(20);
-
-    /** Less than the 10 seconds after which container runtimes kill a process that they have asked to stop. */
-    private static final long FINISH_SECONDS = 8;
-
-    /** For groups with a visibility timeout of 0. */
-    private static final Duration DEFAULT_LEASE = Duration.ofSeconds(30);
-
-    /** The precision of the time limits. */
-    private static final long WATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
-    /** A stop leaves this time to a receive that is likely to get messages, because a response that nobody reads uses up their delivery. */
-    private static final long GRACE_MILLIS = 1_000;
-
-    /**
-     * The wait of a receive while messages are held. A stop awaits its response, because what the consumer then releases or
-     * acknowledges can go to that very receive.
-     */
-    private static final Duration BUSY_WAIT = Duration.ofSeconds(1);
-
     private final PenstockClient client;
     private final Supplier<ReceiveSocket> connect;
     private final String group;
     private final MessageHandler handler;
     private final ConsumeOptions options;
     private final Retries retries;
-    private final CountDownLatch stopped = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
     private final LongSupplier nanoTime;
     private volatile @Nullable Thread runner;
-    private volatile @Nullable Workers started;
-    private volatile @Nullable Throwable failure;
+    private volatile @Nullable GroupWork current;
 
     GroupConsumer(
             PenstockClient client,
@@ -75,182 +46,28 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
     public void run() {
         runner = Thread.currentThread();
         try {
-            retries.answer(() -> client.groupAsync(group))
-                    .ifPresent(found -> handleAll(
-                            new Leases(
-                                    client,
-                                    group,
-                                    leaseOf(found.visibilityTimeout()),
-                                    options.onRetry(),
-                                    this::lost,
-                                    nanoTime),
-                            found));
+            retries.answer(() -> client.groupAsync(group)).ifPresent(this::work);
         } finally {
             ended.countDown();
         }
-        Throwable cause = failure;
-        if (cause instanceof Error error) {
-            throw error;
-        } else if (cause != null) {
-            throw (RuntimeException) cause;
-        }
     }
 
-    private void handleAll(Leases leases, GroupInfo settings) {
-        boolean ordered = settings.ordering().equals("key");
-        // An older node does not say which messages of a response depend on each other.
-        boolean receivesSingly = ordered
-                && (options.batch() == 1 || !settings.json().path("lanes").asBoolean());
-        LastDeliveries lastDeliveries = new LastDeliveries(settings.maxDeliveries());
-        Workers workers =
-                new Workers("penstock-" + group, handler, options, leases, lastDeliveries, nanoTime, this::fail);
-        started = workers;
-        Inbox shared = new Inbox(options.batch(), ordered, leases, lastDeliveries, workers);
-        for (int i = 0; i < options.concurrency(); i++) {
-            workers.start(receivesSingly ? new Inbox(1, ordered, leases, lastDeliveries, workers) : shared);
-        }
-        boolean interrupted = isInterruptedIn(() -> {
-            while (!stopped.await(WATCH_NANOS, TimeUnit.NANOSECONDS)) {
-                workers.watch();
-            }
-        });
-        stop();
-        lastDeliveries.close();
-        leases.releaseWaiting(0);
-        interrupted |= isInterruptedIn(() -> {
-            long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(FINISH_SECONDS);
-            while (!workers.awaitEnd(WATCH_NANOS) && endNanos - System.nanoTime() > 0) {
-                workers.watch();
-            }
-        });
-        interrupted |= isInterruptedIn(workers::cutOff);
-        shared.ahead.close();
-        leases.close();
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private interface Wait {
-        void run() throws InterruptedException;
-    }
-
-    private static boolean isInterruptedIn(Wait wait) {
-        try {
-            wait.run();
-            return false;
-        } catch (InterruptedException e) {
-            return true;
-        }
-    }
-
-    private void lost(Message message) {
-        try {
-            options.onLost().accept(message);
-        } catch (RuntimeException | Error e) {
-            fail(e);
-        }
-    }
-
-    private void fail(Throwable cause) {
-        failure = cause;
-        stop();
-    }
-
-    /** Received messages that wait for a worker thread. */
-    final class Inbox {
-        private final Queue<Lane> ready = new ArrayDeque<>();
-        private final boolean ordered;
-        private final Leases leases;
-        private final int batch;
-        private final Workers workers;
-        private final ReadAhead ahead;
-        private final LastDeliveries lastDeliveries;
-        private boolean wasFull;
-
-        Inbox(int batch, boolean ordered, Leases leases, LastDeliveries lastDeliveries, Workers workers) {
-            this.ordered = ordered;
-            this.lastDeliveries = lastDeliveries;
-            this.leases = leases;
-            this.ahead = new ReadAhead(connect, leases, lastDeliveries);
-            this.batch = batch;
-            this.workers = workers;
-        }
-
-        /** Next lane; null at the end. When none is left one thread receives, and the others wait. */
-        synchronized @Nullable Lane next() throws InterruptedException {
-            while (ready.isEmpty() && (!retries.isOver() || ahead.hasNext())) {
-                if (!retries.isOver()) {
-                    askAhead();
-                }
-                int asked = ahead.hasNext() ? ahead.nextSize() : workers.demand(batch);
-                Received received = ahead.hasNext() ? ahead.next() : receive(asked);
-                wasFull = received.messages().size() == asked;
-                ready.addAll(Lane.of(received, ordered, asked));
-                ahead.received(received.messages().size(), asked, nanoTime.getAsLong());
-            }
-            if (!ready.isEmpty()) {
-                workers.occupy();
-            }
-            return ready.poll();
-        }
-
-        private void askAhead() {
-            int largest = workers.areInstant() ? ahead.largestSingle(batch, nanoTime.getAsLong()) : 0;
-            if (largest == 0) {
-                ahead.ask(workers.demand(batch), workers.credit(batch), workers.areQuick(), nanoTime.getAsLong());
-            } else if (ahead.hasNext()) {
-                boolean unused = leases.flushInOrder();
-            } else {
-                boolean isIdle = workers.awaitIdle();
-                ahead.askOnce(workers.demand(largest), isIdle);
-            }
-        }
-
-        /** Returns whether a handler may have the message. If so, it is no longer released for having waited. */
-        boolean begin(Message message) {
-            return !retries.isOver() && leases.begin(message, ordered);
-        }
-
-        private Received receive(int max) throws InterruptedException {
-            boolean alone = lastDeliveries.beginReceive();
-            try {
-                return leases.poll(acks -> {
-                    Optional<Received> received = alone ? receiveOne(acks) : receiveBatch(max, acks);
-                    received.ifPresent(response -> lastDeliveries.received(response, alone));
-                    return received;
-                });
-            } finally {
-                lastDeliveries.end(1);
-            }
-        }
-
-        private Optional<Received> receiveOne(List<String> acks) {
-            ReceiveOptions one = new ReceiveOptions(1, WAIT, leases.length(), acks);
-            return retries.answer(() -> client.receiveAsync(group, one), GRACE_MILLIS);
-        }
-
-        private Optional<Received> receiveBatch(int max, List<String> acks) {
-            boolean isBusy = leases.holdsAny();
-            long graceMillis = isBusy ? BUSY_WAIT.toMillis() + GRACE_MILLIS : wasFull ? GRACE_MILLIS : 0;
-            ReceiveOptions wanted = lastDeliveries.withholding(
-                    new ReceiveOptions(max, isBusy ? BUSY_WAIT : WAIT, leases.length(), acks));
-            try {
-                return retries.answer(() -> client.receiveAsync(group, wanted), graceMillis);
-            } catch (PenstockException e) {
-                if (wanted.maxDeliveryCount() == 0 || !e.code().equals("INVALID_REQUEST")) {
-                    throw e;
-                }
-                lastDeliveries.refused(wanted);
-                return receiveBatch(max, acks);
-            }
+    private void work(GroupInfo settings) {
+        GroupWork work = new GroupWork(client, connect, group, handler, options, nanoTime);
+        current = work;
+        // A stop that came before the last line has not seen this work.
+        if (!retries.isOver()) {
+            work.run(settings);
         }
     }
 
     /** Makes {@link #run} end soon. Returns at once. */
     public void stop() {
         retries.end();
-        stopped.countDown();
+        GroupWork work = current;
+        if (work != null) {
+            work.stop();
+        }
     }
 
     /** Stops the consumer, and waits until it has finished. Does not wait if a handler calls it. */
@@ -258,21 +75,14 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
     public void close() {
         stop();
         Thread caller = Thread.currentThread();
-        Workers workers = started;
+        GroupWork work = current;
         try {
-            if (runner != null && !caller.equals(runner) && (workers == null || !workers.includes(caller))) {
+            if (runner != null && !caller.equals(runner) && (work == null || !work.runsHandlersOn(caller))) {
                 ended.await();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    /** Parses the server's durations, in seconds or milliseconds. */
-    private static Duration leaseOf(String text) {
-        long number = Long.parseLong(text.replaceAll("\\D", ""));
-        Duration length = text.endsWith("ms") ? Duration.ofMillis(number) : Duration.ofSeconds(number);
-        return length.isZero() ? DEFAULT_LEASE : length;
     }
 
     static Thread thread(String name, Runnable task) {

@@ -56,7 +56,7 @@ final class Workers {
         this.onFailure = onFailure;
     }
 
-    void start(GroupConsumer.Inbox inbox) {
+    void start(GroupWork.Inbox inbox) {
         Worker worker = new Worker(inbox);
         all.add(worker);
         worker.thread.start();
@@ -160,7 +160,7 @@ final class Workers {
     }
 
     private final class Worker {
-        private final GroupConsumer.Inbox inbox;
+        private final GroupWork.Inbox inbox;
         private final Thread thread;
         private volatile @Nullable Call call;
 
@@ -170,7 +170,7 @@ final class Workers {
         /** Whether another thread has taken its place. Only its own thread uses this. */
         private boolean isGivenUp;
 
-        Worker(GroupConsumer.Inbox inbox) {
+        Worker(GroupWork.Inbox inbox) {
             this.inbox = inbox;
             this.thread = GroupConsumer.thread(name, this::work);
         }
