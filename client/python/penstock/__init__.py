@@ -3,5 +3,6 @@
 from ._client import PenstockClient
 from ._errors import PenstockError
 from ._events import Event, Message
+from ._health import ConsumerState
 
-__all__ = ["Event", "Message", "PenstockClient", "PenstockError"]
+__all__ = ["ConsumerState", "Event", "Message", "PenstockClient", "PenstockError"]

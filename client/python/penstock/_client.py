@@ -1,6 +1,5 @@
 import asyncio
 import inspect
-import logging
 import os
 import re
 import ssl
@@ -14,24 +13,27 @@ from ._consumer import OnError, Work, consume
 from ._errors import PenstockError
 from ._events import Event, Message
 from ._follow import pages, selection_of, start_of
+from ._health import LOG, Health, OnState
 from ._leases import MAX_BATCH, Limits
 from ._nodes import parse_urls
 from ._signals import stop_signals
 from ._threads import Flag, Loop, has_running_loop, in_thread
 from ._transport import OnRetry, Transport
 
-_LOG = logging.getLogger("penstock")
+
+def _ignore(_: object) -> None:
+    pass
 
 
 def _log_retry(error: PenstockError) -> None:
-    _LOG.warning("%s; trying again", error)
+    LOG.warning("%s; trying again", error)
 
 
 def _log_error(error: BaseException, message: Message) -> None:
     # The `id` of a bare row is one of its values, which do not belong in a log.
     is_native = isinstance(message.event.json, dict) and {"id", "offset", "metadata"} <= message.event.json.keys()
     what = f"event {message.event.id}" if is_native else "a message"
-    _LOG.error("%s failed (delivery %d)", what, message.delivery_count, exc_info=error)
+    LOG.error("%s failed (delivery %d)", what, message.delivery_count, exc_info=error)
 
 
 class PenstockClient:
@@ -77,7 +79,8 @@ class PenstockClient:
         timeout_seconds: float | None = None,
         stop: Flag | None = None,
         on_error: OnError = _log_error,
-        on_retry: OnRetry = _log_retry,
+        on_retry: OnRetry | None = None,
+        on_state: OnState = _ignore,
     ) -> None:
         """Handles the messages of a group until it is stopped, and extends their leases meanwhile.
 
@@ -92,19 +95,22 @@ class PenstockClient:
             stop: When it is set, no message is begun, and the handlers that run get 8 seconds. Without it, SIGINT and
                 SIGTERM do that to a consumer in the main thread.
             on_error: Learns why a delivery has failed. By default that is logged.
-            on_retry: Learns of each fault that passes, such as a node that stops. By default that is logged.
+            on_retry: Learns of each fault that passes, such as a node that stops. By default that is logged, at most
+                once a minute.
+            on_state: Learns each new `ConsumerState`, for example for a health check. It must return soon.
 
         Raises:
             PenstockError: For a fault that does not pass, such as `UNKNOWN_GROUP`.
         """
         if has_running_loop():
             raise RuntimeError("consume() would block the running event loop: await consume_async() instead")
-        _check(group, on_error, on_retry)
+        _check(group, on_error, _ignore if on_retry is None else on_retry, on_state)
         limits = Limits(concurrency, batch, timeout_seconds)
         with stop_signals() if stop is None else nullcontext(stop) as flag, closing(Loop()) as loop:
-            consume(
-                self._transport(on_retry), group, Work(Wrapped(handler, around), limits, on_error, loop, flag.is_set)
+            work = Work(
+                Wrapped(handler, around), limits, on_error, loop, flag.is_set, Health(group, on_retry, on_state)
             )
+            consume(self._transport(work.health.failed), group, work)
 
     async def consume_async(
         self,
@@ -117,18 +123,20 @@ class PenstockClient:
         timeout_seconds: float | None = None,
         stop: Flag | None = None,
         on_error: OnError = _log_error,
-        on_retry: OnRetry = _log_retry,
+        on_retry: OnRetry | None = None,
+        on_state: OnState = _ignore,
     ) -> None:
         """Does what `consume` does, but runs an `async` handler on the caller's event loop.
 
         It leaves signals to the application. If its task is cancelled, it stops in the same way as with `stop`.
         """
-        _check(group, on_error, on_retry)
+        _check(group, on_error, _ignore if on_retry is None else on_retry, on_state)
         limits = Limits(concurrency, batch, timeout_seconds)
         cancelled = threading.Event()
         loop = Loop(asyncio.get_running_loop())
-        work = Work(Wrapped(handler, around), limits, on_error, loop, _any_set(stop, cancelled))
-        await in_thread("consumer", lambda: consume(self._transport(on_retry), group, work), cancelled)
+        is_stopped = _any_set(stop, cancelled)
+        work = Work(Wrapped(handler, around), limits, on_error, loop, is_stopped, Health(group, on_retry, on_state))
+        await in_thread("consumer", lambda: consume(self._transport(work.health.failed), group, work), cancelled)
 
     def stream(
         self,
@@ -207,4 +215,4 @@ def _check(name: str, *callbacks: object) -> None:
         raise ValueError(f"expected the name of a group or a stream, but got {name!r}")
     for callback in callbacks:
         if not callable(callback) or inspect.iscoroutinefunction(callback):
-            raise TypeError(f"expected a plain function as on_error or on_retry, but got {callback!r}")
+            raise TypeError(f"expected a plain function as on_error, on_retry or on_state, but got {callback!r}")

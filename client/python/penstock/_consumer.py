@@ -12,6 +12,7 @@ from urllib.parse import quote
 from ._calls import Wrapped
 from ._errors import PenstockError, unexpected_answer
 from ._events import Message
+from ._health import Health
 from ._leases import EXTEND, Lease, Leases, Limits, Report, Wanted
 from ._threads import TICK_SECONDS, Loop, spawn
 from ._transport import AbandonedError, Call, Transport
@@ -38,6 +39,7 @@ class Work:
     on_error: OnError
     loop: Loop
     is_stopped: Callable[[], bool]
+    health: Health
 
     def new_context(self) -> Context:
         """Calls that can overlap inherit nothing, because a copy would share its values, such as a database session."""
@@ -46,6 +48,15 @@ class Work:
 
 
 def consume(transport: Transport, group: str, work: Work) -> None:
+    try:
+        _consume(transport, group, work)
+    except BaseException as cause:
+        work.health.ended(cause)
+        raise
+    work.health.ended(None)
+
+
+def _consume(transport: Transport, group: str, work: Work) -> None:
     path = f"/v1/groups/{quote(group, safe='')}"
     with closing(transport):
         try:
@@ -54,6 +65,7 @@ def consume(transport: Transport, group: str, work: Work) -> None:
             return
         if not (isinstance(response.json, dict) and "visibility_timeout" in response.json):
             raise unexpected_answer(response.url, 200, "JSON that describes no group")
+        work.health.answered()
         Consumer(transport, path, Leases(response.json, work.limits), work).run()
 
 
@@ -232,4 +244,8 @@ class Consumer:
 
     def _post(self, verb: str, body: dict[str, Any], is_over: Callable[[], bool], wait_seconds: float = 0) -> Any:
         given = {name: value for name, value in body.items() if value is not None}
-        return self._transport.send(Call(f"{self._path}/{verb}", is_over, given, wait_seconds)).json
+        # After a fault a receive does not wait for messages, so that the recovery shows at once.
+        repeated = given | {"wait": 0} if wait_seconds else None
+        response = self._transport.send(Call(f"{self._path}/{verb}", is_over, given, wait_seconds, repeated))
+        self._work.health.answered()
+        return response.json

@@ -7,7 +7,7 @@ import time
 from collections.abc import Callable, Sequence
 from concurrent.futures import wait
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from http.client import HTTPConnection, HTTPException, HTTPMessage, HTTPSConnection
 from typing import Any
@@ -40,6 +40,8 @@ class Call:
     """A request with a body is a POST."""
     wait_seconds: float = 0
     """How long the node may hold the request."""
+    repeated_body: dict[str, Any] | None = None
+    """Takes the place of the body after a fault."""
 
 
 @dataclass(frozen=True)
@@ -89,6 +91,7 @@ class Transport:
             while (left := until - time.monotonic()) > 0 and not call.is_over():
                 time.sleep(min(left, TICK_SECONDS))
             failures += 1
+            call = replace(call, body=call.repeated_body or call.body)
         raise AbandonedError
 
     def close(self) -> None:

@@ -2,9 +2,9 @@ import {wrapped, type Around, type Handler} from './around.js';
 import {redeliveryMillis} from './backoff.js';
 import type {ChangeEvent} from './events.js';
 import type {GroupRequests} from './groups.js';
+import {Health, type Observers} from './health.js';
 import {Leases, type Lane, type Lease, type Message} from './leases.js';
 import {MAX_BATCH} from './pace.js';
-import type {OnRetry} from './transport.js';
 import {endsWithin, isAborted, onAbort, Watchdog} from './watchdog.js';
 
 /** 24 days, which is about the longest time that a timer takes. */
@@ -19,12 +19,11 @@ const FINISH_MILLIS = 8_000;
 /** The time for a handler to end after its signal. */
 const GRACE_MILLIS = 1_000;
 
-export interface ReceiveOptions {
+export interface ReceiveOptions extends Observers {
     /** The most messages that a receive leases: 1 to 1,000, the default. Within that, a consumer asks for what it can begin soon. */
     batch?: number | undefined;
     /** Stops the consumer. */
     signal?: AbortSignal | undefined;
-    onRetry?: OnRetry | undefined;
 }
 
 export interface ConsumeOptions<E = ChangeEvent> extends ReceiveOptions {
@@ -49,19 +48,39 @@ export async function consume<E>(
         throw new RangeError(`expected a timeoutMillis of 0 to ${MAX_TIMEOUT_MILLIS}, but got ${timeoutMillis}`);
     }
     const work = wrapped(handler, options.around);
-    const leases = await open<E>(requests, options);
-    if (leases !== undefined) {
-        await new Work(leases, work, options).run();
+    const batch = batchOf(options);
+    const health = new Health(requests.name, options);
+    try {
+        const leases = await Leases.open<E>(requests, batch, options.signal, health.options);
+        if (leases !== undefined) {
+            await new Work(leases, work, options).run();
+        }
+    } catch (error) {
+        health.ended(error);
+        throw error;
+    } finally {
+        health.ended();
     }
 }
 
 /** Yields messages until the signal is aborted. One is acknowledged when the next is asked for; `break` fails it. */
 export async function* messages<E>(requests: GroupRequests, options: ReceiveOptions): AsyncGenerator<Message<E>, void, undefined> {
-    const {signal} = options;
-    const leases = await open<E>(requests, options);
-    if (leases === undefined) {
-        return;
+    const batch = batchOf(options);
+    const health = new Health(requests.name, options);
+    try {
+        const leases = await Leases.open<E>(requests, batch, options.signal, health.options);
+        if (leases !== undefined) {
+            yield* oneByOne(leases, options.signal);
+        }
+    } catch (error) {
+        health.ended(error);
+        throw error;
+    } finally {
+        health.ended();
     }
+}
+
+async function* oneByOne<E>(leases: Leases<E>, signal: AbortSignal | undefined): AsyncGenerator<Message<E>, void, undefined> {
     const leave = onAbort(signal, () => { leases.releaseWaiting(); });
     let yielded: Lease<E> | undefined;
     try {
@@ -93,12 +112,12 @@ export async function* messages<E>(requests: GroupRequests, options: ReceiveOpti
     }
 }
 
-function open<E>(requests: GroupRequests, {batch = MAX_BATCH, signal, onRetry}: ReceiveOptions): Promise<Leases<E> | undefined> {
+function batchOf({batch = MAX_BATCH}: ReceiveOptions): number {
     const most = batch || MAX_BATCH;     // NaN or 0 may come from an empty variable
     if (!Number.isInteger(most) || most < 1 || most > MAX_BATCH) {
         throw new RangeError(`expected a batch of 1 to ${MAX_BATCH}, but got ${batch}`);
     }
-    return Leases.open<E>(requests, most, signal, onRetry);
+    return most;
 }
 
 /** The handlers of a consumer. */

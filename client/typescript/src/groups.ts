@@ -134,7 +134,9 @@ export class GroupRequests {
     }
 
     receive<E>(wanted: Wanted, options: RequestOptions): Promise<Received<E>> {
-        return this.#post('receive', {...receiveBody(wanted), wait: millis(options.holdMillis ?? 0)}, options);
+        const body = {...receiveBody(wanted), wait: millis(options.holdMillis ?? 0)};
+        // After a fault a receive does not wait for messages, so that the recovery shows at once.
+        return this.#transport.json({method: 'POST', path: `${this.#path}/receive`, body, repeatedBody: {...body, wait: millis(0)}}, options);
     }
 
     /** Begins to connect a socket for `receiveOver`. */

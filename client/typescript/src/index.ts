@@ -5,6 +5,7 @@ export {PenstockError} from './errors.js';
 export type {Action, AnyAction, ChangeEvent, EventOf, Metadata, Records, Row, TableChange} from './events.js';
 export type {ExactlyOnce, ExactlyOnceOptions, SqlConnection, SqlPool, TransactionHandler} from './exactly-once.js';
 export type {Duration, Filter, Group, GroupSettings} from './groups.js';
+export type {ConsumerState} from './health.js';
 export type {Message} from './leases.js';
 export {bodyOf, type SendOptions} from './queues.js';
 export type {GroupTrace, SearchOptions, Version} from './search.js';

@@ -7,7 +7,7 @@ import {Nacks} from './nacks.js';
 import {Pace} from './pace.js';
 import {ReadAhead} from './read-ahead.js';
 import type {RequestSocket} from './socket.js';
-import type {OnRetry, RequestOptions} from './transport.js';
+import type {RequestOptions} from './transport.js';
 import {Turns} from './turns.js';
 import {isAborted, onAbort, sleep} from './watchdog.js';
 
@@ -104,7 +104,7 @@ export class Leases<E> {
     #extending = Promise.resolve();
     #wasFull = false;
 
-    private constructor(requests: GroupRequests, group: Group, batch: number, onRetry: OnRetry | undefined) {
+    private constructor(requests: GroupRequests, group: Group, batch: number, options: RequestOptions) {
         this.#requests = requests;
         this.#leaseMillis = leaseMillis(group.visibility_timeout);
         this.#isOrdered = group.ordering === 'key';
@@ -113,15 +113,15 @@ export class Leases<E> {
         this.#batch = this.receivesSingly ? 1 : batch;
         this.#last = new LastDeliveries(group.max_deliveries ?? 0);
         this.#ahead = new ReadAhead(() => requests.connect(), (socket, max, waitMillis) => this.#receiveOver(socket, max, waitMillis));
-        this.#options = {signal: this.#closed.signal, onRetry, retryMillis: Infinity};
+        this.#options = {...options, signal: this.#closed.signal};
         this.#watch = setInterval(() => { this.#applyLimits(); }, WATCH_MILLIS);
         void this.#extend();
     }
 
     /** Takes the visibility timeout of the group. Undefined if the signal is aborted first. */
-    static async open<E>(requests: GroupRequests, batch: number, signal?: AbortSignal, onRetry?: OnRetry): Promise<Leases<E> | undefined> {
-        const group = await untilAborted(signal, requests.describe({signal, onRetry, retryMillis: Infinity}));
-        return group && new Leases<E>(requests, group, batch, onRetry);
+    static async open<E>(requests: GroupRequests, batch: number, signal: AbortSignal | undefined, options: RequestOptions): Promise<Leases<E> | undefined> {
+        const group = await untilAborted(signal, requests.describe({...options, signal}));
+        return group && new Leases<E>(requests, group, batch, options);
     }
 
     /** Waits for messages for these handlers, of which `free` have none. Returns none if none came. */

@@ -27,11 +27,15 @@ export interface Call {
     headers?: Record<string, string>;
     /** Becomes JSON. */
     body?: unknown;
+    /** Takes the place of the body after a fault. */
+    repeatedBody?: unknown;
 }
 
 export interface RequestOptions {
     signal?: AbortSignal | undefined;
     onRetry?: OnRetry | undefined;
+    /** Learns that the request has succeeded. */
+    onAnswer?: () => void;
     /** How long the server may hold the request. */
     holdMillis?: number;
     /** How long the request is repeated. */
@@ -81,8 +85,14 @@ export class Transport {
 
     /** Sends a request, and repeats it on other nodes while its fault may pass. */
     async json<T>(call: Call, options: RequestOptions): Promise<T> {
+        const answer = await this.#repeated<T>(call, options);
+        options.onAnswer?.();
+        return answer;
+    }
+
+    async #repeated<T>(first: Call, options: RequestOptions): Promise<T> {
         const retries = new Retries(this.nodes, options);
-        for (;;) {
+        for (let call = first; ; call = {...first, body: first.repeatedBody ?? first.body}) {
             options.signal?.throwIfAborted();
             const node = isForLeader(call) ? this.nodes.leader : this.nodes.current;
             const watchdog = new Watchdog(options.signal);

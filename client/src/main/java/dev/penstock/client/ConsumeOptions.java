@@ -12,11 +12,13 @@ import java.util.function.Consumer;
  * @param batch the most messages that one request leases, 1 to 1,000. Within that, a consumer asks for what it can begin soon.
  *     With 1,000, up to four requests are in flight, which an ordered group joins into one
  * @param onError called when a handler fails; by default the error is logged
- * @param onRetry called for each temporary fault, such as a node that stops
+ * @param onRetry called for each temporary fault, such as a node that stops; by default faults are logged
  * @param onLost called when the lease of a message ends before it is acknowledged, for example by a seek: another
  *     consumer can have the message, so no handler starts for it. Must return soon, because other leases wait to be extended
  * @param timeout a handler that takes longer is interrupted, and its delivery fails; 1 ms to 24 days, or zero for no limit
  * @param around wraps each call of the handler, for example in a span
+ * @param awaitDeletedGroup whether a consumer whose group is deleted waits until it exists again, and does not end. A group that is missing
+ *     at the start always ends it
  */
 public record ConsumeOptions(
         int concurrency,
@@ -25,9 +27,15 @@ public record ConsumeOptions(
         Consumer<PenstockException> onRetry,
         Consumer<Message> onLost,
         Duration timeout,
-        Around around) {
+        Around around,
+        boolean awaitDeletedGroup) {
 
     static final int MAX_BATCH = 1_000;
+    static final System.Logger LOG = System.getLogger(ConsumeOptions.class.getPackageName());
+
+    @SuppressWarnings("UnnecessaryLambda") // logsFaults needs its identity
+    private static final Consumer<PenstockException> NO_OBSERVER = fault -> {};
+
     private static final Duration MAX_TIMEOUT = Duration.ofDays(24);
 
     public ConsumeOptions {
@@ -61,44 +69,63 @@ public record ConsumeOptions(
         this(concurrency, batch, onError, onRetry, onLost, timeout, Around.NOTHING);
     }
 
+    public ConsumeOptions(
+            int concurrency,
+            int batch,
+            BiConsumer<Throwable, Message> onError,
+            Consumer<PenstockException> onRetry,
+            Consumer<Message> onLost,
+            Duration timeout,
+            Around around) {
+        this(concurrency, batch, onError, onRetry, onLost, timeout, around, false);
+    }
+
     /** Handles one message at a time, without a time limit. */
     public static ConsumeOptions defaults() {
-        return new ConsumeOptions(1, MAX_BATCH, ConsumeOptions::log, failure -> {}, message -> {});
+        return new ConsumeOptions(1, MAX_BATCH, ConsumeOptions::log, NO_OBSERVER, message -> {});
     }
 
     private static void log(Throwable error, Message message) {
-        System.getLogger(ConsumeOptions.class.getPackageName())
-                .log(
-                        System.Logger.Level.WARNING,
-                        "event " + message.event().id() + " failed (delivery " + message.deliveryCount() + ")",
-                        error);
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "event " + message.event().id() + " failed (delivery " + message.deliveryCount() + ")",
+                error);
+    }
+
+    /** An observer of the application takes the place of the log. */
+    boolean logsFaults() {
+        return onRetry.equals(NO_OBSERVER);
     }
 
     public ConsumeOptions concurrency(int messages) {
-        return new ConsumeOptions(messages, batch, onError, onRetry, onLost, timeout, around);
+        return new ConsumeOptions(messages, batch, onError, onRetry, onLost, timeout, around, awaitDeletedGroup);
     }
 
     public ConsumeOptions batch(int messages) {
-        return new ConsumeOptions(concurrency, messages, onError, onRetry, onLost, timeout, around);
+        return new ConsumeOptions(concurrency, messages, onError, onRetry, onLost, timeout, around, awaitDeletedGroup);
     }
 
     public ConsumeOptions onError(BiConsumer<Throwable, Message> observer) {
-        return new ConsumeOptions(concurrency, batch, observer, onRetry, onLost, timeout, around);
+        return new ConsumeOptions(concurrency, batch, observer, onRetry, onLost, timeout, around, awaitDeletedGroup);
     }
 
     public ConsumeOptions onRetry(Consumer<PenstockException> observer) {
-        return new ConsumeOptions(concurrency, batch, onError, observer, onLost, timeout, around);
+        return new ConsumeOptions(concurrency, batch, onError, observer, onLost, timeout, around, awaitDeletedGroup);
     }
 
     public ConsumeOptions onLost(Consumer<Message> observer) {
-        return new ConsumeOptions(concurrency, batch, onError, onRetry, observer, timeout, around);
+        return new ConsumeOptions(concurrency, batch, onError, onRetry, observer, timeout, around, awaitDeletedGroup);
     }
 
     public ConsumeOptions timeout(Duration limit) {
-        return new ConsumeOptions(concurrency, batch, onError, onRetry, onLost, limit, around);
+        return new ConsumeOptions(concurrency, batch, onError, onRetry, onLost, limit, around, awaitDeletedGroup);
     }
 
     public ConsumeOptions around(Around wrapper) {
-        return new ConsumeOptions(concurrency, batch, onError, onRetry, onLost, timeout, wrapper);
+        return new ConsumeOptions(concurrency, batch, onError, onRetry, onLost, timeout, wrapper, awaitDeletedGroup);
+    }
+
+    public ConsumeOptions awaitDeletedGroup(boolean awaits) {
+        return new ConsumeOptions(concurrency, batch, onError, onRetry, onLost, timeout, around, awaits);
     }
 }

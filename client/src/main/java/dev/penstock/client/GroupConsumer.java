@@ -1,5 +1,6 @@
 package dev.penstock.client;
 
+import java.time.Instant;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -16,6 +17,7 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
     private final String group;
     private final MessageHandler handler;
     private final ConsumeOptions options;
+    private final ConsumerHealth health;
     private final Retries retries;
     private final CountDownLatch ended = new CountDownLatch(1);
     private final LongSupplier nanoTime;
@@ -35,7 +37,8 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
         this.group = group;
         this.handler = handler;
         this.options = options;
-        this.retries = new Retries(options.onRetry());
+        this.health = new ConsumerHealth(group, options.logsFaults(), Instant::now, ConsumeOptions.LOG::log);
+        this.retries = health.retries(options.onRetry());
     }
 
     /**
@@ -46,19 +49,48 @@ public final class GroupConsumer implements Runnable, AutoCloseable {
     public void run() {
         runner = Thread.currentThread();
         try {
-            retries.answer(() -> client.groupAsync(group)).ifPresent(this::work);
+            consume();
+            health.ended(null);
+        } catch (RuntimeException | Error e) {
+            health.ended(e);
+            throw e;
         } finally {
             ended.countDown();
         }
     }
 
+    private void consume() {
+        while (true) {
+            try {
+                retries.answer(() -> client.groupAsync(group)).ifPresent(this::work);
+                return;
+            } catch (PenstockException e) {
+                boolean wasDeleted = current != null && e.code().equals("UNKNOWN_GROUP");
+                if (!wasDeleted || !options.awaitDeletedGroup()) {
+                    throw e;
+                }
+                retries.pause(e);
+            }
+        }
+    }
+
     private void work(GroupInfo settings) {
-        GroupWork work = new GroupWork(client, connect, group, handler, options, nanoTime);
+        GroupWork work = new GroupWork(client, connect, group, handler, options, health, nanoTime);
         current = work;
         // A stop that came before the last line has not seen this work.
         if (!retries.isOver()) {
             work.run(settings);
         }
+    }
+
+    /** Returns what the consumer is doing, for example for a health check. */
+    public ConsumerState state() {
+        return health.state();
+    }
+
+    /** Waits until the consumer, which another thread runs, has found its group, has met a fault, or has ended. */
+    public ConsumerState awaitStart() throws InterruptedException {
+        return health.awaitStart();
     }
 
     /** Makes {@link #run} end soon. Returns at once. */

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -40,6 +41,7 @@ final class GroupWork {
     private final String group;
     private final MessageHandler handler;
     private final ConsumeOptions options;
+    private final ConsumerHealth health;
     private final Retries retries;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final LongSupplier nanoTime;
@@ -52,6 +54,7 @@ final class GroupWork {
             String group,
             MessageHandler handler,
             ConsumeOptions options,
+            ConsumerHealth health,
             LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.client = client;
@@ -59,14 +62,20 @@ final class GroupWork {
         this.group = group;
         this.handler = handler;
         this.options = options;
-        this.retries = new Retries(options.onRetry());
+        this.health = health;
+        this.retries = health.retries(options.onRetry());
     }
 
     /** Returns when it was stopped or interrupted, and has finished. Throws a permanent fault, and what an observer has thrown. */
     void run(GroupInfo settings) {
         handleAll(
                 new Leases(
-                        client, group, leaseOf(settings.visibilityTimeout()), options.onRetry(), this::lost, nanoTime),
+                        client,
+                        group,
+                        leaseOf(settings.visibilityTimeout()),
+                        health.retries(options.onRetry()),
+                        this::lost,
+                        nanoTime),
                 settings);
         Throwable cause = failure;
         if (cause instanceof Error error) {
@@ -207,7 +216,7 @@ final class GroupWork {
 
         private Optional<Received> receiveOne(List<String> acks) {
             ReceiveOptions one = new ReceiveOptions(1, WAIT, leases.length(), acks);
-            return retries.answer(() -> client.receiveAsync(group, one), GRACE_MILLIS);
+            return retries.answer(() -> receiveAsync(one), GRACE_MILLIS);
         }
 
         private Optional<Received> receiveBatch(int max, List<String> acks) {
@@ -216,7 +225,7 @@ final class GroupWork {
             ReceiveOptions wanted = lastDeliveries.withholding(
                     new ReceiveOptions(max, isBusy ? BUSY_WAIT : WAIT, leases.length(), acks));
             try {
-                return retries.answer(() -> client.receiveAsync(group, wanted), graceMillis);
+                return retries.answer(() -> receiveAsync(wanted), graceMillis);
             } catch (PenstockException e) {
                 if (wanted.maxDeliveryCount() == 0 || !e.code().equals("INVALID_REQUEST")) {
                     throw e;
@@ -225,6 +234,12 @@ final class GroupWork {
                 return receiveBatch(max, acks);
             }
         }
+    }
+
+    /** After a fault a receive does not wait for messages, so that the recovery shows at once. */
+    private CompletableFuture<Received> receiveAsync(ReceiveOptions wanted) {
+        boolean isFailing = health.state().phase() == ConsumerState.Phase.FAILING;
+        return client.receiveAsync(group, isFailing ? wanted.waiting(Duration.ZERO) : wanted);
     }
 
     /** Makes {@link #run} end soon. Returns at once. */

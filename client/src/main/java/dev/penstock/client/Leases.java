@@ -91,13 +91,13 @@ final class Leases {
             PenstockClient client,
             String group,
             Duration length,
-            Consumer<PenstockException> onRetry,
+            Retries retries,
             Consumer<Message> onLost,
             LongSupplier nanoTime) {
         this.client = client;
         this.group = group;
         this.length = length;
-        this.retries = new Retries(onRetry);
+        this.retries = retries;
         this.onLost = onLost;
         this.nanoTime = nanoTime;
         this.nacks = new Nacks(requests, this::nack);

@@ -19,12 +19,19 @@ final class Retries {
     private static final long FORGOTTEN_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Consumer<PenstockException> onRetry;
+    private final Runnable onAnswer;
     private final CompletableFuture<Void> end = new CompletableFuture<>();
     private int failures;
     private long lastFailureNanos;
 
     Retries(Consumer<PenstockException> onRetry) {
+        this(onRetry, () -> {});
+    }
+
+    /** @param onAnswer called for each request that succeeds */
+    Retries(Consumer<PenstockException> onRetry, Runnable onAnswer) {
         this.onRetry = onRetry;
+        this.onAnswer = onAnswer;
     }
 
     boolean isOver() {
@@ -49,7 +56,12 @@ final class Retries {
                 Requests.await(CompletableFuture.anyOf(answer, end));
                 Requests.await(answer.thenApply(value -> true)
                         .completeOnTimeout(false, graceEndNanos - System.nanoTime(), TimeUnit.NANOSECONDS));
-                return answer.cancel(true) ? Optional.empty() : Optional.of(Requests.await(answer));
+                if (answer.cancel(true)) {
+                    return Optional.empty();
+                }
+                T response = Requests.await(answer);
+                onAnswer.run();
+                return Optional.of(response);
             } catch (PenstockException e) {
                 pauseAfter(e);
             } finally {
@@ -64,6 +76,11 @@ final class Retries {
         if (!failure.passes()) {
             throw failure;
         }
+        pause(failure);
+    }
+
+    /** Reports the failure, and waits before the next attempt. */
+    void pause(PenstockException failure) {
         onRetry.accept(failure);
         try {
             end.get(pauseMillis(countFailure(), ThreadLocalRandom.current().nextDouble()), TimeUnit.MILLISECONDS);

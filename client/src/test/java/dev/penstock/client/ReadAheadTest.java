@@ -23,8 +23,8 @@ class ReadAheadTest {
     private static final Duration LEASE = Duration.ofSeconds(30);
 
     private final FakeNode node = new FakeNode();
-    private final Leases leases =
-            new Leases(new PenstockClient(node.url(), "id.secret"), "work", LEASE, fault -> {}, lost -> {}, () -> 0);
+    private final Leases leases = new Leases(
+            new PenstockClient(node.url(), "id.secret"), "work", LEASE, new Retries(fault -> {}), lost -> {}, () -> 0);
     private final List<ReceiveSocket> sockets = new ArrayList<>();
 
     @AfterEach
@@ -166,7 +166,7 @@ class ReadAheadTest {
                 new PenstockClient(node.url(), "id.secret"),
                 "work",
                 Duration.ofMillis(90),
-                fault -> {},
+                new Retries(fault -> {}),
                 lost -> {},
                 () -> 0);
         ReceiveSocket silent = connect();
