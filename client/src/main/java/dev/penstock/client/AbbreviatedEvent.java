@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param commit the last array since then that has named a transaction; a missing node if there was none
  */
 record AbbreviatedEvent(JsonNode whole, JsonNode commit, JsonNode own, long offset, long ordinal) {
-    private static final JsonNodeFactory NODES = new NumericText.Factory();
+    private static final JsonNodeFactory NODES = new TreeFactory();
 
     /** Returns the predecessor of the first array. It has copies, because a handler may change its event before the next one is read. */
     static AbbreviatedEvent of(Event event) {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Event of a stream. {@link #json} also has members that this version does not know. If a transform has a format or
@@ -76,6 +77,16 @@ public record Event(ObjectNode json) {
         return new RowMapping(this, RowMapping.Part.ROW).map(row(), type);
     }
 
+    /** The row as values of the JDK: strings, booleans, Long, BigInteger, BigDecimal, lists, maps and null. Unmodifiable; empty without a row. */
+    public Map<String, @Nullable Object> rowAsMap() {
+        return PlainValues.members(row());
+    }
+
+    /** The row as JSON, for any library. */
+    public String rowAsJson() {
+        return text(row());
+    }
+
     /** Old values of changed columns, as far as Postgres sends them. */
     public JsonNode changes() {
         return json.path("changes");
@@ -84,6 +95,16 @@ public record Event(ObjectNode json) {
     /** Maps the old values as {@link #row(Class)} does. A column that may not have changed needs a {@link Column}. */
     public <T extends Record> T changes(Class<T> type) {
         return new RowMapping(this, RowMapping.Part.CHANGES).map(changes(), type);
+    }
+
+    /** The old values, in the form of {@link #rowAsMap}. */
+    public Map<String, @Nullable Object> changesAsMap() {
+        return PlainValues.members(changes());
+    }
+
+    /** The old values as JSON, for any library. */
+    public String changesAsJson() {
+        return text(changes());
     }
 
     /** Returns the columns whose values {@link #row()} lacks because they are too large for an event, with their sizes in bytes. */
@@ -128,6 +149,11 @@ public record Event(ObjectNode json) {
     /** Maps the key as {@link #row(Class)} does. */
     public <T extends Record> T key(Class<T> type) {
         return new RowMapping(this, RowMapping.Part.KEY).map(key(), type);
+    }
+
+    /** The key, in the form of {@link #rowAsMap}. */
+    public Map<String, @Nullable Object> keyAsMap() {
+        return PlainValues.members(key());
     }
 
     public String commitLsn() {

@@ -1,11 +1,9 @@
 package dev.penstock.client;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A text that also answers the methods for numbers. Events have numeric and large bigint values as strings, for which
@@ -17,16 +15,7 @@ final class NumericText extends TextNode {
     /** The forms in which Postgres writes these types. */
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]+(\\.[0-9]+)?|NaN|-?Infinity");
 
-    static final class Factory extends JsonNodeFactory {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        public TextNode textNode(@Nullable String text) {
-            return text == null ? super.textNode(text) : new NumericText(text);
-        }
-    }
-
-    private NumericText(String text) {
+    NumericText(String text) {
         super(text);
     }
 

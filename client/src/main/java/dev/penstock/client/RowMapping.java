@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.lang.reflect.Array;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.lang.reflect.WildcardType;
 import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -87,6 +88,9 @@ record RowMapping(Event event, Part part) {
         if (raw == JsonNode.class) {
             return json;
         }
+        if (type == Object.class || isUnbounded(type)) {
+            return PlainValues.of(json);
+        }
         if (json.isNull()) {
             if (raw.isPrimitive()) {
                 throw failure(
@@ -119,7 +123,8 @@ record RowMapping(Event event, Part part) {
             return array;
         }
         if (!raw.isRecord() && !(raw == Map.class && raw(argument(type, 0)) == String.class)) {
-            throw failure("'" + path + "' cannot become " + type.getTypeName() + "; use a record, String or JsonNode");
+            throw failure("'" + path + "' cannot become " + type.getTypeName()
+                    + "; use a record, String, Map<String, Object> or Object");
         }
         if (!json.isObject()) {
             throw failure("'" + path + "' does not fit " + raw.getSimpleName() + ", which takes an object");
@@ -140,6 +145,10 @@ record RowMapping(Event event, Part part) {
         List<@Nullable Object> elements = new ArrayList<>();
         json.forEach(one -> elements.add(value(one, element, path + "[" + elements.size() + "]")));
         return Collections.unmodifiableList(elements);
+    }
+
+    private static boolean isUnbounded(Type type) {
+        return type instanceof WildcardType wildcard && wildcard.getUpperBounds()[0] == Object.class;
     }
 
     private static Class<?> raw(Type type) {

@@ -41,7 +41,7 @@ final class Scalars {
             .toFormatter(Locale.ROOT);
 
     private static final Map<Class<?>, Conversion> BY_TYPE = Map.ofEntries(
-            entry(String.class, "a single value (a document needs JsonNode)", Scalars::text),
+            entry(String.class, "a single value (a document needs a record or a Map)", Scalars::text),
             entry(Boolean.class, "a boolean", value -> checked(value.isBoolean(), value.booleanValue())),
             entry(
                     Short.class,

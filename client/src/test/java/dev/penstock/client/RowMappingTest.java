@@ -8,9 +8,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +62,30 @@ class RowMappingTest {
     }
 
     @Test
+    void shouldGiveRowsAsMapsAndAsJsonWithAllDigits() throws IOException {
+        record Loose(Map<String, Object> doc, List<?> tags, Object id) {}
+        String row = "{'id':7,'tags':['a',null],'doc':{'price':0.10,'big':18446744073709551616,'on':true}}";
+        Event event = event("update", row);
+        Map<String, Object> doc = Map.of("price", new BigDecimal("0.10"), "big", BigInteger.TWO.pow(64), "on", true);
+        List<String> tags = Arrays.asList("a", null);
+
+        assertThat(event.rowAsMap()).isEqualTo(Map.of("id", 7L, "tags", tags, "doc", doc));
+        assertThat(event.row(Loose.class)).isEqualTo(new Loose(doc, tags, 7L));
+        assertThat(event.rowAsJson()).isEqualTo(row.replace('\'', '"'));
+        assertThat(event.changesAsMap()).isEqualTo(Map.of("count", 1L));
+        assertThat(event.changesAsJson()).isEqualTo("{\"count\":1}");
+        assertThat(event.keyAsMap()).isEqualTo(Map.of("id", 7L));
+        assertThat(event("truncate", "null").rowAsMap()).isEmpty();
+    }
+
+    @Test
+    void shouldGiveADocumentOfAnyDepthAsAMap() throws IOException {
+        Event event = event("insert", "{'doc':" + "[".repeat(50_000) + "]".repeat(50_000) + "}");
+
+        assertThat(event.rowAsMap().keySet()).containsExactly("doc");
+    }
+
+    @Test
     void shouldMapARowExactly() throws IOException {
         Event event = event("insert", """
                 {'id':'9007199254740993','amount':'19.90','created_at':'2026-11-21T10:00:00.123456+00:00','State':'on-hold',
@@ -100,7 +126,7 @@ class RowMappingTest {
             {'local':'2042-01-01T10:00:00+00:00'} | a timestamptz needs Instant
             {'flag':'42'}                         | takes a boolean
             {'status':'42'}                       | one of [NEW, ON_HOLD]
-            {'note':{'a':42}}                     | a document needs JsonNode
+            {'note':{'a':42}}                     | a document needs a record or a Map
             {'items':[{'id':42},{'id':null}]}     | 'items[1].id' is NULL
             {'items':[{}]}                        | Id needs 'items[0].id'
             {'items':[42]}                        | takes an object
