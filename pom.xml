@@ -103,7 +103,12 @@
     <ratis.version>3.3.0</ratis.version>
     <rocksdb.version>10.10.1</rocksdb.version>
     <slf4j.version>2.0.19</slf4j.version>
+    <!-- The starter is compiled against Boot 3 and the Spring of that release. SpringIT runs it with both versions of Boot. -->
+    <spring.version>6.2.19</spring.version>
+    <spring-boot.version>3.5.16</spring-boot.version>
+    <spring-boot-4.version>4.1.3</spring-boot-4.version>
     <spring-cloud-aws.version>3.4.2</spring-cloud-aws.version>
+    <spring-cloud-aws-4.version>4.1.0</spring-cloud-aws-4.version>
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <zstd-jni.version>1.5.7-28</zstd-jni.version>
@@ -866,6 +871,7 @@
             <includeTestScope>false</includeTestScope>
             <excludeArtifactId>
               <module>penstock-testcontainers</module>
+              <module>penstock-spring-boot-starter</module>
               <module>penstock-deploy</module>
             </excludeArtifactId>
           </configuration>
@@ -920,6 +926,7 @@
       <modules>
         <module>testkit</module>
         <module>client/testcontainers</module>
+        <module>client/spring-boot-starter</module>
       </modules>
     </profile>
     <!-- The archive and the Debian package: mvn -DskipTests package. The profiles that check them have this module too. -->

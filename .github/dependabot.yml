@@ -10,6 +10,8 @@ updates:
       # pom.xml says why these stay on their lines.
       - dependency-name: com.google.errorprone:*
       - dependency-name: org.checkerframework:checker-qual
+      - dependency-name: org.springframework*
+        update-types: ['version-update:semver-major']
       - dependency-name: org.elasticsearch*
         update-types: ['version-update:semver-major']
       - dependency-name: org.opensearch*

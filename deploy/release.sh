@@ -101,7 +101,7 @@ make_clients() {
   )
 
   # A Maven repository without the lists of versions, which is the form that Maven Central takes.
-  maven -Prelease -pl client,client/testcontainers -Dmaven.test.skip -Dmaven.install.skip \
+  maven -Prelease -pl client,client/testcontainers,client/spring-boot-starter -Dmaven.test.skip -Dmaven.install.skip \
     -DaltDeploymentRepository="dist::file://$work/maven" deploy
   find "$work/maven" -name 'maven-metadata.xml*' -delete
   jar -c -M -f "$dist/penstock-client-$version-maven.zip" -C "$work/maven" dev

@@ -49,7 +49,7 @@ publish() {
 
 stage_java_client() {
     publish penstock-parent ../pom.xml pom
-    for module in client client/testcontainers; do
+    for module in client client/testcontainers client/spring-boot-starter; do
         artifact=penstock-${module#*/}
         publish "$artifact" "../$module/pom.xml" pom
         publish "$artifact" "../$module/target/$artifact-$version.jar" jar

@@ -37,15 +37,13 @@ public final class PenstockClient {
         this.requests = new Requests(transport);
     }
 
-    /**
-     * Client with URL and key from the environment variables PENSTOCK_URL and PENSTOCK_TOKEN, and with trusted
-     * certificates from the file in PENSTOCK_CA_FILE, if that is set.
-     */
+    /** Client with the URLs in PENSTOCK_URL and the key in PENSTOCK_TOKEN. If PENSTOCK_CA_FILE is set, it trusts the certificates in that file. */
     public static PenstockClient fromEnvironment() {
         return fromEnvironment(System.getenv());
     }
 
-    static PenstockClient fromEnvironment(Map<String, String> environment) {
+    /** Takes the same variables from a map. */
+    public static PenstockClient fromEnvironment(Map<String, String> environment) {
         ClientVariables variables = new ClientVariables(environment);
         List<URI> urls = variables.urls();
         ClientOptions options = variables.options();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** An application that uses both Java libraries. Its local repository, {@code local}, has everything but Penstock. */
+/** An application that uses all Java libraries. Its local repository, {@code local}, has everything but Penstock. */
 final class MavenApplication {
     static final String POM = """
             <project>
@@ -21,6 +21,9 @@ final class MavenApplication {
                 <dependency>
                   <groupId>dev.penstock</groupId><artifactId>penstock-testcontainers</artifactId><version>${env.VERSION}</version>
                 </dependency>
+                <dependency>
+                  <groupId>dev.penstock</groupId><artifactId>penstock-spring-boot-starter</artifactId><version>${env.VERSION}</version>
+                </dependency>
               </dependencies>
             </project>
             """;
@@ -30,6 +33,7 @@ final class MavenApplication {
                 public static void main(String[] arguments) {
                     System.out.println(new dev.penstock.testcontainers.PenstockContainer("penstock:1").getExposedPorts());
                     System.out.println(new dev.penstock.client.Sources.Removed("main", true, null).toJson());
+                    System.out.println(dev.penstock.spring.PenstockListener.class);
                 }
             }
             """;
@@ -58,6 +62,6 @@ final class MavenApplication {
         String output = shell.run(RUN);
         shell.run("rm -r local");
 
-        assertThat(output).contains("[7800]", "\"slot_dropped\":true");
+        assertThat(output).contains("[7800]", "\"slot_dropped\":true", "PenstockListener");
     }
 }

@@ -124,7 +124,7 @@ class ReleaseRehearsalIT {
 
     @Test
     void shouldGiveMavenCentralAllThatItRequires() throws Exception {
-        for (String library : List.of("penstock-client", "penstock-testcontainers")) {
+        for (String library : List.of("penstock-client", "penstock-testcontainers", "penstock-spring-boot-starter")) {
             String files = "maven/dev/penstock/%1$s/%2$s/%1$s-%2$s".formatted(library, Shell.VERSION);
 
             maintainer.run("""
