@@ -310,6 +310,14 @@
           <artifactId>penstock-testkit</artifactId>
           <scope>test</scope>
         </dependency>
+        <!-- Order only: SpringIT gives its jar to an application. -->
+        <dependency>
+          <groupId>dev.penstock</groupId>
+          <artifactId>penstock-spring-boot-starter</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+        </dependency>
         <!-- Only for the class that starts search servers. -->
         <dependency>
           <groupId>dev.penstock</groupId>
