@@ -88,6 +88,9 @@ record RowMapping(Event event, Part part) {
         if (raw == JsonNode.class) {
             return json;
         }
+        if (Jackson3.isTree(raw)) {
+            return Jackson3.tree(json, raw);
+        }
         if (type == Object.class || isUnbounded(type)) {
             return PlainValues.of(json);
         }

@@ -52,10 +52,12 @@ class SpringIT {
             class RowsTest {
                 record Row(Map<String, Object> doc) {}
 
+                record Tree(%1$s.databind.JsonNode doc) {}
+
                 @org.junit.jupiter.api.Test
-                void writesRows(@Autowired %s.databind.ObjectMapper json, @Value("${PENSTOCK_URL}") String url) throws Exception {
-                    Event event = SampleMessage.of("public.orders", Map.of("doc", Map.of("tags", List.of("red")))).build().event();
-                    for (Object row : List.of(event.rowAsMap(), event.row(Row.class), event.row())) {
+                void writesRows(@Autowired %1$s.databind.ObjectMapper json, @Value("${PENSTOCK_URL}") String url) throws Exception {
+                    Event event = SampleMessage.of("public.orders", Map.of("doc", Map.of("tags", List.of("red", new java.math.BigDecimal("0.1234567890123456789"))))).build().event();
+                    for (Object row : List.of(event.rowAsMap(), event.row(Row.class), event.row(Tree.class), event.row())) {
                         assertThat(json.writeValueAsString(row)).isEqualTo(event.rowAsJson());
                     }
                     assertThat(json.writeValueAsString(event)).isEqualTo(event.toString());
@@ -180,7 +182,12 @@ class SpringIT {
     }
 
     private void listenThroughTheLossOfTheLeader(Path project, Map<String, String> variables) throws Exception {
-        try (Application shop = Application.start(project, variables, "sh", "-euc", SpringPage.code("sh"))) {
+        try (Application shop = Application.start(
+                project,
+                variables,
+                "sh",
+                "-euc",
+                TlsBalancerIT.trustStep() + "exec java " + QUICK + " -jar target/shop.jar")) {
             shop.runUntil(() -> shop.printed().contains("insert of Order[id=1, customerId=1, amount=1]"));
 
             cluster.crashLeader(() -> {});

@@ -45,6 +45,11 @@ class TlsBalancerIT {
     Path directory;
 
     /** Returns the first code in this language after the heading. */
+    /** Returns the commands by which Java trusts the {@code raft-ca.crt} of the working directory. */
+    static String trustStep() throws IOException {
+        return code(SDK_PAGE, "Trust the authority of init", "sh");
+    }
+
     private static String code(Path page, String heading, String language) throws IOException {
         String text = Files.readString(page);
         String fence = "```" + language + "\n";
@@ -99,8 +104,7 @@ class TlsBalancerIT {
             node.runUntil(() -> node.printed().contains("/console/"));
             nginx.runUntil(() -> Files.exists(directory.resolve("pid")));
             try (Application sdk =
-                    shell("set -a; . ./client.env\n" + code(SDK_PAGE, "Trust the authority of init", "sh")
-                            + "exec java -XX:TieredStopAtLevel=1 Probe.java")) {
+                    shell("set -a; . ./client.env\n" + trustStep() + "exec java -XX:TieredStopAtLevel=1 Probe.java")) {
                 sdk.awaitExit(0);
 
                 assertThat(sdk.printed()).contains("\nsync: 200", "async: 200", "other authorities: true");
