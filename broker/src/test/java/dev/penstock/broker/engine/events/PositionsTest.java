@@ -196,6 +196,7 @@ class PositionsTest {
         return offset < view.stream(1).orElseThrow().earliest() ? ErrorCode.OFFSET_TRIMMED : offset;
     }
 
+    /** Promise 8: Replay is identical. */
     @Test
     void shouldGiveEveryEventFromAPositionOnOrRefuseIt() {
         inRandomPasts(Feature.TRIMMED_TIMES.level(), (past, view) -> {
