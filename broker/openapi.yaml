@@ -10516,7 +10516,7 @@ components:
           description: "Messages that may be leased at a time. A receive waits while that many are. Default: 0, no limit."
         until:
           $ref: "#/components/schemas/Start"
-          description: "The group gets only the events before this position. Then it has finished, and holds no retention."
+          description: "The group gets only the events before this position. Until it has finished them, its `retention` is `hold` by default."
         delivery:
           type: string
           enum:

@@ -61,7 +61,9 @@ public final class StartPositionOption {
         return after != null;
     }
 
-    public static StartAt parse(String text, Session session) {
+    public static StartAt parse(String typed, Session session) {
+        // psql prints a space before each value.
+        String text = typed.strip();
         if (text.equals("earliest")) {
             return StartAt.earliest();
         }

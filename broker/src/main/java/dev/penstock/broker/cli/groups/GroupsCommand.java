@@ -50,7 +50,7 @@ public final class GroupsCommand extends ParentCommand {
                 group.inFlight(),
                 group.delayed(),
                 Quantities.age(group.oldestUnsettledAge()),
-                group.state()));
+                group.state() + (group.state().equals("finished") && group.lostAtMost() > 0 ? ", with losses" : "")));
         table.print(out);
     }
 

@@ -102,11 +102,12 @@ class ReplayIT {
         }
         assertThat(ids(run("events --table public.notes --until", from.time))).containsExactly(0);
         for (String ordering : List.of("none", "key")) {
-            String create = "groups create " + ordering + " --retention hold --ordering " + ordering + " --at";
+            String create = "groups create " + ordering + " --ordering " + ordering + " --at";
             run(create, from.time, "--until", to.lsn);
             GroupInfo created = cluster.client().group(ordering);
 
-            assertThat(List.of(created.state(), created.backlog())).containsExactly("active", 3L);
+            assertThat(List.of(created.state(), created.backlog(), created.retention()))
+                    .containsExactly("active", 3L, "hold");
             assertThat(drain(ordering)).containsExactly(1, 2, 3);
             assertThat(run("receive " + ordering).err()).contains("the group has finished");
             run(create, from.time, "--until", to.lsn);
@@ -130,7 +131,7 @@ class ReplayIT {
                         .allSatisfy(position -> assertThat(attempt(command, "--at", position))
                                 .matches(refused ->
                                         refused.exitCode() != 0 && refused.err().contains("OFFSET_TRIMMED"))));
-        run("groups create quiet --at", end);
+        run("groups create quiet --at", " " + end);
     }
 
     @Test

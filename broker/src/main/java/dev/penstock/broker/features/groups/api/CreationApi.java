@@ -71,7 +71,8 @@ record CreationApi(
             @JsonUnwrapped NewConsumer consumer,
             @JsonUnwrapped @As(Settings.class) SettingValues settings,
 
-            @Doc("The group gets only the events before this position. Then it has finished, and holds no retention.")
+            @Doc(
+                    "The group gets only the events before this position. Until it has finished them, its `retention` is `hold` by default.")
             @As(StartPositions.class)
             Optional<StartPosition> until,
 
@@ -138,6 +139,10 @@ record CreationApi(
         Optional<GroupState> known = groups.state(name);
         boolean isPulse = request.delivery().equals(Optional.of("pulse"));
         GroupConfig given = request.consumer().config(request.settings(), codec, name, known);
+        // A replay begins among the oldest events, which retention would delete first.
+        if (request.until().isPresent() && !body.hasNonNull("retention")) {
+            given = new GroupChange.Builder().hold(true).build().applyTo(given);
+        }
         GroupConfig config = inOrderOf(known, isPulse ? PulseGroup.config(given, body) : given);
         request.delivery().ifPresent(word -> requireDelivery(name, word));
         if (known.isEmpty()) {
