@@ -23,6 +23,8 @@ public record Failure(Code code, String sentence, String whole) implements Seria
         RESTORED,
         /** A destination has lost writes that it had confirmed. */
         WRITES_LOST,
+        /** Another cluster has written a target of a sink. */
+        OTHER_CLUSTER,
         ENDPOINT_GONE,
         /** A search index cannot change the types of its fields. */
         FIELD_TYPES,

@@ -12,12 +12,15 @@ import java.util.stream.Collectors;
  */
 public final class PlainTexts {
 
-    /** A note on which a decision depends begins with one of these three, which is how its code is stored. */
+    /** A note on which a decision depends begins with one of these four, which is how its code is stored. */
     public static final Failure RESTORED =
             Failure.of("the cluster was restored from a backup").coded(Failure.Code.RESTORED);
 
     public static final Failure WRITES_LOST =
             Failure.of("the destination has lost writes that it had confirmed").coded(Failure.Code.WRITES_LOST);
+
+    public static final Failure OTHER_CLUSTER =
+            Failure.of("another cluster has written a target of the sink").coded(Failure.Code.OTHER_CLUSTER);
 
     public static final Failure FIELD_TYPES =
             Failure.of("the index cannot give the fields").coded(Failure.Code.FIELD_TYPES);
@@ -44,6 +47,7 @@ public final class PlainTexts {
                     "^no request succeeded since [-0-9T:.]+Z",
                     "^" + RESTORED.sentence(),
                     "^" + WRITES_LOST.sentence(),
+                    "^" + OTHER_CLUSTER.sentence(),
                     "^" + ENDPOINT_GONE,
                     "cluster\\.master_key",
                     "cannot connect",
@@ -95,6 +99,9 @@ public final class PlainTexts {
         }
         if (text.startsWith(WRITES_LOST.whole())) {
             return WRITES_LOST.code();
+        }
+        if (text.startsWith(OTHER_CLUSTER.whole())) {
+            return OTHER_CLUSTER.code();
         }
         return text.contains(FIELD_TYPES.whole()) ? FIELD_TYPES.code() : Failure.Code.OTHER;
     }

@@ -45,6 +45,7 @@ final class CopyingSink implements Sink {
     /** The ids of the tables of which this instance has sent rows of a backfill. */
     private final Set<Integer> begun = new HashSet<>();
 
+    private final Signatures signatures;
     private @Nullable Known known;
 
     CopyingSink(Sink sink, GroupState group, SinkService service, Supplier<Copy> destinations) {
@@ -52,6 +53,7 @@ final class CopyingSink implements Sink {
         this.sink = sink;
         this.group = group;
         this.service = service;
+        this.signatures = new Signatures(service, group);
     }
 
     @Override
@@ -67,6 +69,18 @@ final class CopyingSink implements Sink {
     @Override
     public CompletableFuture<List<Outcome>> send(SinkBatch batch) throws Exception {
         Known now = known(batch.generation());
+        Set<String> targets = now.withheld.targets(batch.events());
+        if (!signatures.areClaimed(targets)) {
+            try (Copy destination = destinations.get()) {
+                Outcome claim = signatures.claim(targets, destination);
+                if (!claim.isAccepted()) {
+                    // The runner sends a transaction again from its beginning, so the sink must not keep its first
+                    // part.
+                    sink.close();
+                    return CompletableFuture.completedFuture(List.of(claim));
+                }
+            }
+        }
         TargetLosses losses = new TargetLosses(
                 service,
                 now.status,

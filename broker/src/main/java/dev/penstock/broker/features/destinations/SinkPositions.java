@@ -87,7 +87,8 @@ public record SinkPositions(SinkService service, AppliedState state) {
 
     /** Returns whether a sink that is disabled for this reason could write, but must not before an operator has decided. */
     static boolean needsDecision(Failure reason) {
-        return reason.code() == Failure.Code.RESTORED || reason.code() == Failure.Code.WRITES_LOST;
+        return Set.of(Failure.Code.RESTORED, Failure.Code.WRITES_LOST, Failure.Code.OTHER_CLUSTER)
+                .contains(reason.code());
     }
 
     /** A version without histories has used offsets again when it restored a cluster. */

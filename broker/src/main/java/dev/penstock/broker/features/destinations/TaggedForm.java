@@ -58,7 +58,9 @@ record TaggedForm(SettingCodec codec, AppliedState state, String cluster) implem
         TaggedFields own = TaggedFields.NONE.changedBy(own(sink.name(), sink.values(), stored));
         TaggedFields recorded = known.isPresent()
                 ? SinkFields.recordedIn(stored)
-                : SinkFields.originating(origin(sink.stream())).changedBy(SinkFields.belongingTo(cluster));
+                : SinkFields.originating(origin(sink.stream()))
+                        .changedBy(SinkFields.belongingTo(cluster))
+                        .changedBy(guard());
         TaggedFields fields =
                 shared(sink.name(), sink.values(), stored).followedBy(SinkFields.storing(type.name(), own));
         return new Write(fields.followedBy(recorded), GroupParts.NONE, false);
@@ -71,8 +73,17 @@ record TaggedForm(SettingCodec codec, AppliedState state, String cluster) implem
         TaggedFields fields = shared(sink.name(), given, sink.group().config());
         if (!own.equals(before)) {
             fields = fields.followedBy(SinkFields.storing(sink.type(), own)).followedBy(SinkFields.failingSince(0));
+            if (given.all().keySet().stream()
+                    .anyMatch(
+                            setting -> setting.role() == Setting.Role.SERVER || setting.role() == Setting.Role.PLACE)) {
+                fields = fields.followedBy(guard());
+            }
         }
         return new Write(fields, GroupParts.NONE, true);
+    }
+
+    private TaggedFields guard() {
+        return state.supports(Feature.TAKEOVERS) ? SinkFields.GUARD : TaggedFields.NONE;
     }
 
     private TaggedFields own(String name, SettingValues values, GroupConfig stored) {

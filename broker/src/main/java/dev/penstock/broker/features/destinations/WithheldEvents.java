@@ -15,9 +15,11 @@ import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -49,6 +51,13 @@ final class WithheldEvents {
     /** Returns what names the targets. It is not connected. */
     Copy names() {
         return names;
+    }
+
+    /** Returns the targets of those events that are written somewhere. */
+    Set<String> targets(List<SinkEvent> events) {
+        Set<String> targets = new HashSet<>();
+        events.forEach(event -> target(event).ifPresent(targets::add));
+        return targets;
     }
 
     /** Returns true if it has stored something, so that this instance is outdated. */

@@ -181,7 +181,8 @@ public final class GroupWriter {
         requireReadable(change.applyTo(group.config()));
         change.filter()
                 .ifPresent(filter -> PatternLevel.require(state, group.config().filter(), filter));
-        TaggedFields settings = resumes(change) ? change.settings().followedBy(SinkFields.RESUMED) : change.settings();
+        TaggedFields settings =
+                resumes(change) ? change.settings().followedBy(SinkFields.resuming(group.config())) : change.settings();
         // A setting that keeps its value needs no feature level.
         GroupChange effective = change.withSettings(settings.followedBy(formerFilter(group, change))
                 .differingFrom(group.config().settings()));

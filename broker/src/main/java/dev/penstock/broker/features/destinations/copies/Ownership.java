@@ -98,7 +98,7 @@ public record Ownership(CopyStatus copy) {
     }
 
     /** One target that may not be read must not hold up the others. Its own pass names the cause. */
-    private static boolean isEmpty(String target, Copy destination) {
+    public static boolean isEmpty(String target, Copy destination) {
         try {
             return destination.isEmpty(target);
         } catch (InvalidEventException e) {

@@ -2,12 +2,14 @@ package dev.penstock.broker.features.verification.compare;
 
 import dev.penstock.broker.features.destinations.CopyRecords;
 import dev.penstock.broker.features.destinations.Rewinds;
+import dev.penstock.broker.features.destinations.Signatures;
 import dev.penstock.broker.features.destinations.copies.Cause;
 import dev.penstock.broker.features.destinations.copies.CopyRecord;
 import dev.penstock.broker.features.destinations.copies.CopyStatus;
 import dev.penstock.broker.features.destinations.copies.Ownership;
 import dev.penstock.broker.features.destinations.copies.TableState;
 import dev.penstock.sinks.InvalidEventException;
+import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.types.spi.Copy;
 import dev.penstock.sinks.types.spi.StoredSink;
 import dev.penstock.storage.machine.MachineView;
@@ -38,6 +40,7 @@ final class Journal {
     private final Assignment assignment;
     private final Siblings siblings;
     private final long term;
+    private final Signatures signatures;
     private final Map<Integer, Cause> pending = new ConcurrentHashMap<>();
     private StoredSink sink;
     private @Nullable Ownership ownership;
@@ -53,6 +56,7 @@ final class Journal {
         this.assignment = assignment;
         this.siblings = siblings;
         this.term = term;
+        this.signatures = new Signatures(ports.sinks(), sink.group());
     }
 
     StoredSink sink() {
@@ -103,8 +107,17 @@ final class Journal {
         return true;
     }
 
+    /** Ends the pass unless this cluster may write to the targets. */
+    void claim(Set<String> targets, Copy destination) {
+        Outcome outcome = signatures.claim(targets, destination);
+        if (!outcome.isAccepted()) {
+            throw NotCompared.forNow(outcome.reason());
+        }
+    }
+
     /** Records the targets that only the rows tell, before any is written. */
     void requireOwn(Set<String> targets, TableVersion table, Copy destination) {
+        claim(targets, destination);
         boolean unused = record(targets.stream()
                 .filter(ownership()::isNew)
                 .map(target -> look(target, table.tableId(), List.of(), destination))

@@ -109,6 +109,9 @@ final class Pass implements AutoCloseable {
                 .filter(table -> sides.expected.home(table).isPresent())
                 .map(sides.expected::sample)
                 .toList();
+        if (work.repairs().isPresent()) {
+            units.forEach(unit -> work.journal().claim(sides.targets(unit).keySet(), sides.copy));
+        }
         SinkBatch batch = new SinkPositions(sides.ports.sinks())
                 .repairBatch(work.journal().ownership().copy(), sides.copy);
         if (work.repairs().isPresent() && !sides.copy.prepare(batch, samples)) {

@@ -121,6 +121,20 @@ final class PostgresCopy implements Copy {
                 || !(session.hasRowSecurity(name) || session.hasRows("select from " + name.sql() + " limit 1")));
     }
 
+    @Override
+    public String signature(String target) {
+        return reading.transaction(session -> new Position(session, settings, 0).signature(target));
+    }
+
+    @Override
+    public void sign(String target, String signature) {
+        boolean unused = reading.transaction(session -> {
+            new Feedback(session, source).refuseCopyOntoItself(settings);
+            new Position(session, settings, 0).sign(target, signature);
+            return true;
+        });
+    }
+
     private String remember(TableName name, TableVersion version) {
         String target = name.exactText();
         if (!idColumns(versions.computeIfAbsent(target, first -> version)).equals(idColumns(version))) {

@@ -64,6 +64,28 @@ final class CacheCopy implements Copy {
     }
 
     @Override
+    public String signature(String target) {
+        return call(redis -> {
+            RedisReply reply = redis.call("GET", signatureKey(target));
+            reply.requireSuccess();
+            return reply.text();
+        });
+    }
+
+    @Override
+    public void sign(String target, String signature) {
+        boolean unused = call(redis -> {
+            redis.call("SET", signatureKey(target), signature).requireSuccess();
+            return true;
+        });
+    }
+
+    /** Nothing tells which keys an expression gives, so the name of the sink stands for them. */
+    private String signatureKey(String target) {
+        return lists() ? "penstock:signature:" + target : settings.positionKey() + ":signature";
+    }
+
+    @Override
     public boolean lists() {
         return keys.expression().isEmpty();
     }

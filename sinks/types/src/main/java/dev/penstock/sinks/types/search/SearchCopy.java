@@ -8,12 +8,14 @@ import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.SourceTables;
 import dev.penstock.sinks.types.spi.Copy;
 import dev.penstock.sinks.types.spi.OpenRanges;
+import dev.penstock.storage.codec.Digests;
 import dev.penstock.storage.json.JsonDocument;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableVersion;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -35,6 +37,9 @@ import java.util.stream.Stream;
 
 /** Reads and corrects the indexes of a search sink for a comparison. For one thread. */
 final class SearchCopy implements Copy {
+
+    /** The index with a document for each index that a sink has written. */
+    private static final String SIGNATURES = "penstock_signatures";
 
     private static final int READ_DOCUMENTS = 500;
     private static final int READ_BYTES = 4 << 20;
@@ -193,6 +198,38 @@ final class SearchCopy implements Copy {
         } catch (CancellationException atTheFirst) {
             return false;
         }
+    }
+
+    /** Elasticsearch needs none, because its indexes name the stream whose offsets their versions are. */
+    @Override
+    public String signature(String target) {
+        Address address = signatureOf(target);
+        return server.hasVersions()
+                ? ""
+                : request(() -> Optional.ofNullable(
+                                server.read(List.of(address), READ_BYTES).get(address)))
+                        .map(found -> Documents.parseShort(found.document().member("signature"))
+                                .asText())
+                        .orElse("");
+    }
+
+    @Override
+    public void sign(String target, String signature) {
+        if (!server.hasVersions()) {
+            Address address = signatureOf(target);
+            byte[] json = Documents.empty()
+                    .put("index", target)
+                    .put("signature", signature)
+                    .toString()
+                    .getBytes(StandardCharsets.UTF_8);
+            server.begin("", Set.of(), index -> {});
+            List<Outcome> unused = request(() ->
+                    server.write(List.of(new Change.Write(0, address, JsonDocument.of(json), List.of(), address))));
+        }
+    }
+
+    private static Address signatureOf(String index) {
+        return new Address(SIGNATURES, Digests.md5Hex(index.getBytes(StandardCharsets.UTF_8)));
     }
 
     @Override

@@ -6,7 +6,9 @@ import dev.penstock.storage.codec.ByteReader;
 import dev.penstock.storage.codec.ByteWriter;
 import dev.penstock.storage.codec.ModelCodec;
 import dev.penstock.storage.model.ErrorText;
+import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.PlainTexts;
 import dev.penstock.storage.model.TaggedFields;
 import java.util.Optional;
 
@@ -37,6 +39,10 @@ public record SinkFields(
     private static final int GAP = 16;
     private static final int STREAM_ORIGIN = 17;
     private static final int CLUSTER = 18;
+    private static final int GUARDED = 28;
+
+    /** Makes a sink stop at a target that another cluster has written. */
+    public static final TaggedFields GUARD = TaggedFields.NONE.with(GUARDED, new byte[] {1});
 
     /** A sink that is resumed has all the time again to recover. */
     public static final TaggedFields RESUMED =
@@ -63,6 +69,17 @@ public record SinkFields(
                 new String(fields.get(DISABLED), UTF_8),
                 reader(fields, FAILING_SINCE).map(ByteReader::zigzag).orElse(0L),
                 reader(fields, GAP).map(in -> new Gap(in.zigzag(), in.zigzag())));
+    }
+
+    /** Returns false for a sink from before this guard, and for one that an operator has let take over its targets. */
+    public static boolean isGuarded(GroupConfig sink) {
+        return sink.settings().has(GUARDED);
+    }
+
+    /** Returns the change for an operator who resumes a group. A sink that its guard has stopped may then take over its targets. */
+    public static TaggedFields resuming(GroupConfig group) {
+        String disabled = new String(group.settings().get(DISABLED), UTF_8);
+        return PlainTexts.note(disabled).code() == Failure.Code.OTHER_CLUSTER ? RESUMED.removing(GUARDED) : RESUMED;
     }
 
     private static Optional<ByteReader> reader(TaggedFields fields, int tag) {
@@ -107,7 +124,7 @@ public record SinkFields(
     public static TaggedFields recordedIn(GroupConfig group) {
         TaggedFields recorded = TaggedFields.NONE;
         for (int tag : new int[] {
-            DISABLED, FAILING_SINCE, GAP, STREAM_ORIGIN, CLUSTER, MigrationField.TAG, VerificationField.TAG
+            DISABLED, FAILING_SINCE, GAP, STREAM_ORIGIN, CLUSTER, GUARDED, MigrationField.TAG, VerificationField.TAG
         }) {
             recorded = recorded.with(tag, group.settings().get(tag));
         }

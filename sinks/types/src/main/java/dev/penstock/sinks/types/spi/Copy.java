@@ -37,7 +37,7 @@ public interface Copy extends AutoCloseable {
     final class Failed extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        private final boolean mayPass;
+        private final transient Outcome outcome;
         private final boolean hasBlockedReaders;
 
         public Failed(Outcome outcome) {
@@ -47,7 +47,7 @@ public interface Copy extends AutoCloseable {
         /** @param hasBlockedReaders whether the attempt has kept a target locked for long, so that it must not be repeated soon */
         public Failed(Outcome outcome, boolean hasBlockedReaders) {
             super(outcome.reason(), null, false, false);
-            this.mayPass = outcome.fault() == Outcome.Fault.DESTINATION;
+            this.outcome = outcome;
             this.hasBlockedReaders = hasBlockedReaders;
         }
 
@@ -56,7 +56,11 @@ public interface Copy extends AutoCloseable {
         }
 
         public boolean mayPass() {
-            return mayPass;
+            return outcome.fault() == Outcome.Fault.DESTINATION;
+        }
+
+        public Outcome outcome() {
+            return outcome;
         }
     }
 
@@ -74,6 +78,12 @@ public interface Copy extends AutoCloseable {
 
     /** Returns true if the target is known to be missing or to have no rows. It takes little time. */
     boolean isEmpty(String target);
+
+    /** Returns the text that was last {@linkplain #sign stored} for a target, by any sink of any cluster, or an empty one. */
+    String signature(String target);
+
+    /** Stores a text of at most 200 characters for a target, beside its rows. */
+    void sign(String target, String signature);
 
     /** Returns a row for each event. Throws {@link InvalidEventException} if the destination cannot hold one of them. */
     List<Row> rows(List<SinkEvent> events);

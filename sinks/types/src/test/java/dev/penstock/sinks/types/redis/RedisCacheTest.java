@@ -14,6 +14,7 @@ import dev.penstock.sinks.SinkContract;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.TestEvents;
 import dev.penstock.sinks.types.queues.TestSinks;
+import dev.penstock.sinks.types.spi.Copy;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
 import dev.penstock.testkit.DelayRelay;
@@ -66,6 +67,27 @@ class RedisCacheTest extends SinkContract {
 
     private Sink sinkWith(String members) {
         return sinks.named("c", "endpoint: 'redis://127.0.0.1:" + relay.port() + "/3', structure: cache, " + members);
+    }
+
+    private Copy copyOf(String name, String members) {
+        return sinks.destination(
+                        name, "endpoint: 'redis://127.0.0.1:" + relay.port() + "/3', structure: cache, " + members)
+                .copies()
+                .orElseThrow()
+                .get();
+    }
+
+    @Test
+    void shouldShowASignatureToEverySinkWithTheSameKeysAndNotAsARow() {
+        try (Copy one = copyOf("c", "");
+                Copy other = copyOf("d", "prefix: c")) {
+            assertThat(other.signature(ORDERS)).isEmpty();
+
+            one.sign(ORDERS, "of one cluster");
+
+            assertThat(other.signature(ORDERS)).isEqualTo("of one cluster");
+            assertThat(other.isEmpty(ORDERS)).isTrue();
+        }
     }
 
     @Override

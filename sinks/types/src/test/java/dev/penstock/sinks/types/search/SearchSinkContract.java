@@ -385,6 +385,23 @@ abstract class SearchSinkContract extends SinkContract {
         }
     }
 
+    @Test
+    void shouldKeepTheLastSignatureOfEachIndexUnlessTheIndexNamesItsStream() {
+        try (Copy copy = engine().copy(
+                        new SearchSettings(endpoint(), credentials(), Mapping.DEFAULT, TIMEOUT_MILLIS),
+                        http(),
+                        new ReentrantLock())) {
+            assertThat(copy.signature("unsigned")).isEmpty();
+
+            copy.sign("docs", "of one cluster");
+            copy.sign("docs", "of another");
+
+            assertThat(copy.signature("docs")).isEqualTo(engine() == SearchEngine.ELASTICSEARCH ? "" : "of another");
+            assertThat(copy.signature("unsigned")).isEmpty();
+            assertThat(copy.isEmpty("docs")).isTrue();
+        }
+    }
+
     /** How often a sink asks for the end of a task depends on the server's speed. */
     @Test
     void shouldWriteABatchWithAtMostTwoRequestsForEachIndex() {

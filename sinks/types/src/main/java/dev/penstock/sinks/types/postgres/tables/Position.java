@@ -71,6 +71,9 @@ public final class Position {
     /** Ends the group of a row whose last offset is the stamp of the last repair. */
     private static final String REPAIRED = "/repaired";
 
+    /** Begins the sink of a row whose group is the signature of a target. No name of a sink has a slash. */
+    private static final String SIGNED = "target/";
+
     private static final String EXISTS = "select from pg_catalog.pg_tables where schemaname = ? and tablename = ?";
 
     /** A former leader that is frozen in the middle of a transaction would keep its locks. */
@@ -215,6 +218,26 @@ public final class Position {
                 sink,
                 group,
                 stamp);
+    }
+
+    public String signature(String target) throws SQLException {
+        return session.hasRows(EXISTS, batches.schema(), batches.table())
+                ? session.query(
+                                "select coalesce(pg_catalog.max(of_group), '') from " + batches.sql()
+                                        + " where sink = ?",
+                                row -> row.getString(1),
+                                SIGNED + target)
+                        .get(0)
+                : "";
+    }
+
+    public void sign(String target, String signature) throws SQLException {
+        prepare();
+        session.later("delete from " + batches.sql() + " where sink = ?", SIGNED + target);
+        session.later(
+                "insert into " + batches.sql() + " values (?, ?, 0, 0, 0, '{}') on conflict do nothing",
+                SIGNED + target,
+                signature);
     }
 
     private void readMarks(SinkBatch batch) throws SQLException {
