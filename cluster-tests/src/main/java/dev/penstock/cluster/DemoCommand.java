@@ -3,6 +3,7 @@ package dev.penstock.cluster;
 import dev.penstock.cluster.demo.DemoOptions;
 import dev.penstock.cluster.demo.DemoRun;
 import dev.penstock.local.WorkspaceOptions;
+import dev.penstock.local.postgres.GivenServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -82,7 +83,8 @@ final class DemoCommand implements Callable<Integer> {
     public Integer call() {
         check();
         DemoOptions options = new DemoOptions(
-                workspace.givenServer("--postgres-url", postgresUrl),
+                workspace.parsed("--postgres-url", postgresUrl, GivenServer::new),
+                workspace.nodeEnvironment(),
                 workspace.dataDir(),
                 httpPort,
                 workspace.postgresPort(),

@@ -1,10 +1,11 @@
 package dev.penstock.local;
 
-import dev.penstock.local.postgres.GivenServer;
 import dev.penstock.local.process.ClusterPlan;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -32,6 +33,19 @@ public final class WorkspaceOptions {
             description = "Port of the embedded Postgres. Default: ${DEFAULT-VALUE}.")
     private int postgresPort;
 
+    @Option(
+            names = "--node-env",
+            paramLabel = "NAME",
+            split = ",",
+            description =
+                    "Give the nodes this variable of the environment, such as PENSTOCK_LOG__FORMAT. May be repeated."
+                            + " Default: only those that a JVM needs.")
+    private List<String> nodeVariables = List.of();
+
+    public NodeEnvironment nodeEnvironment() {
+        return new NodeEnvironment(System.getenv().keySet(), nodeVariables);
+    }
+
     public Optional<Path> dataDir() {
         return Optional.ofNullable(dataDir);
     }
@@ -54,9 +68,10 @@ public final class WorkspaceOptions {
         refuseIf(postgresPort < 1 || postgresPort > LAST_PORT, "--pg-port: 1 to " + LAST_PORT);
     }
 
-    public Optional<GivenServer> givenServer(String option, @Nullable String url) {
+    /** @param parser throws {@link IllegalArgumentException} with the cause */
+    public <T> Optional<T> parsed(String option, @Nullable String value, Function<String, T> parser) {
         try {
-            return Optional.ofNullable(url).map(GivenServer::new);
+            return Optional.ofNullable(value).map(parser);
         } catch (IllegalArgumentException e) {
             throw refusal(option + ": " + e.getMessage());
         }

@@ -104,7 +104,8 @@ final class Demo implements AutoCloseable {
     /** Starts everything; returns when all nodes are ready. */
     void start() throws IOException, SQLException, InterruptedException, StoppedException {
         Workspace.requireWritable(options.infoFile(), "info");
-        List<String> program = BrokerProgram.command();
+        List<String> program = options.environment().around(BrokerProgram.command());
+        options.environment().note().ifPresent(screen::error);
         checkPorts();
         workspace.open(options.dataDir());
         DemoState state = workspace.state(options.httpPort(), options.postgres().isEmpty());

@@ -1,5 +1,6 @@
 package dev.penstock.cluster.demo;
 
+import dev.penstock.local.NodeEnvironment;
 import dev.penstock.local.postgres.GivenServer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.Optional;
  */
 public record DemoOptions(
         Optional<GivenServer> postgres,
+        NodeEnvironment environment,
         Optional<Path> dataDir,
         int httpPort,
         int postgresPort,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.penstock.cluster.api.ClientBrokerApi;
+import dev.penstock.local.NodeEnvironment;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +27,7 @@ class DemoRunTest {
         Path infoFile = Files.createFile(directory.resolve("file")).resolve("info.json");
         DemoOptions options = new DemoOptions(
                 Optional.empty(),
+                new NodeEnvironment(Set.of(), List.of()),
                 Optional.empty(),
                 1,
                 1,

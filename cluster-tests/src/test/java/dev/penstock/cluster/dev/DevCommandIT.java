@@ -22,7 +22,9 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -57,6 +59,7 @@ class DevCommandIT {
 
     private final TestPostgres postgres;
     private final int port = FreePorts.row(1);
+    private final Map<String, String> variables = new HashMap<>();
     private final List<Process> started = new ArrayList<>();
     private final List<GroupConsumer> workers = new ArrayList<>();
     private final Queue<String> handled = new ConcurrentLinkedQueue<>();
@@ -113,9 +116,18 @@ class DevCommandIT {
         awaitHandled("insert orders 1");
         dev.awaitLine("public.keyless is not captured");
         sql("alter table orders drop constraint orders_pkey; update orders set id = 0; drop schema public cascade");
-        dev.awaitLine("timer_broken");
+        dev.awaitLine("waiting for a migration: timer_broken");
         sql("create schema public;" + ORDERS + "insert into orders values (2)");
         awaitHandled("insert orders 2", "insert due 2");
+
+        sql(
+                "create table visits (id int primary key) partition by hash (id);"
+                        + "create table visits_0 partition of visits for values with (modulus 1, remainder 0); insert into visits values (1)");
+        awaitHandled("insert visits_0 1");
+        sql("create publication penstock with (publish_via_partition_root = true)");
+        dev.awaitLine("capturing public.visits\n");
+        sql("insert into visits values (2); drop publication penstock");
+        awaitHandled("insert visits 2");
 
         client.createGroup(GroupSpec.named("by-hand"));
         save(FILE + "  - {name: second, fliter: {}}");
@@ -154,6 +166,7 @@ class DevCommandIT {
 
         dev.process().destroy();
         dev.exitCode();
+        assertThat(dev.log()).content().doesNotContain("critical");
         replaceDatabase();
         sql("insert into orders values (3)");
         dev("app:secret", "--http-port=" + port, "--data-dir=kept").awaitLine("is ready");
@@ -188,6 +201,48 @@ class DevCommandIT {
         postgres.execute("drop database shop");
     }
 
+    @Test
+    void shouldTouchOnlyWhatIsNamedAndLeaveNothingAfterAKill() throws Exception {
+        postgres.execute("create database production", "create database copy");
+        postgres.executeIn("production", ORDERS);
+        String sink = "  - {name: %s, type: postgres, database: '" + postgres.url("postgres", "production")
+                + "', create_tables: true, filter: {tables: [public.orders]}}\n";
+        save(FILE.replace("[public.*]", "[public.orders], excluded_columns: {public.orders: [secret]}") + "sinks:\n"
+                + sink.formatted("reports") + sink.formatted("named"));
+        sql(ORDERS);
+        variables.putAll(Map.of(
+                "PENSTOCK_SOURCE__URL",
+                postgres.url("postgres", "production"),
+                "PENSTOCK_SOURCE__TABLES",
+                "public.orders"));
+        Dev dev = dev(
+                "app:secret",
+                "--http-port=0",
+                "--throwaway",
+                "--destination=named=" + postgres.url("postgres", "copy"));
+        PenstockClient client = dev.client();
+
+        sql("insert into orders values (1)");
+        client.waitFor("named", TIMEOUT);
+
+        assertThat(postgres.queryIn("copy", "select id from orders")).containsExactly("1");
+        assertThat(postgres.queryIn(
+                        "production", "select id::text from orders union all select pubname from pg_publication"))
+                .isEmpty();
+        assertThat(client.sinks().list()).hasSize(1);
+        assertThat(dev.log())
+                .content()
+                .contains("add --destination reports=ADDRESS", "add --node-env PENSTOCK_SOURCE__");
+
+        dev.process().destroyForcibly();
+        await().atMost(TIMEOUT)
+                .untilAsserted(
+                        () -> assertThat(postgres.queryIn("shop", OBJECTS)).isEmpty());
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(directory.resolve("tmp")).isEmptyDirectory());
+        sql("alter table orders drop column at");
+    }
+
     private Dev dev(String user, String... options) throws IOException {
         return applying("resources.yaml", user, options);
     }
@@ -203,6 +258,7 @@ class DevCommandIT {
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
+        builder.environment().putAll(variables);
         builder.environment().put("XDG_STATE_HOME", directory.resolve("state").toString());
         builder.environment()
                 .put(

@@ -1,37 +1,30 @@
 package dev.penstock.local.postgres;
 
-import java.net.URI;
-import java.net.URISyntaxException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** A Postgres that the user runs, by its URL. Immutable. */
+/** A Postgres that the user runs for the demo. This class only takes the account off its URL, and the driver and the nodes judge the rest. Immutable. */
 public final class GivenServer implements PostgresServer {
-    private static final int DEFAULT_PORT = 5432;
+    private static final Pattern ACCOUNT_AND_REST =
+            Pattern.compile("postgres(?:ql)?://(?:([^/?:]*)(?::([^/?]*))?@)?([^/?@]+/[^?].*)");
 
     private final String url;
-    private final URI uri;
+    private final String jdbcUrl;
+    private final String rest;
 
     /** @param url {@code postgresql://user:password@host:port/database}; the user must be a superuser */
     public GivenServer(String url) {
+        Matcher parts = ACCOUNT_AND_REST.matcher(url);
+        if (!parts.matches()) {
+            throw new IllegalArgumentException(
+                    "the Postgres URL must have the form postgresql://user:password@host:port/database");
+        }
         this.url = url;
-        try {
-            this.uri = new URI(url);
-        } catch (URISyntaxException e) {
-            throw unusable();
-        }
-        boolean scheme = "postgresql".equals(uri.getScheme()) || "postgres".equals(uri.getScheme());
-        if (!scheme
-                || uri.getHost() == null
-                || uri.getPath() == null
-                || uri.getPath().length() < 2) {
-            throw unusable();
-        }
-    }
-
-    private static IllegalArgumentException unusable() {
-        return new IllegalArgumentException(
-                "the Postgres URL must have the form postgresql://user:password@host:port/database");
+        this.rest = parts.group(3);
+        String account = (parts.group(1) == null ? "" : "user=" + parts.group(1))
+                + (parts.group(2) == null ? "" : "&password=" + parts.group(2));
+        // The driver would read a plus sign as a space.
+        this.jdbcUrl = "jdbc:postgresql://" + rest + (rest.contains("?") ? "&" : "?") + account.replace("+", "%2B");
     }
 
     @Override
@@ -41,38 +34,12 @@ public final class GivenServer implements PostgresServer {
 
     @Override
     public String jdbcUrl() {
-        StringBuilder jdbc = new StringBuilder("jdbc:postgresql://").append(place());
-        char separator = '?';
-        String query = uri.getRawQuery();
-        if (query != null) {
-            jdbc.append('?').append(query);
-            separator = '&';
-        }
-        String userInfo = uri.getUserInfo();
-        if (userInfo != null) {
-            int colon = userInfo.indexOf(':');
-            String user = colon < 0 ? userInfo : userInfo.substring(0, colon);
-            jdbc.append(separator).append("user=").append(encoded(user));
-            if (colon >= 0) {
-                jdbc.append("&password=").append(encoded(userInfo.substring(colon + 1)));
-            }
-        }
-        return jdbc.toString();
-    }
-
-    private static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8);
-    }
-
-    private String place() {
-        int port = uri.getPort() < 0 ? DEFAULT_PORT : uri.getPort();
-        return uri.getHost() + ":" + port + uri.getRawPath();
+        return jdbcUrl;
     }
 
     @Override
     public String urlFor(String role) {
-        String query = uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery();
-        return "postgresql://" + role + "@" + place() + query;
+        return "postgresql://" + role + "@" + rest;
     }
 
     @Override

@@ -82,6 +82,11 @@ public final class Watchdog implements AutoCloseable {
         note("scratch " + directory);
     }
 
+    /** Kill the nodes at once and then run this command, if we die. The scratch directory is removed only after it. */
+    public void runLast(List<String> command) {
+        note("word " + String.join("\nword ", command));
+    }
+
     /** Thaw this file system before the nodes are ended, and unmount it afterwards, if we die. */
     public void watchMount(Path mountPoint) {
         note("mount " + mountPoint);

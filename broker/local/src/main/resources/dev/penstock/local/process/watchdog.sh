@@ -1,6 +1,6 @@
 # Ends what a demo started if the demo itself cannot: reads notes from its standard input and acts when that closes.
 # Notes, one a line: "node PID", "gone PID", "postgres DIRECTORY", "file PATH", "scratch DIRECTORY",
-# "mount DIRECTORY", "cgroup DIRECTORY", "dismiss".
+# "mount DIRECTORY", "cgroup DIRECTORY", "word WORD" for each word of a last command, "dismiss".
 trap '' INT TERM HUP QUIT
 nodes=' '
 postgres=
@@ -8,6 +8,7 @@ files=
 scratch=
 mounts=
 cgroups=
+set --
 while read -r verb argument; do
   case $verb in
     node) nodes="$nodes$argument " ;;
@@ -23,6 +24,7 @@ while read -r verb argument; do
 " ;;
     cgroup) cgroups="$cgroups$argument
 " ;;
+    word) set -- "$@" "$argument" ;;
     dismiss) exit 0 ;;
   esac
 done
@@ -50,8 +52,11 @@ printf '%s' "$mounts" | sort -u | while read -r path; do
 done
 # shellcheck disable=SC2086
 {
-  kill -TERM $nodes 2>/dev/null
-  wait_for_end 40 $nodes
+  # The last command is urgent, and nobody needs its nodes again.
+  if [ $# -eq 0 ]; then
+    kill -TERM $nodes 2>/dev/null
+    wait_for_end 40 $nodes
+  fi
   kill -KILL $nodes 2>/dev/null
   [ -n "$mounts" ] && wait_for_end 300 $nodes
 }
@@ -71,5 +76,10 @@ done
 printf '%s' "$cgroups" | sort -u | while read -r path; do
   rmdir "$path"
 done
+if [ $# -gt 0 ]; then
+  # Java does not start in a directory that is gone.
+  [ -d "$PWD" ] || cd /
+  "$@"
+fi
 [ -n "$scratch" ] && rm -rf "$scratch"
 exit 0

@@ -8,6 +8,9 @@ import java.util.TreeSet;
 
 /** Puts the alerts that begin and end into words. Confined to one thread. */
 public final class AlertLines {
+    /** Each reset of the database raises these for as long as the tables are missing. */
+    private static final Set<String> UNTIL_MIGRATED = Set.of("timer_broken", "documents_broken");
+
     private Set<String> open = Set.of();
 
     /** Returns what has changed since the last call. An alert stays the same while the figures in its summary change. */
@@ -17,7 +20,10 @@ public final class AlertLines {
         for (Alert alert : alerts) {
             String name = alert.code() + " (" + alert.subjectKind() + " " + alert.subject() + ")";
             if (alert.needsAction() && now.add(name) && !open.contains(name)) {
-                lines.add(alert.severity() + ": " + name + ": " + alert.summary() + "\n  fix: " + alert.fix());
+                lines.add(
+                        UNTIL_MIGRATED.contains(alert.code())
+                                ? "waiting for a migration: " + name + ": " + alert.summary()
+                                : alert.severity() + ": " + name + ": " + alert.summary() + "\n  fix: " + alert.fix());
             }
         }
         open.stream().filter(name -> !now.contains(name)).forEach(name -> lines.add("resolved: " + name));

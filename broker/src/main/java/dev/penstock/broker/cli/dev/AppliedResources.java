@@ -23,7 +23,7 @@ public final class AppliedResources {
     private final Notices problems;
     private final Notices notes;
 
-    /** What was removed from the file during this run, as a plan names it. Other resources were made by hand, and are never deleted. */
+    /** What was removed from the file during this run or is left out, as a plan names it. Other resources were made by hand, and are never deleted. */
     private final Set<String> removed = new HashSet<>();
 
     private List<Resource> wanted = List.of();
@@ -39,6 +39,8 @@ public final class AppliedResources {
     public void want(Declared declared) {
         notes.show(declared.notes());
         wanted.forEach(one -> removed.add(one.kindAndName()));
+        // An earlier run on the same data directory may have created them.
+        declared.leftOut().stream().filter(one -> !one.startsWith("key ")).forEach(removed::add);
         wanted = declared.besideTheSource();
         wanted.forEach(one -> removed.remove(one.kindAndName()));
         isComplete = wanted.isEmpty() && removed.isEmpty();

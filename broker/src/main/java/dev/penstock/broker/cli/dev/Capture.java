@@ -4,6 +4,7 @@ import dev.penstock.broker.cli.dev.DevDatabase.Table;
 import dev.penstock.client.PenstockException;
 import dev.penstock.client.SourceInfo;
 import dev.penstock.client.Sources;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * is applied. Thread-safe.
  */
 public final class Capture {
+    private static final org.slf4j.Logger LOG = org.slf4j.LoggerFactory.getLogger(Capture.class);
     private static final Duration INTERVAL = Duration.ofMillis(200);
     private static final Duration START_INTERVAL = Duration.ofMillis(30);
     private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
@@ -29,6 +32,7 @@ public final class Capture {
     private final Sources sources;
     private final DevDatabase database;
     private final Choices choices;
+    private final Optional<TestRequests> tests;
     private final Consumer<String> say;
     private final Notices leftOut;
     private final Notices notes;
@@ -36,6 +40,9 @@ public final class Capture {
 
     /** The quoted names of tables that have rows for which there was no event. */
     private final Set<String> missed = new HashSet<>();
+
+    /** The tables that had rows when the last step published them. */
+    private volatile List<String> late = List.of();
 
     private List<String> captured = List.of();
     private Map<String, Object> settings = Map.of();
@@ -51,10 +58,16 @@ public final class Capture {
             Map<String, Object> sourceSettings,
             boolean isThrowaway) {}
 
-    public Capture(Sources sources, DevDatabase database, Choices choices, Consumer<String> say) {
+    public Capture(
+            Sources sources,
+            DevDatabase database,
+            Choices choices,
+            Optional<TestRequests> tests,
+            Consumer<String> say) {
         this.sources = sources;
         this.database = database;
         this.choices = choices;
+        this.tests = tests;
         this.say = say;
         this.leftOut = new Notices(say);
         this.notes = new Notices(say);
@@ -84,7 +97,7 @@ public final class Capture {
             sources.resume(choices.stream());
         }
         awaitStreaming();
-        excludeColumns(declared);
+        checkExcludedColumns(declared);
         thread = new Thread(this::follow, "penstock-capture");
         thread.setDaemon(true);
         thread.start();
@@ -99,7 +112,7 @@ public final class Capture {
         try {
             select(declared);
             configure(declared);
-            excludeColumns(declared);
+            checkExcludedColumns(declared);
         } catch (SQLException | PenstockException e) {
             database.disconnect();
             throw new DevException(String.valueOf(e.getMessage()));
@@ -121,7 +134,8 @@ public final class Capture {
     /** As in production, the rows that a table has when it is selected are not sent. */
     private void select(Declared declared) throws SQLException, InterruptedException, DevException {
         List<String> patterns = choices.tables().isEmpty() ? declared.tables() : choices.tables();
-        database.select(patterns);
+        database.select(new PublicationSql.Selection(
+                patterns, declared.excludedColumns(), choices.isThrowaway(), declared.publication()));
         database.createTrigger();
         publishAll();
         List<String> lines = new ArrayList<>();
@@ -170,7 +184,8 @@ public final class Capture {
         }
     }
 
-    private void excludeColumns(Declared declared) {
+    /** The publication lacks these columns already, but the node refuses what production would refuse, such as a mistyped name. */
+    private void checkExcludedColumns(Declared declared) {
         if (choices.isThrowaway()) {
             declared.excludedColumns()
                     .forEach((table, columns) ->
@@ -192,7 +207,7 @@ public final class Capture {
     private void follow() {
         try {
             while (true) {
-                Thread.sleep(INTERVAL.toMillis());
+                awaitTurn();
                 attempt();
             }
         } catch (InterruptedException stopped) {
@@ -200,7 +215,20 @@ public final class Capture {
         }
     }
 
+    private void awaitTurn() throws InterruptedException {
+        try {
+            if (tests.isPresent()) {
+                tests.get().awaitNext(late);
+                return;
+            }
+        } catch (IOException e) {
+            LOG.debug("the node is not asked for tests in this round: {}", e.getMessage());
+        }
+        Thread.sleep(INTERVAL.toMillis());
+    }
+
     private synchronized void attempt() {
+        late = List.of();
         try {
             boolean isPaused = step().state().equals("paused");
             trouble.show(
@@ -223,10 +251,9 @@ public final class Capture {
         isReset |= database.createPublication();
         database.createTrigger();
         List<Table> tables = look();
-        for (Table table : tables) {
-            if (table.needsChange() && database.change(table)) {
-                missed.add(table.quoted());
-            }
+        if (tables.stream().anyMatch(Table::needsChange)) {
+            change(tables);
+            tables = look();
         }
         if (isReset) {
             // This ends a pause, and makes a source that is waiting to try again find its gap at once.
@@ -250,8 +277,20 @@ public final class Capture {
         return source;
     }
 
+    private void change(List<Table> tables) throws SQLException {
+        List<String> withRows = new ArrayList<>();
+        for (Table table : tables) {
+            if (table.needsChange() && database.change(table)) {
+                missed.add(table.quoted());
+                withRows.add(table.name());
+            }
+        }
+        late = List.copyOf(withRows);
+    }
+
     /** Reads the tables, and says what has changed. */
     private List<Table> look() throws SQLException {
+        database.chooseNamesOfPartitions();
         List<Table> tables = database.tables();
         leftOut.show(tables.stream()
                 .flatMap(table ->

@@ -8,9 +8,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What {@code penstock dev} takes from a resource file. Pure. */
-public record Declared(List<Resource> resources, List<String> notes) {
-    public static final Declared NOTHING = new Declared(List.of(), List.of());
+/**
+ * What {@code penstock dev} takes from a resource file. Pure.
+ *
+ * @param leftOut the kind and the name of each resource that must not run
+ */
+public record Declared(List<Resource> resources, List<String> leftOut, List<String> notes) {
+    public static final Declared NOTHING = new Declared(List.of(), List.of(), List.of());
 
     private static final String SOURCES = "sources";
 
@@ -49,6 +53,11 @@ public record Declared(List<Resource> resources, List<String> notes) {
         return source().map(source -> texts(source.path("tables"))).orElse(List.of());
     }
 
+    /** Returns the name that the publication has in production. */
+    String publication() {
+        return source().map(source -> source.path("publication").textValue()).orElse("penstock");
+    }
+
     Map<String, List<String>> excludedColumns() {
         Map<String, List<String>> columns = new TreeMap<>();
         source().ifPresent(source ->
@@ -61,7 +70,7 @@ public record Declared(List<Resource> resources, List<String> notes) {
         Map<String, Object> settings =
                 new TreeMap<>(Map.of("numeric", "string", "bigint", source().isPresent() ? "number" : "safe"));
         source().ifPresent(source -> source.forEachEntry(settings::put));
-        settings.keySet().removeAll(Set.of("name", "url", "tables", "excluded_columns"));
+        settings.keySet().removeAll(Set.of("name", "url", "publication", "tables", "excluded_columns"));
         return settings;
     }
 

@@ -4,7 +4,9 @@ import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.broker.cli.common.SettingOptions;
 import dev.penstock.local.WorkspaceOptions;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +20,7 @@ import picocli.CommandLine.Option;
         sortOptions = false,
         description = {
             "Runs one node with the console, on your Postgres or an embedded one.",
-            "It says 'ready' when changes are captured. Webhooks may call this machine.",
+            "It says 'ready' when changes are captured. It connects only to what you name.",
             "It follows new tables and resets of the database, and prints alerts."
         },
         footer = {
@@ -81,13 +83,30 @@ public final class DevCommand implements Callable<Integer> {
     private @Nullable Path resourceFile;
 
     @Option(
+            names = "--destination",
+            paramLabel = "NAME=ADDRESS",
+            description =
+                    "Run this webhook or sink of --apply, with this address in place of the file's. May be repeated. Default: none runs.")
+    private List<String> destinations = List.of();
+
+    @Option(
             names = "--throwaway",
             description =
                     "For tests: keep nothing, end when standard input closes, and fail if the file of --apply is refused.")
     private boolean isThrowaway;
 
+    @Option(
+            names = "--clean-up",
+            description = "Start no node, and only drop what killed runs have left in the database of --database-url.")
+    private boolean cleansUp;
+
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
+        Optional<DatabaseLogin> database = workspace.parsed("--database-url", databaseUrl, DatabaseLogin::parse);
+        if (cleansUp) {
+            workspace.refuseIf(database.isEmpty(), "--clean-up needs --database-url");
+            return CleanUp.run(database.orElseThrow(), System.out, System.err);
+        }
         if (httpPort == 0) {
             workspace.checkPostgresPort();
         } else {
@@ -102,7 +121,8 @@ public final class DevCommand implements Callable<Integer> {
                 databaseUrl == null && !tables.isEmpty(),
                 "--table needs --database-url, because all tables of the embedded Postgres are captured");
         DevOptions options = new DevOptions(
-                workspace.givenServer("--database-url", databaseUrl),
+                database,
+                workspace.nodeEnvironment(),
                 tables,
                 settings.given(),
                 workspace.dataDir(),
@@ -110,7 +130,22 @@ public final class DevCommand implements Callable<Integer> {
                 httpPort == 0 && !workspace.namesPostgresPort() ? 0 : workspace.postgresPort(),
                 Optional.ofNullable(envFile),
                 Optional.ofNullable(resourceFile),
+                addresses(),
                 isThrowaway);
         return new DevRun(options, System.out, System.err).run();
+    }
+
+    /** Picocli could split these too, but its message would quote a password. */
+    private Map<String, String> addresses() {
+        Map<String, String> addresses = new HashMap<>();
+        for (String destination : destinations) {
+            workspace.refuseIf(resourceFile == null, "--destination needs --apply");
+            workspace.refuseIf(
+                    !destination.matches("[^=/]+=.+"),
+                    "--destination: expected NAME=ADDRESS, such as orders=http://localhost:8000/hook");
+            String[] parts = destination.split("=", 2);
+            addresses.put(parts[0], parts[1]);
+        }
+        return addresses;
     }
 }

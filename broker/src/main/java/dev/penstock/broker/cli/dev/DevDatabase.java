@@ -2,9 +2,7 @@ package dev.penstock.broker.cli.dev;
 
 import dev.penstock.client.Sources;
 import dev.penstock.local.postgres.DemoDatabase;
-import dev.penstock.local.postgres.PostgresServer;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -26,7 +24,7 @@ public final class DevDatabase {
     /** The SQLSTATEs of a table that is locked, is gone, or has been added or removed by somebody else. */
     private static final Set<String> OVERTAKEN = Set.of("55P03", "40P01", "42P01", "3F000", "42710", "42704");
 
-    private final PostgresServer server;
+    private final DatabaseLogin login;
     private final String name;
     private final boolean isKept;
     private final boolean publishesAll;
@@ -34,8 +32,18 @@ public final class DevDatabase {
     private boolean hasCurrentTrigger;
     private @Nullable Connection connection;
 
-    /** @param problem why it must not be published */
-    record Table(String schema, String table, boolean published, Optional<String> problem) {
+    /**
+     * @param problem why it must not be published
+     * @param columns the list with which it is to be published, in SQL; empty for all
+     */
+    record Table(
+            String schema,
+            String table,
+            boolean partitioned,
+            boolean published,
+            Optional<String> problem,
+            String columns,
+            boolean needsChange) {
         String name() {
             return schema + "." + table;
         }
@@ -44,8 +52,9 @@ public final class DevDatabase {
             return "\"" + schema.replace("\"", "\"\"") + "\".\"" + table.replace("\"", "\"\"") + "\"";
         }
 
-        boolean needsChange() {
-            return published == problem.isPresent();
+        /** Returns, in SQL, the tables whose rows are published under this name. */
+        String rows() {
+            return (partitioned ? "" : "only ") + quoted();
         }
     }
 
@@ -53,21 +62,21 @@ public final class DevDatabase {
      * @param isKept whether the slot and the publication are to outlive this run
      * @param publishesAll whether tables without a key are published too, although Postgres then refuses their updates
      */
-    public DevDatabase(PostgresServer server, String name, boolean isKept, boolean publishesAll) {
-        this.server = server;
+    public DevDatabase(DatabaseLogin login, String name, boolean isKept, boolean publishesAll) {
+        this.login = login;
         this.name = name;
         this.isKept = isKept;
         this.publishesAll = publishesAll;
-        this.sql = new PublicationSql(name, List.of());
+        this.sql = new PublicationSql(name, PublicationSql.Selection.ALL);
     }
 
     Sources.NewSource asSource(String stream) {
-        return new Sources.NewSource(stream, server.url(), null, null, name, name, List.of());
+        return new Sources.NewSource(stream, login.text(), null, null, name, name, List.of());
     }
 
-    void select(List<String> patterns) {
-        hasCurrentTrigger &= patterns.equals(sql.patterns());
-        sql = new PublicationSql(name, patterns);
+    void select(PublicationSql.Selection selection) {
+        hasCurrentTrigger &= selection.equals(sql.selection());
+        sql = new PublicationSql(name, selection);
     }
 
     /** Returns true if the publication was missing. */
@@ -91,6 +100,12 @@ public final class DevDatabase {
         hasCurrentTrigger = true;
     }
 
+    void chooseNamesOfPartitions() throws SQLException {
+        if (exists(sql.lacksRootNames())) {
+            execute(sql.useRootNames());
+        }
+    }
+
     List<Table> tables() throws SQLException {
         List<Table> tables = new ArrayList<>();
         try (Statement statement = connection().createStatement();
@@ -99,8 +114,11 @@ public final class DevDatabase {
                 tables.add(new Table(
                         rows.getString("nspname"),
                         rows.getString("relname"),
+                        rows.getBoolean("partitioned"),
                         rows.getBoolean("published"),
-                        Optional.ofNullable(rows.getString("problem"))));
+                        Optional.ofNullable(rows.getString("problem")),
+                        rows.getString("columns"),
+                        rows.getBoolean("wrong")));
             }
         }
         return tables;
@@ -111,15 +129,19 @@ public final class DevDatabase {
     }
 
     /**
-     * Adds or removes a table, unless the application is in the way. Under the lock, each row is either there already or becomes an event.
+     * Adds or removes a table or renews its columns, unless the application is in the way. Under the lock, each row is either there already or becomes an event.
      *
      * @return true if the table was added, and had rows
      */
     boolean change(Table table) throws SQLException {
         try {
-            execute("begin; set local lock_timeout = '100ms'; lock table only " + table.quoted() + " in share mode");
-            execute("alter publication " + name + (table.published() ? " drop" : " add") + " table only "
-                    + table.quoted());
+            execute("begin; set local lock_timeout = '100ms'; lock table " + table.rows() + " in share mode");
+            if (table.published()) {
+                execute("alter publication " + name + " drop table only " + table.quoted());
+            }
+            if (table.problem().isEmpty()) {
+                execute("alter publication " + name + " add table only " + table.quoted() + " " + table.columns());
+            }
             boolean hadRows = !table.published() && hasRows(table);
             execute("commit");
             return hadRows;
@@ -133,7 +155,7 @@ public final class DevDatabase {
     }
 
     boolean hasRows(Table table) throws SQLException {
-        return exists("select 1 from only " + table.quoted() + " limit 1");
+        return exists("select 1 from " + table.rows() + " limit 1");
     }
 
     /** A {@code DROP DATABASE} holds this lock while it waits up to five seconds for other sessions to end. */
@@ -155,19 +177,23 @@ public final class DevDatabase {
 
     /** Drops what killed runs have left, because their slots retain WAL and a server has only a few. */
     void removeAbandoned() throws SQLException, InterruptedException {
-        for (String abandoned : texts("""
-                select pubname from pg_publication
-                where pubname ~ '^penstock_dev_[a-z0-9]+$' and obj_description(oid, 'pg_publication') = '%s'
-                  and pg_has_role(pubowner, 'usage')
-                  and not exists (select from pg_stat_activity where application_name = pubname)
-                  and not exists (select from pg_replication_slots where slot_name = pubname and (active or database <> current_database()))
-                """.formatted(SCRATCH))) {
+        for (String abandoned : abandoned()) {
             try {
                 remove(abandoned);
             } catch (SQLException e) {
                 LOG.debug("another run may be removing {}: {}", abandoned, e.getMessage());
             }
         }
+    }
+
+    List<String> abandoned() throws SQLException {
+        return texts("""
+                select pubname from pg_publication
+                where pubname ~ '^penstock_dev_[a-z0-9]+$' and obj_description(oid, 'pg_publication') = '%s'
+                  and pg_has_role(pubowner, 'usage')
+                  and not exists (select from pg_stat_activity where application_name = pubname)
+                  and not exists (select from pg_replication_slots where slot_name = pubname and (active or database <> current_database()))
+                """.formatted(SCRATCH));
     }
 
     /** Removes what is not kept. The node must have ended. */
@@ -186,7 +212,7 @@ public final class DevDatabase {
         }
     }
 
-    private void remove(String run) throws SQLException, InterruptedException {
+    void remove(String run) throws SQLException, InterruptedException {
         // A sender that waits for open transactions while it creates the slot does not notice the end of its node.
         execute("select pg_terminate_backend(active_pid) from pg_replication_slots where slot_name = '" + run + "'");
         DemoDatabase.dropSlot(connection(), run);
@@ -210,7 +236,7 @@ public final class DevDatabase {
     private Connection connection() throws SQLException {
         Connection open = connection;
         if (open == null) {
-            open = DriverManager.getConnection(server.jdbcUrl());
+            open = login.connect();
             connection = open;
             execute("set application_name = " + name
                     + "; set lock_timeout = '2s'; set jit = off; set synchronous_commit = off;"

@@ -1,6 +1,6 @@
 package dev.penstock.broker.cli.dev;
 
-import dev.penstock.local.postgres.GivenServer;
+import dev.penstock.local.NodeEnvironment;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -14,9 +14,11 @@ import java.util.Optional;
  * @param dataDir is kept; empty = a scratch directory, removed at the end
  * @param httpPort 0 = any free one, also for Raft
  * @param postgresPort 0 = any free one
+ * @param destinations the address for each webhook and sink of the file that is to run, by its name
  */
 public record DevOptions(
-        Optional<GivenServer> postgres,
+        Optional<DatabaseLogin> postgres,
+        NodeEnvironment environment,
         List<String> tables,
         Map<String, Object> sourceSettings,
         Optional<Path> dataDir,
@@ -24,4 +26,5 @@ public record DevOptions(
         int postgresPort,
         Optional<Path> envFile,
         Optional<Path> resourceFile,
+        Map<String, String> destinations,
         boolean isThrowaway) {}

@@ -10,8 +10,6 @@ import dev.penstock.local.SecretFile;
 import dev.penstock.local.ShutdownSignal;
 import dev.penstock.local.StoppedException;
 import dev.penstock.local.Workspace;
-import dev.penstock.local.postgres.GivenServer;
-import dev.penstock.local.postgres.PostgresServer;
 import dev.penstock.local.process.Balancer;
 import dev.penstock.local.process.BrokerProgram;
 import dev.penstock.local.process.ClusterPlan;
@@ -25,7 +23,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,19 +88,17 @@ public final class DevRun {
         clearEnvFile();
         workspace.open(options.dataDir());
         DemoState state = state(ports);
-        PostgresServer postgres = preparePostgres(ports);
-        DevDatabase database = new DevDatabase(
-                postgres,
-                state.names().slot(),
-                options.dataDir().isPresent() || state.isEmbedded(),
-                state.isEmbedded() && options.resourceFile().isEmpty());
-        workspace.atEnd(database::close);
+        DatabaseLogin postgres = preparePostgres(ports);
+        DevDatabase database = openDatabase(postgres, state);
         LocalCluster cluster = startNode(state, ports);
-        Optional<WatchedFile> file = options.resourceFile().map(WatchedFile::new);
+        Optional<WatchedFile> file = options.resourceFile().map(path -> new WatchedFile(path, options.destinations()));
         Declared declared = file.isPresent() ? file.get().read() : Declared.NOTHING;
         URI node = URI.create(cluster.spec(NODE).http());
         PenstockClient client = new PenstockClient(node, state.key().token());
-        Capture capture = new Capture(client.sources(), database, choices(state, declared), screen::error);
+        Optional<TestRequests> tests = options.isThrowaway()
+                ? Optional.of(new TestRequests(node, state.key().token()))
+                : Optional.empty();
+        Capture capture = new Capture(client.sources(), database, choices(state, declared), tests, screen::error);
         workspace.atEnd(capture::stop);
         capture.prepare(declared);
         cluster.awaitReady(READY_TIMEOUT);
@@ -121,6 +116,20 @@ public final class DevRun {
         Optional<FileFollower> follower =
                 file.map(watched -> new FileFollower(watched, capture, resources, screen::error));
         return new Running(cluster.process(NODE), client, resources, follower, announce);
+    }
+
+    private DevDatabase openDatabase(DatabaseLogin postgres, DemoState state) throws IOException {
+        boolean isKept = options.dataDir().isPresent() || state.isEmbedded();
+        DevDatabase database = new DevDatabase(
+                postgres,
+                state.names().slot(),
+                isKept,
+                state.isEmbedded() && options.resourceFile().isEmpty());
+        workspace.atEnd(database::close);
+        if (!isKept) {
+            CleanUp.arrange(workspace, postgres);
+        }
+        return database;
     }
 
     private void follow(Running running, ShutdownSignal ending)
@@ -149,11 +158,11 @@ public final class DevRun {
         }
     }
 
-    /** Alerts are some seconds old, so one could ask the developer to accept a gap that is accepted already. */
+    /** {@link Capture} accepts each gap and says so. A source then needs the developer only if somebody else reads its slot. */
     private static List<Alert> alertsOf(PenstockClient client) {
         return client.alerts().list().stream()
                 .filter(alert -> !alert.code().equals("source_stopped")
-                        || client.sources().show(alert.subject()).state().equals("stopped"))
+                        || client.sources().show(alert.subject()).code().equals("slot_contested"))
                 .toList();
     }
 
@@ -218,14 +227,14 @@ public final class DevRun {
         Files.delete(file.get());
     }
 
-    private PostgresServer preparePostgres(DevPorts ports)
+    private DatabaseLogin preparePostgres(DevPorts ports)
             throws IOException, SQLException, InterruptedException, StoppedException {
         if (options.postgres().isEmpty()) {
-            return workspace.startPostgres(ports.postgres());
+            return DatabaseLogin.parse(workspace.startPostgres(ports.postgres()).url());
         }
-        GivenServer given = options.postgres().get();
+        DatabaseLogin given = options.postgres().get();
         try {
-            DriverManager.getConnection(given.jdbcUrl()).close();
+            given.connect().close();
         } catch (SQLException e) {
             throw new StoppedException("cannot connect to the Postgres of --database-url: " + e.getMessage());
         }
@@ -241,7 +250,8 @@ public final class DevRun {
             program.add("PENSTOCK_JAVA_OPTS=-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m "
                     + System.getenv().getOrDefault("PENSTOCK_JAVA_OPTS", ""));
         }
-        program.addAll(BrokerProgram.command());
+        program.addAll(options.environment().around(BrokerProgram.command()));
+        options.environment().note().ifPresent(screen::error);
         NodeSpec node = ClusterPlan.node(
                 NODE, ports.node(), ports.raft(), workspace.directory().resolve("node"), program);
         SecretFile.replace(node.config(), configuration(node, state, ports));
@@ -263,7 +273,7 @@ public final class DevRun {
                 http: {bind: '%s', advertise: '127.0.0.1:%s', cors_origins: ['*']}
                 raft: {bind: '%s'}
                 keys: [{id: '%s', secret: '%s', scopes: [admin]}]
-                webhooks: {allowed_networks: ['127.0.0.0/8', '::1']}
+                webhooks: {allowed_networks: ['127.0.0.0/8', '::1', '10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16']}
                 """.formatted(
                         state.clusterId(),
                         state.clusterSecret(),
@@ -276,7 +286,7 @@ public final class DevRun {
                         state.key().secret());
     }
 
-    private void writeEnvFile(String url, ClusterPlan.Key key, PostgresServer postgres) throws IOException {
+    private void writeEnvFile(String url, ClusterPlan.Key key, DatabaseLogin postgres) throws IOException {
         if (options.envFile().isEmpty()) {
             return;
         }
@@ -289,12 +299,12 @@ public final class DevRun {
                 AWS_REGION=us-east-1
                 AWS_DEFAULT_REGION=us-east-1
                 """.formatted(url, key.token(), url, key.id(), key.secret());
-        String database = options.postgres().isEmpty() ? "DATABASE_URL=" + postgres.url() + "\n" : "";
+        String database = options.postgres().isEmpty() ? "DATABASE_URL=" + postgres.text() + "\n" : "";
         workspace.deleteAtEnd(options.envFile().get());
         SecretFile.replace(options.envFile().get(), ENV_FILE_HEADER + variables + database);
     }
 
-    private String banner(String url, DemoState state, PostgresServer postgres, String stream, List<String> tables) {
+    private String banner(String url, DemoState state, DatabaseLogin postgres, String stream, List<String> tables) {
         String kept = options.dataDir().isPresent() ? " (kept)" : " (removed on exit; keep it with --data-dir)";
         StringBuilder text = new StringBuilder(
                 String.format(Locale.ROOT, "%npenstock dev is ready in %.1f s%n", screen.elapsedSeconds()));
@@ -304,7 +314,7 @@ public final class DevRun {
                 "Clients",
                 "export PENSTOCK_URL=" + url + " PENSTOCK_TOKEN=" + state.key().token());
         if (options.postgres().isEmpty()) {
-            Screen.entry(text, "Postgres", "psql " + postgres.url());
+            Screen.entry(text, "Postgres", "psql " + postgres.text());
         } else {
             Screen.entry(text, "Slot", state.names().slot() + kept);
         }

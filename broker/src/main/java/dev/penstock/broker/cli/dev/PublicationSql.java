@@ -1,54 +1,131 @@
 package dev.penstock.broker.cli.dev;
 
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The SQL that decides which tables the publication has. It lists each table, because Postgres would refuse the updates of a table without
- * a key in a publication {@code FOR ALL TABLES}. Pure.
+ * The SQL that derives the publication from the resource file and the present tables. It lists each table, because Postgres would refuse the
+ * updates of a table without a key in a publication {@code FOR ALL TABLES}. Pure.
  *
  * @param name of the publication, the slot, the event trigger and the schema of its function; needs no quotes
- * @param patterns names and patterns of the wanted tables, as a source takes them; empty for all
  */
-record PublicationSql(String name, List<String> patterns) {
+record PublicationSql(String name, Selection selection) {
     private static final String QUOTED = "\"(?:[^\"]|\"\")++\"";
     private static final Pattern SCHEMA_AND_TABLE = Pattern.compile("(" + QUOTED + "|[^.\"][^.]*+)\\.(.+)");
 
-    /** Lists the tables that store rows and are wanted or published. Each partition has a replica identity of its own. */
+    /** Says why the table {@code c} must not be published. Each partition has a replica identity of its own. */
+    private static final String PROBLEM = """
+            with recursive parts (oid) as (
+              select c.oid union select inhrelid from pg_inherits join parts on inhparent = parts.oid where c.relkind = 'p')
+            select min(case
+              when t.relpersistence <> 'p' then 'it is unlogged'
+              when t.relreplident <> 'f' and i.indrelid is null
+                then 'Postgres would refuse its updates; give it a primary key or REPLICA IDENTITY FULL'
+              when current_setting('server_version_num')::int >= 180000 and exists (
+                  select from pg_attribute a where a.attrelid = t.oid and a.attgenerated <> '' and not a.attisdropped
+                    and (t.relreplident = 'f' or a.attnum = any (i.indkey)))
+                then 'Postgres would refuse its updates, because its replica identity has a generated column'
+              when hidden.names is not null and current_setting('server_version_num')::int < 150000
+                then 'it has excluded_columns, which need Postgres 15'
+              when hidden.names is not null and (t.relreplident = 'f' or exists (
+                  select from pg_attribute a where a.attrelid = t.oid and a.attname = any (hidden.names) and a.attnum = any (i.indkey)))
+                then 'Postgres would refuse its updates, because its replica identity has one of its excluded_columns'
+              end)
+            from pg_class t
+            left join pg_index i on i.indrelid = t.oid and i.indisvalid and i.indimmediate
+              and case t.relreplident when 'd' then i.indisprimary when 'i' then i.indisreplident end
+            where t.oid = any (array(table parts)) and t.relkind = 'r'
+            """;
+
+    /**
+     * @param patterns names and patterns of the wanted tables, as a source takes them; empty for all
+     * @param excluded the columns that production leaves out, by table
+     * @param excludes whether this publication leaves them out too
+     * @param original the name of production's publication, which the migrations may have created here as well
+     */
+    record Selection(List<String> patterns, Map<String, List<String>> excluded, boolean excludes, String original) {
+        static final Selection ALL = new Selection(List.of(), Map.of(), false, "");
+    }
+
+    /**
+     * Lists the tables that are wanted or published. The column {@code wrong} says that a table must be taken out, put in or both, and
+     * {@code columns} is the list with which it is published. Postgres 14 has no {@code prattrs}.
+     */
     String tables() {
         return """
-                select c.oid, n.nspname, c.relname, r.oid is not null as published,
-                  case
-                    when c.relpersistence <> 'p' then 'it is unlogged'
-                    when c.relreplident <> 'f' and i.indrelid is null
-                      then 'Postgres would refuse its updates; give it a primary key or REPLICA IDENTITY FULL'
-                    when current_setting('server_version_num')::int >= 180000 and exists (
-                        select from pg_attribute a where a.attrelid = c.oid and a.attgenerated <> '' and not a.attisdropped
-                          and (c.relreplident = 'f' or a.attnum = any (i.indkey)))
-                      then 'Postgres would refuse its updates, because its replica identity has a generated column'
-                    when r.oid is null and not pg_has_role(c.relowner, 'usage') then 'the role does not own it'
-                  end as problem
+                select c.oid, n.nspname, c.relname, c.relkind = 'p' as partitioned, r.oid is not null as published, why.problem,
+                  coalesce(list.names, '') as columns,
+                  (r.oid is not null) = (why.problem is not null) or (r.oid is not null and list.numbers is not null
+                    and list.numbers is distinct from to_jsonb(r) -> 'prattrs') as wrong
                 from pg_class c
                 join pg_namespace n on n.oid = c.relnamespace
                 join pg_publication p on p.pubname = '%s' and not p.puballtables
                 left join pg_publication_rel r on r.prpubid = p.oid and r.prrelid = c.oid
-                left join pg_index i on i.indrelid = c.oid and i.indisvalid and i.indimmediate
-                  and case c.relreplident when 'd' then i.indisprimary when 'i' then i.indisreplident end
-                where c.relkind = 'r' and c.relpersistence <> 't' and n.nspname not in ('pg_catalog', 'information_schema')
-                  and (r.oid is not null or %s)
-                """.formatted(name, patterns.isEmpty() ? "true" : matches(patterns));
+                cross join lateral (select %s as names) hidden
+                cross join lateral (
+                  select '(' || string_agg(quote_ident(attname), ', ' order by attnum) || ')' as names,
+                    jsonb_agg(attnum order by attnum) as numbers
+                  from pg_attribute
+                  where hidden.names is not null and attrelid = c.oid and attnum > 0 and not attisdropped and attgenerated = ''
+                    and attname <> all (hidden.names)) list
+                cross join lateral (select coalesce((%s),
+                  case when r.oid is null and not pg_has_role(c.relowner, 'usage') then 'the role does not own it' end) as problem) why
+                where (c.relkind = 'r' or c.relkind = 'p' and p.pubviaroot) and c.relpersistence <> 't'
+                  and n.nspname not in ('pg_catalog', 'information_schema')
+                  and (r.oid is not null or %s and not (p.pubviaroot and c.relispartition and %s))
+                """.formatted(
+                        name,
+                        hiddenColumns(),
+                        PROBLEM,
+                        matches(selection.patterns(), "select c.oid"),
+                        matches(selection.patterns(), "select inhparent from pg_inherits where inhrelid = c.oid"));
     }
 
-    /** Returns a row if a table of this name or pattern is published. */
+    private String hiddenColumns() {
+        StringBuilder cases = new StringBuilder("case when false then null::name[]");
+        if (selection.excludes()) {
+            selection
+                    .excluded()
+                    .forEach((table, columns) -> cases.append(" when %s then array[%s]::name[]"
+                            .formatted(
+                                    condition(table, "n", "c"),
+                                    columns.stream()
+                                            .map(PublicationSql::literal)
+                                            .collect(Collectors.joining(", ")))));
+        }
+        return cases + " end";
+    }
+
+    /**
+     * Returns a row if partitions have yet to get the name of their root. A file has no options of a publication, but production can leave
+     * out a column of a partitioned table only with this one.
+     */
+    String lacksRootNames() {
+        return """
+                select 1 from pg_publication where pubname = '%s' and not pubviaroot
+                  and (exists (select from pg_publication where pubname = %s and pubviaroot)
+                    or exists (select from pg_class w join pg_namespace s on s.oid = w.relnamespace where w.relkind = 'p' and (%s)))
+                """.formatted(
+                name, literal(selection.original()), anyOf(selection.excluded().keySet()));
+    }
+
+    String useRootNames() {
+        return "alter publication " + name + " set (publish_via_partition_root = true)";
+    }
+
+    /** Returns a row if a table of this name or pattern is published, by itself or through its root. */
     String published(String pattern) {
         return """
                 select 1 from pg_class c, pg_publication p
                 where p.pubname = '%s' and %s
-                  and (p.puballtables or (p.oid, c.oid) in (select prpubid, prrelid from pg_publication_rel))
+                  and (p.puballtables or exists (select from pg_publication_rel where prpubid = p.oid
+                    and prrelid = any (c.oid || array(select relid::oid from pg_partition_ancestors(c.oid)))))
                 limit 1
-                """.formatted(name, matches(List.of(pattern)));
+                """.formatted(name, matches(List.of(pattern), "select c.oid"));
     }
 
     /**
@@ -65,15 +142,22 @@ record PublicationSql(String name, List<String> patterns) {
                       union all select from pg_stat_activity where application_name = '%1$s' and datname = current_database()) then
                     return;
                   end if;
-                  for one in select * from (%2$s) t where published = (problem is not null) and oid = any (array(
+                  if exists (%3$s) then
+                    %4$s;
+                  end if;
+                  for one in select * from (%2$s) t where wrong and oid = any (array(
                       select relation from pg_locks where pid = pg_backend_pid() and mode = 'AccessExclusiveLock')) loop
-                    execute format('alter publication %1$s %%s table only %%I.%%I',
-                      case when one.published then 'drop' else 'add' end, one.nspname, one.relname);
+                    if one.published then
+                      execute format('alter publication %1$s drop table only %%I.%%I', one.nspname, one.relname);
+                    end if;
+                    if one.problem is null then
+                      execute format('alter publication %1$s add table only %%I.%%I %%s', one.nspname, one.relname, one.columns);
+                    end if;
                   end loop;
                 exception when others then
                   raise warning 'penstock dev cannot follow this statement: %%', sqlerrm;
                 end
-                """.formatted(name, tables());
+                """.formatted(name, tables(), lacksRootNames(), useRootNames());
         return """
                 drop schema if exists %1$s cascade;
                 create schema %1$s;
@@ -83,19 +167,25 @@ record PublicationSql(String name, List<String> patterns) {
                 """.formatted(name, literal(body));
     }
 
-    /** The name of a partitioned table selects its partitions. */
-    private static String matches(List<String> patterns) {
-        return """
-                exists (select from pg_class w join pg_namespace s on s.oid = w.relnamespace
-                  where w.oid = any (c.oid || array(select relid::oid from pg_partition_ancestors(c.oid))) and (%s))
-                """.formatted(patterns.stream().map(PublicationSql::condition).collect(Collectors.joining(" or ")));
+    /** The name of a table also selects its partitions and its children, as it does in a statement of production. */
+    private static String matches(List<String> patterns, String tableQuery) {
+        return patterns.isEmpty() ? "true" : """
+                exists (with recursive above (oid) as (%s union select inhparent from pg_inherits join above on inhrelid = above.oid)
+                  select from pg_class w join pg_namespace s on s.oid = w.relnamespace where w.oid = any (array(table above)) and (%s))
+                """.formatted(tableQuery, anyOf(patterns));
     }
 
-    private static String condition(String pattern) {
+    private static String anyOf(Collection<String> patterns) {
+        return patterns.stream()
+                .map(pattern -> " or " + condition(pattern, "s", "w"))
+                .collect(Collectors.joining("", "false", ""));
+    }
+
+    private static String condition(String pattern, String schemaAlias, String tableAlias) {
         Matcher parts = SCHEMA_AND_TABLE.matcher(pattern);
         boolean hasSchema = parts.matches();
-        return "s.nspname " + comparison(hasSchema ? parts.group(1) : "public") + " and w.relname "
-                + comparison(hasSchema ? parts.group(2) : pattern);
+        return schemaAlias + ".nspname " + comparison(hasSchema ? parts.group(1) : "public") + " and " + tableAlias
+                + ".relname " + comparison(hasSchema ? parts.group(2) : pattern);
     }
 
     private static String comparison(String part) {

@@ -8,47 +8,48 @@ import dev.penstock.base.config.YamlFile;
 import dev.penstock.broker.engine.resources.Kind;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
- * The part of a production file that is safe on a developer's machine. It has no connection of a source, and no destination on another
- * machine, because a mirror of a developer's tables would delete the rows of production. Stateless.
+ * The part of a production file that is safe on a developer's machine. It has no address from the file, because even one on loopback can be
+ * a tunnel to production. Stateless.
  */
-final class LocalResources {
-    private static final List<String> CONNECTION = List.of("url", "password", "password_file", "slot", "publication");
-
-    /** The first of these members that a webhook or a sink has says where it connects to. */
-    private static final List<String> DESTINATION = List.of("endpoint", "url", "database", "brokers", "queue_url");
-
-    private static final Pattern HOSTS = Pattern.compile("(?:[a-z]++://(?:[^/?#@]*+@)?)?([^/?#@]*+)(?:[/?#][^@]*+)?");
-    private static final Pattern LOOPBACK = Pattern.compile("(localhost|127(\\.[0-9]{1,3}){3}|\\[::1])(:[0-9]+)?");
+public final class LocalResources {
+    private static final List<String> CONNECTION = List.of("url", "password", "password_file", "slot");
 
     private LocalResources() {}
 
-    /** Returns {@code resources}, each with its section, its place in the file and its members, and {@code notes} for the developer. */
-    static ObjectNode read(Path path, Map<String, String> environment) {
+    /**
+     * Returns {@code resources}, each with its section, its place in the file and its members, the kinds and names of those that are
+     * {@code leftOut}, and {@code notes} for the developer.
+     *
+     * @param destinations the address for each webhook and sink that is to run, by its name
+     */
+    public static ObjectNode read(Path path, Map<String, String> environment, Map<String, String> destinations) {
         YamlFile yaml = ResourceFile.yaml(path);
         disconnectSources(yaml);
-        ResourceFile file = ResourceFile.of(path, yaml, environment);
+        Map<String, String> variables = new HashMap<>(environment);
+        NamedDestinations.replace(yaml, destinations, variables);
+        ResourceFile file = ResourceFile.of(path, yaml, variables);
         List<ConfigProblem> problems = new ArrayList<>(yaml.problems());
         ObjectNode result = yaml.content().objectNode();
         ArrayNode resources = result.putArray("resources");
+        ArrayNode leftOut = result.putArray("leftOut");
         ArrayNode notes = result.putArray("notes");
         file.warnings().forEach(warning -> notes.add(warning.toString()));
         for (Kind kind : Kind.values()) {
             JsonNode list = file.document().path(kind.section());
             for (int i = 0; i < list.size(); i++) {
                 String key = kind.section() + "[" + i + "]";
-                String place = path + ":" + yaml.locate(key, "").line() + ": " + kind.word() + " "
-                        + list.path(i).path(kind.identifier()).asText();
-                Optional<String> why = whyLeftOut(kind, list.path(i), file.missingFor(key));
+                String name = list.path(i).path(kind.identifier()).asText();
+                String place = path + ":" + yaml.locate(key, "").line() + ": " + kind.word() + " " + name;
+                Optional<String> why = whyLeftOut(kind, name, destinations, file.missingFor(key));
                 if (why.isPresent()) {
                     problems.removeIf(problem -> problem.key().startsWith(key));
+                    leftOut.add(kind.word() + " " + name);
                     notes.add(place + " is left out, because " + why.get());
                 } else {
                     resources
@@ -76,32 +77,20 @@ final class LocalResources {
             if (source instanceof ObjectNode members) {
                 // A source is valid only with a URL. Nobody connects to this one.
                 members.remove(CONNECTION).put("url", "postgresql://dev@localhost/dev");
+                JsonNode publication = members.path("publication");
+                if (publication.isObject() || publication.asText().contains("${")) {
+                    members.remove("publication"); // The variables of a source need not be set.
+                }
             }
         }
     }
 
-    private static Optional<String> whyLeftOut(Kind kind, JsonNode resource, Optional<String> missing) {
-        boolean connects = kind == Kind.WEBHOOK || kind == Kind.SINK;
-        if (missing.isPresent() && (connects || kind == Kind.KEY)) {
-            return Optional.of(missing.get() + " is missing");
+    private static Optional<String> whyLeftOut(
+            Kind kind, String name, Map<String, String> destinations, Optional<String> missing) {
+        if (NamedDestinations.KINDS.contains(kind) && !destinations.containsKey(name)) {
+            return Optional.of(
+                    "its destination may be that of production; to run it, add --destination " + name + "=ADDRESS");
         }
-        return connects && !isLocal(resource)
-                ? Optional.of("it names no destination on this machine")
-                : Optional.empty();
-    }
-
-    private static boolean isLocal(JsonNode resource) {
-        return DESTINATION.stream()
-                .filter(resource::hasNonNull)
-                .findFirst()
-                .map(resource::path)
-                .map(value -> value.isArray() ? value.valueStream() : Stream.of(value))
-                .map(addresses -> addresses.map(JsonNode::asText).allMatch(LocalResources::isLoopback))
-                .orElse(false);
-    }
-
-    private static boolean isLoopback(String address) {
-        Matcher hosts = HOSTS.matcher(address);
-        return hosts.matches() && Stream.of(hosts.group(1).split(",", -1)).allMatch(LOOPBACK.asMatchPredicate());
+        return missing.filter(what -> kind == Kind.KEY).map(what -> what + " is missing");
     }
 }

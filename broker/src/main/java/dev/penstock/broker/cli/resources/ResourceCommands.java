@@ -9,6 +9,7 @@ import dev.penstock.client.PenstockClient;
 import dev.penstock.client.PenstockException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -128,7 +129,7 @@ public final class ResourceCommands {
 
         @Override
         public void run() {
-            session.out().println(LocalResources.read(path, session.cli().environment()));
+            session.out().println(LocalResources.read(path, session.cli().environment(), Map.of()));
         }
     }
 

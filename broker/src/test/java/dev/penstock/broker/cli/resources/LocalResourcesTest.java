@@ -28,24 +28,42 @@ class LocalResourcesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            true  | webhooks: [{name: a, url: 'http://localhost:8000/hook'}]
-            true  | webhooks: [{name: a, url: '${HOOK:-http://[::1]/hook}'}]
-            true  | sinks: [{name: a, type: kafka, brokers: ['127.0.0.1:9092']}]
-            true  | sinks: [{name: a, type: postgres, database: 'postgresql://me@localhost/copy'}]
-            false | webhooks: [{name: a, url: 'https://localhost.example.com/hook'}]
-            false | webhooks: [{name: a, url: '${HOOK}'}]
-            false | webhooks: [{name: a, url: 'http://localhost/', secret: {env: NONE}}]
-            false | sinks: [{name: a, type: kafka, brokers: ['localhost:9092', 'example.com:9092']}]
-            false | sinks: [{name: a, type: postgres, database: 'postgresql://localhost@example.com/copy'}]
-            false | sinks: [{name: a, type: nats, endpoint: 'nats://localhost:4222,example.com:4222'}]
-            false | sinks: [{name: a, type: sns, topic_arn: 'arn:aws:sns:us-east-1:123456789012:a'}]
-            false | keys: [{id: app, scopes: [admin], secret: {env: NONE, optional: true}}]
+            --destination a=ADDRESS | webhooks: [{name: a, url: 'http://localhost:8000/hook'}]
+            --destination a=ADDRESS | webhooks: [{name: a, url: '${HOOK}', secret: {file: none}}]
+            --destination a=ADDRESS | sinks: [{name: a, type: postgres, database: 'postgresql://me@127.0.0.1/copy'}]
+            NONE is missing         | keys: [{id: app, scopes: [admin], secret: {env: NONE, optional: true}}]
             """)
-    void shouldKeepOnlyWhatWorksOnThisMachine(boolean isKept, String file) throws IOException {
+    void shouldLeaveOutWhatIsNotNamedAndSayWhy(String why, String file) throws IOException {
         ObjectNode read = read(file);
 
-        assertThat(read.path("resources").size()).isEqualTo(isKept ? 1 : 0);
-        assertThat(read.path("notes").toString().contains("is left out")).isEqualTo(!isKept);
+        assertThat(read.path("resources")).isEmpty();
+        assertThat(read.path("notes").toString()).contains("is left out", why);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            url       | http://localhost/a            | webhooks: [{name: a, url: '${HOOK}', proxy: 'http://production:3128'}]
+            url       | http://localhost/a            | sinks: [{name: a, type: webhook, endpoint: 'https://production/a'}]
+            brokers/0 | localhost:9092                | sinks: [{name: a, type: kafka, brokers: ['production:9092', 'production:9093']}]
+            database  | postgresql://me:x@localhost/a | sinks: [{name: a, type: postgres, database: 'postgresql://me@production/a', password: {env: NONE}}]
+            endpoint  | nats://localhost:4222         | sinks: [{name: a, type: nats, endpoint: 'nats://production:4222'}]
+            queue_url | http://localhost/1/a          | sinks: [{name: a, type: sqs, queue_url: 'https://production/1/a', endpoint: 'https://production'}]
+            topic_arn | arn:aws:sns:us-east-1:123456789012:a | sinks: [{name: a, type: sns, topic_arn: 'arn:aws:sns:us-east-1:123456789012:production'}]
+            """)
+    void shouldKeepNoAddressOfTheFileBesideANamedOne(String member, String address, String file) throws IOException {
+        ObjectNode read = read(file, Map.of("a", address));
+
+        assertThat(read.at("/resources/0/members/" + member).asText()).isEqualTo(address);
+        assertThat(read.toString()).doesNotContain("production");
+    }
+
+    @Test
+    void shouldRefuseADestinationThatCannotRun() {
+        String file = "webhooks: [{name: a, url: 'https://production/a', secret: {env: NONE}}]";
+
+        assertThatThrownBy(() -> read(file, Map.of("b", "http://localhost/")))
+                .hasMessageContaining("no webhook or sink b");
+        assertThatThrownBy(() -> read(file, Map.of("a", "http://localhost/"))).hasMessageContaining("NONE is not set");
     }
 
     @Test
@@ -55,6 +73,11 @@ class LocalResourcesTest {
     }
 
     private ObjectNode read(String text) throws IOException {
-        return LocalResources.read(Files.writeString(directory.resolve("resources.yaml"), text), Map.of());
+        return read(text, Map.of());
+    }
+
+    private ObjectNode read(String text, Map<String, String> destinations) throws IOException {
+        return LocalResources.read(
+                Files.writeString(directory.resolve("resources.yaml"), text), Map.of(), destinations);
     }
 }

@@ -16,12 +16,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The routes that the clients' fixtures for tests call. Only a throw-away node has them, so they are not in the API's document. Thread-safe. */
+/** The routes that the clients' fixtures for tests and {@code penstock dev} call. Only a throw-away node has them, so they are not in the API's document. Thread-safe. */
 public record TestApi(TestService tests, WebhookGuard guard) {
 
     private static final Api API = new Api("tests", "Run the tests of an application on a throw-away node.");
 
+    /** The service gives up first, because it can say what the test was waiting for. */
+    private static final long GRACE_MILLIS = 5_000;
+
     record TestBegun(long logIndex) {}
+
+    record Look(
+            @Doc("The round of the look that has ended.") long round,
+
+            @Doc("The tables that had rows before they were published.")
+            List<String> late) {}
+
+    record NextLook(long round) {}
 
     record DrainRequest(
             @Doc("The receipt of the message that was handled. Without it a new drain begins.")
@@ -37,7 +48,17 @@ public record TestApi(TestService tests, WebhookGuard guard) {
                         .ignoringBody()
                         .returns(200, TestBegun.class, "The next test can begin.")
                         .fails(ErrorCode.WAIT_TIMEOUT, ErrorCode.WAIT_FAILED)
-                        .handle(call -> tests.reset().thenApply(index -> Reply.ok(new TestBegun(index)))),
+                        .handle(call -> tests.reset().thenApply(index -> Reply.ok(new TestBegun(index))))
+                        .waiting(exchange -> GRACE_MILLIS),
+                API.post("/v1/tests/looked", Access.admin())
+                        .named(
+                                "reportLook",
+                                "Report a look of penstock dev at the tables, and wait until the next one is due.")
+                        .body(Look.class)
+                        .returns(200, NextLook.class, "The next look is due.")
+                        .handle(call -> tests.looks()
+                                .looked(call.body().round(), call.body().late())
+                                .thenApply(round -> Reply.ok(new NextLook(round)))),
                 API.post("/v1/tests/drain/{group}", Access.group())
                         .named(
                                 "drainForTest",
@@ -48,7 +69,8 @@ public record TestApi(TestService tests, WebhookGuard guard) {
                         .fails(ErrorCode.UNKNOWN_GROUP, ErrorCode.WAIT_TIMEOUT, ErrorCode.WAIT_FAILED)
                         .handleRaw(call -> drain(call.parameters().group(), call.body())
                                 .thenApply(received -> MessageJson.received(received, false, ResponseForm.PLAIN)))
-                        .around(guard::around));
+                        .around(guard::around)
+                        .waiting(exchange -> GRACE_MILLIS));
     }
 
     private CompletableFuture<ReceiveResult> drain(String group, DrainRequest request) {

@@ -44,7 +44,9 @@ public final class TestService implements AutoCloseable {
 
     private final GroupService groups;
     private final GroupWaits waits;
+    private final Builders builders;
     private final Reset reset;
+    private final TableLooks looks = new TableLooks();
     private final DatabaseThreads threads = new DatabaseThreads("penstock-tests", THREADS);
 
     /** The end of each stream when the test began, by the stream's id. */
@@ -56,14 +58,22 @@ public final class TestService implements AutoCloseable {
     public TestService(GroupService groups, GroupWaits waits, CommandExecutor commands) {
         this.groups = groups;
         this.waits = waits;
-        this.reset = new Reset(groups, waits, commands);
+        this.builders = new Builders(groups.appliedState(), commands);
+        this.reset = new Reset(groups, waits, builders);
+    }
+
+    public TableLooks looks() {
+        return looks;
     }
 
     /** Completes with the index in the log. */
     public CompletableFuture<Long> reset() {
         return threads.run(() -> {
             drains.clear();
-            reset.run();
+            Deadline deadline = new Deadline();
+            looks.await(deadline);
+            looks.forgetLateTables();
+            reset.run(deadline);
             try (MachineView view = groups.appliedState().openView()) {
                 view.streams().forEach(stream -> begins.put(stream.id(), stream.end()));
                 return view.appliedIndex();
@@ -76,6 +86,8 @@ public final class TestService implements AutoCloseable {
         return threads.run(() -> {
             Deadline deadline = new Deadline();
             groups.retries().retryNow(group, OptionalLong.empty()).join();
+            looks.await(deadline);
+            builders.awaitRecovery(buildersOf(group), deadline);
             reset.awaitDeadLetters(deadline);
             ReceiveResult first = lease(group, Optional.empty(), deadline);
             if (requiresCommit && first.deliveries().isEmpty()) {
@@ -98,6 +110,14 @@ public final class TestService implements AutoCloseable {
             }
             return lease(group, Optional.of(end), new Deadline());
         });
+    }
+
+    private List<String> buildersOf(String group) {
+        try (MachineView view = groups.appliedState().openView()) {
+            return AwaitedDocuments.of(view, GroupCommandExecutor.named(view, group)).stream()
+                    .map(DocumentState::name)
+                    .toList();
+        }
     }
 
     private ReceiveResult lease(String group, Optional<WaitCursor> known, Deadline deadline) {
@@ -124,6 +144,14 @@ public final class TestService implements AutoCloseable {
 
     /** A test that expects no message would pass for the wrong reason. */
     private void refuseUsualMistakes(String name) {
+        List<String> late = looks.lateTables();
+        if (!late.isEmpty()) {
+            throw new Refused(
+                    ErrorCode.WAIT_FAILED,
+                    "this test has created " + String.join(", ", late)
+                            + " and written rows before these could be captured, so they have arrived with the action read:"
+                            + " reset the node after you create the tables, or give it a superuser");
+        }
         try (MachineView view = groups.appliedState().openView()) {
             GroupState group = GroupCommandExecutor.named(view, name);
             if (view.stream(group.streamId()).orElseThrow().end() <= begins.getOrDefault(group.streamId(), 0L)) {
