@@ -15,9 +15,17 @@ import pytest
 
 from .testing import ThrowawayNode
 
+_notes: list[str] = []
+
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addini("penstock_resources", "Penstock's resource file, from the rootdir", default="resources.yaml")
+
+
+def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
+    # A warning would fail the tests of a project that turns warnings into errors.
+    for note in _notes:
+        terminalreporter.write_line(f"penstock: {note}")
 
 
 def pytest_sessionstart(session: pytest.Session) -> None:
@@ -66,9 +74,18 @@ def penstock_database_url(_penstock_default_url: str) -> str:
 
 
 @pytest.fixture(scope="session")
-def _penstock_node(penstock_database_url: str, pytestconfig: pytest.Config) -> Iterator[ThrowawayNode]:
+def penstock_options() -> list[str]:
+    """Further options of `penstock dev`. Override it to name the destination of a webhook or a sink."""
+    return []
+
+
+@pytest.fixture(scope="session")
+def _penstock_node(
+    penstock_database_url: str, penstock_options: list[str], pytestconfig: pytest.Config
+) -> Iterator[ThrowawayNode]:
     resources = pytestconfig.rootpath / pytestconfig.getini("penstock_resources")
-    with closing(ThrowawayNode(penstock_database_url, resources)) as node:
+    with closing(ThrowawayNode(penstock_database_url, resources, options=penstock_options)) as node:
+        _notes[:] = node.notes
         yield node
 
 

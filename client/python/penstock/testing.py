@@ -1,13 +1,15 @@
 """Tests an application with any test framework. The fixture `penstock` of pytest is a `ThrowawayNode`."""
 
 import asyncio
+import json
 import os
 import re
 import shutil
 import subprocess
+import sys
 import tempfile
 import warnings
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import closing, contextmanager, suppress
 from contextvars import Context
 from functools import partial
@@ -33,17 +35,24 @@ _WAIT_SECONDS = 30
 class ThrowawayNode:
     """A node for the test database, which leaves nothing behind. It ends with `close`, or with this process."""
 
-    def __init__(self, database_url: str, resources: str | os.PathLike[str] = "resources.yaml") -> None:
-        """Returns when the resource file is applied. It runs `PENSTOCK_LAUNCHER`, or else `penstock` on the PATH."""
+    def __init__(
+        self, database_url: str, resources: str | os.PathLike[str] = "resources.yaml", *, options: Iterable[str] = ()
+    ) -> None:
+        """Returns when the resource file is applied. It runs `PENSTOCK_LAUNCHER`, or else `penstock` on the PATH.
+
+        Args:
+            options: Further ones of `penstock dev`, such as `--destination=orders=http://localhost:8000/hook`.
+        """
         launcher = os.environ.get("PENSTOCK_LAUNCHER") or "penstock"
         if not shutil.which(launcher):
             raise RuntimeError(f"cannot run {launcher}: put penstock on the PATH, or its path in PENSTOCK_LAUNCHER")
-        # SQLAlchemy names its driver in the scheme.
-        url = re.sub(r"^(\w+)\+\w+:", r"\1:", database_url)
+        given = [f"--database-url={database_url}", f"--apply={os.fspath(resources)}", *options]
         with tempfile.TemporaryDirectory() as directory, Path(directory, "errors").open("wb") as errors:
             file = Path(directory, "node.env")
-            command = [launcher, "dev", "--throwaway", "--http-port=0", f"--env-file={file}"]
-            command += [f"--database-url={url}", f"--apply={os.fspath(resources)}"]
+            # Any user can read the arguments of a process, and these have passwords.
+            arguments = Path(directory, "arguments")
+            arguments.write_text("\n".join(json.dumps(one, ensure_ascii=False) for one in given), "utf-8")
+            command = [launcher, "dev", "--throwaway", "--http-port=0", f"--env-file={file}", f"@{arguments}"]
             self._process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, stderr=errors)
             self._loop = Loop()
             try:
@@ -51,11 +60,15 @@ class ThrowawayNode:
                     with suppress(subprocess.TimeoutExpired):
                         self._process.wait(0.05)
                         raise RuntimeError(f"the node has not started: {Path(errors.name).read_text('utf-8')}")
-                for warning in re.findall(r"(?m)^warning: (.*)$", Path(errors.name).read_text("utf-8")):
+                said = Path(errors.name).read_text("utf-8")
+                for warning in re.findall(r"(?m)^warning: (.*)$", said):
                     warnings.warn(warning, stacklevel=2)
             except BaseException:
                 self.close()
                 raise
+            self.notes: list[str] = re.findall(r"(?m)^note: .*$", said)
+            """What the node has left out, and how to name it. It is also printed."""
+            sys.stderr.writelines(f"{note}\n" for note in self.notes)
             self.variables: dict[str, str] = dict(re.findall(r"(?m)^(\w+)=(.*)$", file.read_text("utf-8")))
             """`PENSTOCK_URL`, `PENSTOCK_TOKEN`, and the variables for the AWS SDKs."""
         self.client = PenstockClient(self.variables["PENSTOCK_URL"], self.variables["PENSTOCK_TOKEN"])

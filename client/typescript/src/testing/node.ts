@@ -1,7 +1,7 @@
 /// <reference types="node" />
 import {spawn} from 'node:child_process';
 import {existsSync} from 'node:fs';
-import {mkdtemp, readFile, rm} from 'node:fs/promises';
+import {mkdtemp, readFile, rm, writeFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {setTimeout} from 'node:timers/promises';
@@ -21,6 +21,8 @@ export interface NodeOptions {
     databaseUrl: string | undefined;
     /** The application's resource file. Default: `resources.yaml`. */
     resources?: string;
+    /** Further options of `penstock dev`, such as `--destination=orders=http://localhost:8000/hook`. */
+    options?: readonly string[];
 }
 
 export interface DrainOptions<E = ChangeEvent> {
@@ -33,14 +35,18 @@ export interface DrainOptions<E = ChangeEvent> {
  * Starts a throw-away node with `PENSTOCK_LAUNCHER`, or else with `penstock` on the PATH. This process and the workers that it starts later find the
  * node through their environment. It resolves to a function that ends the node, after which the database can be dropped.
  */
-export async function startNode({databaseUrl, resources = 'resources.yaml'}: NodeOptions): Promise<() => Promise<void>> {
+export async function startNode({databaseUrl, resources = 'resources.yaml', options = []}: NodeOptions): Promise<() => Promise<void>> {
     if (!databaseUrl) {
         throw new TypeError('expected the URL of the test database as databaseUrl, but got none');
     }
     const directory = await mkdtemp(join(tmpdir(), 'penstock-'));
     try {
         const file = join(directory, 'node.env');
-        const stop = await launch(file, [`--database-url=${databaseUrl}`, `--apply=${resources}`]);
+        // Any user can read the arguments of a process, and these have passwords.
+        const argumentFile = join(directory, 'arguments');
+        const given = [`--database-url=${databaseUrl}`, `--apply=${resources}`, ...options];
+        await writeFile(argumentFile, given.map((one) => JSON.stringify(one)).join('\n'));
+        const stop = await launch(file, argumentFile);
         const text = await readFile(file, 'utf8');
         const [url = '', token = ''] = ['URL', 'TOKEN'].map((name) => new RegExp(`^PENSTOCK_${name}=(.*)$`, 'm').exec(text)?.[1]);
         // The tests have a variable of their own, because an application may load those of a real cluster from its .env.
@@ -52,9 +58,9 @@ export async function startNode({databaseUrl, resources = 'resources.yaml'}: Nod
 }
 
 /** The node also ends when its input closes, so it does not outlive a process that is killed. */
-async function launch(file: string, options: string[]): Promise<() => Promise<void>> {
+async function launch(file: string, argumentFile: string): Promise<() => Promise<void>> {
     const launcher = process.env.PENSTOCK_LAUNCHER ?? 'penstock';
-    const child = spawn(launcher, ['dev', '--throwaway', '--http-port=0', `--env-file=${file}`, ...options], {stdio: ['pipe', 'ignore', 'pipe']});
+    const child = spawn(launcher, ['dev', '--throwaway', '--http-port=0', `--env-file=${file}`, `@${argumentFile}`], {stdio: ['pipe', 'ignore', 'pipe']});
     let errors = '';
     child.stderr.setEncoding('utf8').on('data', (text: string) => { errors += text; });
     child.on('error', () => { errors += `cannot run ${launcher}: put penstock on the PATH, or its path in PENSTOCK_LAUNCHER`; });
@@ -67,6 +73,7 @@ async function launch(file: string, options: string[]): Promise<() => Promise<vo
     for (const warning of errors.match(/(?<=^warning: ).*/gm) ?? []) {
         process.emitWarning(warning, 'PenstockWarning');
     }
+    process.stderr.write((errors.match(/^note: .*\n/gm) ?? []).join(''));
     return async () => {
         child.kill();
         await ended;

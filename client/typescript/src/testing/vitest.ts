@@ -2,7 +2,7 @@ import {startNode, type NodeOptions} from './node.js';
 
 export interface VitestSettings {
     globalSetup: string[];
-    env: {DATABASE_URL: string, THROWAWAY_RESOURCES: string};
+    env: {DATABASE_URL: string, THROWAWAY_RESOURCES: string, THROWAWAY_OPTIONS?: string};
     fileParallelism: false;
     testTimeout: number;
     hookTimeout: number;
@@ -12,10 +12,10 @@ export interface VitestSettings {
 const TIMEOUT_MILLIS = 60_000;
 
 /** Returns the settings with which Vitest starts a node, gives the tests its database as `DATABASE_URL`, and runs one file after the other. */
-export function vitestSettings({databaseUrl = '', resources = 'resources.yaml'}: NodeOptions): VitestSettings {
+export function vitestSettings({databaseUrl = '', resources = 'resources.yaml', options = []}: NodeOptions): VitestSettings {
     return {
         globalSetup: ['penstock-client/testing'],
-        env: {DATABASE_URL: databaseUrl, THROWAWAY_RESOURCES: resources},
+        env: {DATABASE_URL: databaseUrl, THROWAWAY_RESOURCES: resources, THROWAWAY_OPTIONS: JSON.stringify(options)},
         fileParallelism: false,
         testTimeout: TIMEOUT_MILLIS,
         hookTimeout: TIMEOUT_MILLIS,
@@ -24,5 +24,6 @@ export function vitestSettings({databaseUrl = '', resources = 'resources.yaml'}:
 
 /** Only Vitest calls this, as the global setup that {@link vitestSettings} names. */
 export function setup({config: {env}}: {config: VitestSettings}): Promise<() => Promise<void>> {
-    return startNode({databaseUrl: env.DATABASE_URL, resources: env.THROWAWAY_RESOURCES});
+    const options = JSON.parse(env.THROWAWAY_OPTIONS ?? '[]') as string[];
+    return startNode({databaseUrl: env.DATABASE_URL, resources: env.THROWAWAY_RESOURCES, options});
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Gives the tests of JUnit 5 a {@link ThrowawayNode} as a parameter, and resets it before each one. Classes with the same database and file share
+ * Gives the tests of JUnit 5 a {@link ThrowawayNode} as a parameter, and resets it before each one. Classes with the same database, file and options share
  * a node, which starts at their first test and ends with the run. Their tests must not run at the same time.
  */
 public final class PenstockExtension implements BeforeEachCallback, ParameterResolver {
@@ -20,6 +20,7 @@ public final class PenstockExtension implements BeforeEachCallback, ParameterRes
     private final Supplier<String> databaseUrl;
     private final Path resources;
     private final List<String> launcher;
+    private final List<String> options;
 
     /** @param databaseUrl is asked before each test, so the database may start after this extension is made */
     public PenstockExtension(Supplier<String> databaseUrl, Path resources) {
@@ -28,9 +29,20 @@ public final class PenstockExtension implements BeforeEachCallback, ParameterRes
 
     /** @param launcher the command that runs Penstock */
     public PenstockExtension(Supplier<String> databaseUrl, Path resources, List<String> launcher) {
+        this(databaseUrl, resources, launcher, List.of());
+    }
+
+    private PenstockExtension(
+            Supplier<String> databaseUrl, Path resources, List<String> launcher, List<String> options) {
         this.databaseUrl = databaseUrl;
         this.resources = resources.toAbsolutePath().normalize();
         this.launcher = List.copyOf(launcher);
+        this.options = options;
+    }
+
+    /** Returns an extension that gives {@code penstock dev} these further options, such as {@code --destination=orders=http://localhost:8000/hook}. */
+    public PenstockExtension withOptions(String... further) {
+        return new PenstockExtension(databaseUrl, resources, launcher, List.of(further));
     }
 
     @Override
@@ -53,13 +65,13 @@ public final class PenstockExtension implements BeforeEachCallback, ParameterRes
         String url = databaseUrl.get();
         return context.getRoot()
                 .getStore(NODES)
-                .getOrComputeIfAbsent(List.of(url, resources), key -> start(url), Running.class)
+                .getOrComputeIfAbsent(List.of(url, resources, options), key -> start(url), Running.class)
                 .node();
     }
 
     private Running start(String url) {
         try {
-            return new Running(ThrowawayNode.start(url, resources, launcher));
+            return new Running(ThrowawayNode.start(url, resources, launcher, options));
         } catch (IOException e) {
             throw new IllegalStateException(e.getMessage(), e);
         } catch (InterruptedException e) {

@@ -49,21 +49,31 @@ public final class ThrowawayNode implements AutoCloseable {
         return start(databaseUrl, resources, defaultLauncher());
     }
 
+    /** @param options further ones of {@code penstock dev}, such as {@code --destination=orders=http://localhost:8000/hook} */
+    public static ThrowawayNode start(String databaseUrl, Path resources, String... options)
+            throws IOException, InterruptedException {
+        return start(databaseUrl, resources, defaultLauncher(), List.of(options));
+    }
+
     /** @param launcher the command that runs Penstock */
     public static ThrowawayNode start(String databaseUrl, Path resources, List<String> launcher)
+            throws IOException, InterruptedException {
+        return start(databaseUrl, resources, launcher, List.of());
+    }
+
+    static ThrowawayNode start(String databaseUrl, Path resources, List<String> launcher, List<String> options)
             throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory("penstock-");
         Path file = directory.resolve("node.env");
         Path errors = directory.resolve("errors");
+        // Any user can read the arguments of a process, and these have passwords.
+        Path arguments = directory.resolve("arguments");
+        List<String> given = new ArrayList<>(List.of("--database-url=" + databaseUrl, "--apply=" + resources));
+        given.addAll(options);
         List<String> command = new ArrayList<>(launcher);
-        command.addAll(List.of(
-                "dev",
-                "--throwaway",
-                "--http-port=0",
-                "--env-file=" + file,
-                "--database-url=" + databaseUrl,
-                "--apply=" + resources));
+        command.addAll(List.of("dev", "--throwaway", "--http-port=0", "--env-file=" + file, "@" + arguments));
         try {
+            Files.write(arguments, given.stream().map(ThrowawayNode::quoted).toList());
             Process process = launch(command, errors);
             try {
                 return new ThrowawayNode(process, awaitVariables(process, file, errors));
@@ -72,10 +82,14 @@ public final class ThrowawayNode implements AutoCloseable {
                 throw e;
             }
         } finally {
-            for (Path path : List.of(file, errors, directory)) {
+            for (Path path : List.of(file, errors, arguments, directory)) {
                 Files.deleteIfExists(path);
             }
         }
+    }
+
+    private static String quoted(String argument) {
+        return '"' + argument.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 
     static List<String> defaultLauncher() {
@@ -103,7 +117,7 @@ public final class ThrowawayNode implements AutoCloseable {
         }
         Files.readString(errors)
                 .lines()
-                .filter(line -> line.startsWith("warning: "))
+                .filter(line -> line.startsWith("warning: ") || line.startsWith("note: "))
                 .forEach(System.err::println);
         Properties read = new Properties();
         try (Reader reader = Files.newBufferedReader(file)) {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.jdbc.DataSourceBuilder;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
@@ -27,7 +28,10 @@ final class ThrowawayNodeBeans {
         String url = environment.getProperty("penstock.test.database-url");
         return ThrowawayNode.start(
                 url != null ? url : urlOf(beans.getBean(DataSource.class)),
-                Path.of(environment.getProperty("penstock.test.resources", "resources.yaml")));
+                Path.of(environment.getProperty("penstock.test.resources", "resources.yaml")),
+                Binder.get(environment)
+                        .bind("penstock.test.options", String[].class)
+                        .orElse(new String[0]));
     }
 
     private static String urlOf(DataSource pool) {
