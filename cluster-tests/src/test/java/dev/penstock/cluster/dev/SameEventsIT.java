@@ -49,7 +49,9 @@ class SameEventsIT {
             create table sessions (id int primary key)
             """;
     private static final String DROP = "drop table orders, visits, notes, old_notes, sessions";
-    private static final String WRITES = """
+    private static final Map<String, Integer> COUNTS = Map.of("changes", 5, "reminders", 1);
+
+    private final String writes = """
             insert into orders values (9007199254740993, 'hidden', '%s', 19.90);
             insert into visits values (1, 'hidden', '/');
             update visits set page = '/cart';
@@ -57,7 +59,6 @@ class SameEventsIT {
             insert into old_notes values (1);
             insert into sessions values (1)
             """.formatted(Instant.now().minus(Duration.ofMinutes(31)));
-    private static final Map<String, Integer> COUNTS = Map.of("changes", 5, "reminders", 1);
 
     @TempDir
     Path directory;
@@ -110,7 +111,7 @@ class SameEventsIT {
 
             postgres.executeIn("test_shop", DROP);
             node.reset();
-            postgres.executeIn("test_shop", "set role app", "begin;" + CREATE + ";" + WRITES + "; commit");
+            postgres.executeIn("test_shop", "set role app", "begin;" + CREATE + ";" + writes + "; commit");
             assertThatThrownBy(() -> node.drain("changes", message -> {}))
                     .hasMessageContaining("reset the node after you create the tables");
         }
@@ -121,12 +122,12 @@ class SameEventsIT {
                 url, Files.writeString(directory.resolve("a \"file\".json"), file), BrokerProgram.command());
     }
 
-    private static Map<String, List<String>> inProduction(TestCluster cluster, String file) throws Exception {
+    private Map<String, List<String>> inProduction(TestCluster cluster, String file) throws Exception {
         cluster.client().resources().apply((ObjectNode) new ObjectMapper().readTree(file), false, false);
         await().atMost(TestCluster.TIMEOUT)
                 .until(() ->
                         cluster.client().timers().describe("unpaid").state().equals("live"));
-        cluster.postgres().executeIn("shop", WRITES);
+        cluster.postgres().executeIn("shop", writes);
         Map<String, List<String>> events = new TreeMap<>();
         COUNTS.forEach((group, count) -> {
             List<Message> messages = new ArrayList<>();
@@ -140,8 +141,8 @@ class SameEventsIT {
         return events;
     }
 
-    private static Map<String, List<String>> inTest(ThrowawayNode node, TestPostgres postgres) throws Exception {
-        postgres.executeIn("test_shop", WRITES);
+    private Map<String, List<String>> inTest(ThrowawayNode node, TestPostgres postgres) throws Exception {
+        postgres.executeIn("test_shop", writes);
         Map<String, List<String>> events = new TreeMap<>();
         for (String group : COUNTS.keySet()) {
             events.put(group, described(node.drain(group, message -> {})));
