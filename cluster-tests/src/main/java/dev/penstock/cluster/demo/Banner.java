@@ -27,6 +27,10 @@ final class Banner {
         Screen.entry(text, "Console", demo.consoleUrl(demo.parts().cluster(), key));
         Screen.entry(text, "Nodes", nodes);
         Screen.entry(text, "Clients", url + " (a load balancer in front of the nodes)");
+        Screen.entry(text, "Variables", "export PENSTOCK_URL=" + url + " PENSTOCK_TOKEN=" + key.token());
+        if (options.load()) {
+            Screen.entry(text, "Group", VisitorGroup.NAME + " has the changes of public.orders for your own consumer");
+        }
         Screen.entry(
                 text,
                 "SQS API",

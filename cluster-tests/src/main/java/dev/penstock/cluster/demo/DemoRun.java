@@ -62,6 +62,9 @@ public final class DemoRun {
     private int show(Demo demo, ShutdownSignal ending) throws IOException, InterruptedException {
         LimitWarnings warnings = new LimitWarnings(
                 demo.parts().cluster().specs().stream().map(NodeSpec::log).toList());
+        if (options.load()) {
+            VisitorGroup.create(demo.parts());
+        }
         screen.text(Banner.text(demo, options, screen.elapsedSeconds()));
         if (!options.load()) {
             for (long seconds = 1; !ending.awaitAsked(Duration.ofSeconds(1)); seconds++) {
