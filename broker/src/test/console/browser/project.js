@@ -9,6 +9,7 @@ import {CHEAP_JVM, DIRECTORY, start} from './programs.js';
 
 const ROOT = fileURLToPath(new URL('../../../../../', import.meta.url));
 const TSC = ['--no-opt', join(ROOT, 'broker/node_modules/.bin/tsc')];
+const PYTHON_CLIENT = join(ROOT, 'client/python');
 const JARS = join(ROOT, 'broker/target/lib/*');
 
 /** Where each package is installed. ConsoleIT installs those of cluster-tests. */
@@ -23,7 +24,7 @@ const ENVIRONMENT = {PATH: process.env.PATH, HOME: process.env.HOME, AWS_EC2_MET
 /** @type {Record<string, {file: string, command: (folder: string) => string[]}>} by language */
 const LANGUAGES = {
     curl: {file: 'consumer.sh', command: (folder) => ['sh', `${folder}/consumer.sh`]},
-    Python: {file: 'consumer.py', command: (folder) => ['python3', `${folder}/consumer.py`]},
+    Python: {file: 'consumer.py', command: (folder) => ['env', `PYTHONPATH=${PYTHON_CLIENT}`, 'python3', '-B', `${folder}/consumer.py`]},
     JavaScript: {file: 'consumer.mjs', command: (folder) => ['node', `${folder}/consumer.mjs`]},
     TypeScript: {file: 'consumer.mts', command: (folder) => ['node', `${folder}/consumer.mjs`]},
     Java: {file: 'Consumer.java', command: (folder) => ['java', ...CHEAP_JVM, '-cp', `.${delimiter}${JARS}`, `${folder}.Consumer`]},

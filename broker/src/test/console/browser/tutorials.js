@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import {json} from 'node:stream/consumers';
 import {api, PORT, serve, sql, until} from './programs.js';
 import {Project} from './project.js';
-import {assertAccessible, connectTo, generateKey, press, sees, snippet, tick, type, visit} from './tab.js';
+import {assertAccessible, connectTo, generateKey, press, sees, snippet, tick, type, unfold, visit} from './tab.js';
 
 /** @typedef {{tab: Tab, node: Target, url: string, context: import('node:test').TestContext}} Walk */
 
@@ -86,6 +86,7 @@ const assertLifeOfTheOrder = (events) => assert.deepEqual(
 async function pull({tab, url}) {
     const warning = tab.getByText('Postgres sends no old values of public.orders.');
     await chooseOrders(tab, 'large');
+    await unfold(tab, 'More settings');
     await tick(tab, /^It needs old values/);
     await warning.waitFor();
     await tick(tab, /^It needs old values/);
@@ -190,6 +191,7 @@ async function streamWithPulse({tab, url, node, context}) {
     await type(tab, 'Name', 'paid');
     await tick(tab, /public\.orders/);
     await pick(tab, 'status', 'is', 'paid');
+    await unfold(tab, 'More settings');
     await tick(tab, /^Prisma Pulse/);
     await press(tab, 'Create the group');
     await generateKey(tab);

@@ -46,6 +46,9 @@ async function consume(tab, url) {
     await sql(url, 'insert into invoices values (1, 50), (2, 500)');
     await type(tab, 'Expression', 'record.amount > 100');
     await sees(tab, '1 of the newest 2 events');
+    assert.equal(await tab.getByRole('radio').count(), 0);
+    await assertAccessible(tab);
+    await unfold(tab, 'More settings');
     await tick(tab, /^In order for each row/);
     await sees(tab, 'penstock groups create billing --stream main --table public.invoices --where \'record.amount > 100\' --ordering key');
     await assertAccessible(tab);

@@ -13,7 +13,7 @@ import {Choice, Select} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
 import {card, loaded, PageHead} from '../ui/layout.js';
 import {helpLink} from '../ui/text.js';
-import {behaviour, consumerOf, firstFields, GroupForm, shape, startChoice} from '../walk/group-form.js';
+import {behaviour, consumerOf, firstFields, GroupForm, OldValues, shape, startChoice} from '../walk/group-form.js';
 import {definitionsOf, sinkFields, sinkTest} from './sink.js';
 import {endpointFields, testRequest} from './webhook.js';
 
@@ -27,7 +27,8 @@ const NewWebhook = component(({stream, choice, table, all}) => {
     const definitions = definitionsOf(all, 'webhook');
     const endpoint = endpointOf(definitions, fields);
     return GroupForm({
-        stream, choice, fields, set, getsEvents: true, label: LABEL, more: removalField(fields, false, (removes) => set({removes})),
+        stream, choice, fields, set, getsEvents: true, label: LABEL,
+        more: [removalField(fields, false, (removes) => set({removes})), OldValues({stream, fields, set})],
         action: actions.createWebhook(consumerOf(stream, fields), endpoint, definitions),
     },
     card({title: 'Where they go', actions: helpLink('webhooks')},
@@ -52,7 +53,8 @@ const NewSink = component(({stream, choice, table, all, purpose}) => {
     const action = actions.createSink({...consumer, exclusive_backfill: copiesRows}, type, settings, definitions);
     return GroupForm({
         stream, choice, fields, set, action, getsEvents: !isMirror, label: LABEL, next: purpose.keepsRows ? 'destinations' : 'try',
-        more: !isMirror && [removalField(fields, true, (removes) => set({removes})), startChoice(fields, set)],
+        more: !isMirror && [removalField(fields, true, (removes) => set({removes})), startChoice(fields, set),
+            OldValues({stream, fields, set})],
     },
     card({title: 'Where they go', actions: helpLink('sinks')},
         types.length > 1 && Select({label: 'Type of the destination', value: type, options: types.map((name) => [name, titleOf(name)]),

@@ -10,6 +10,7 @@ export const TOPICS = {
     groups: 'reference/groups.md',
     deadLetters: 'reference/groups.md#retries-and-dead-letters',
     java: 'recipes/java.md',
+    python: 'recipes/python.md',
     filters: 'recipes/filters.md',
     timers: 'recipes/timers.md',
     documents: 'recipes/documents.md',

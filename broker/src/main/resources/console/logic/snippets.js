@@ -29,20 +29,16 @@ receipt=$(printf '%s' "$message" | grep -o '"receipt":"[^"]*' | head -n 1 | cut 
 [ -z "$receipt" ] || curl -sS "$url/ack" -H "$key" -d "{\\"receipts\\":[\\"$receipt\\"]}"`;
 
 /** @param {Target} target */
-const python = ({base, group, token}) => `# pip install boto3
-import boto3, json
+const python = ({base, group, token}) => `# pip install PENSTOCK/client/python, from Penstock's archive or checkout
+from penstock import Message, PenstockClient
 
-sqs = boto3.client(
-    "sqs", endpoint_url=${text(base)}, region_name="us-east-1",
-    aws_access_key_id=${text(credentials(token)[0])},
-    aws_secret_access_key=${text(credentials(token)[1])})
-queue = sqs.get_queue_url(QueueName=${text(group.sqs_queue ?? group.name)})["QueueUrl"]
-while True:
-    response = sqs.receive_message(QueueUrl=queue, MaxNumberOfMessages=10, WaitTimeSeconds=20)
-    for message in response.get("Messages", []):
-        event = ${group.queue ? 'message["Body"]' : 'json.loads(message["Body"])'}
-        print(${printed(group, (name) => `event.get("${name}")`)}, flush=True)  # your work
-        sqs.delete_message(QueueUrl=queue, ReceiptHandle=message["ReceiptHandle"])`;
+def handle(message: Message) -> None:
+    # Your work. If it raises, the message comes again.
+    event = message.event.${group.queue ? 'record' : 'json'}
+    print(${printed(group, (name) => `event.get("${name}")`)}, flush=True)
+
+client = PenstockClient(${text(base)}, ${text(token)})
+client.consume(${text(group.name)}, handle)`;
 
 /** @param {Target} target */
 const javaScript = ({base, group, token}) => `// npm install @aws-sdk/client-sqs, and save this as consumer.mjs

@@ -9,22 +9,39 @@ import {prefer, preferences} from '../ui/preferences.js';
 import {isolated, manualLink, unseen} from '../ui/text.js';
 import {watched} from './watch.js';
 
-/** @type {[title: string, icon: import('../ui/icons.js').IconName, firstSegments: string[]][]} */
-const SECTIONS = [
-    ['Overview', 'overview', ['']],
-    ['Sources', 'source', ['sources', 'connect']],
-    ['Events', 'events', ['events']],
-    ['Row history', 'history', ['history']],
-    ['Table history', 'table', ['tables']],
-    ['Documents', 'document', ['documents', 'new-documents']],
-    ['Timers', 'timer', ['timers', 'new-timer']],
-    ['Groups', 'consumer', ['consumers', 'new-consumer', 'new-queue', 'try']],
-    ['Destinations', 'arrow', ['destinations', 'new-destination']],
-    ['Cluster', 'cluster', ['cluster']],
-    ['Backups', 'backup', ['backups']],
-    ['Keys', 'key', ['keys']],
-    ['Audit', 'audit', ['audit']],
-];
+/** @typedef {[title: string, icon: import('../ui/icons.js').IconName, firstSegments: string[]]} Section */
+
+/** @type {Section} */
+const OVERVIEW = ['Overview', 'overview', ['']];
+
+/** @type {Record<string, Section[]>} by heading */
+const SECTIONS = {
+    Capture: [
+        ['Sources', 'source', ['sources', 'connect']],
+        ['Documents', 'document', ['documents', 'new-documents']],
+        ['Timers', 'timer', ['timers', 'new-timer']],
+    ],
+    Deliver: [
+        ['Groups', 'consumer', ['consumers', 'new-consumer', 'new-queue', 'try']],
+        ['Destinations', 'arrow', ['destinations', 'new-destination']],
+    ],
+    Inspect: [
+        ['Events', 'events', ['events']],
+        ['Row history', 'history', ['history']],
+        ['Table history', 'table', ['tables']],
+    ],
+    Operate: [
+        ['Cluster', 'cluster', ['cluster']],
+        ['Backups', 'backup', ['backups']],
+        ['Keys', 'key', ['keys']],
+        ['Audit', 'audit', ['audit']],
+    ],
+};
+
+/** @param {Route} route @param {Section} section @param {Child} [badge] */
+const entry = (route, [title, name, segments], badge) =>
+    h('a', {'href': `#/${segments[0]}`, 'aria-current': segments.includes(route.segments[0] ?? '') ? 'page' : undefined},
+        icon(name), title, badge);
 
 export const brand = () => h('a.brand', {href: '#/'}, h('img', {src: 'icon.svg', alt: '', width: 28, height: 28}), 'Penstock');
 
@@ -49,9 +66,10 @@ export const Navigation = component(({route}) => {
     return h('header.sidebar', {class: open ? 'open' : undefined},
         brand(),
         h('button.menu', {'type': 'button', 'aria-expanded': open, 'onClick': () => setOpen(!open)}, icon('menu'), 'Menu'),
-        h('nav', {'aria-label': 'Sections'}, SECTIONS.map(([title, name, segments]) =>
-            h('a', {'href': `#/${segments[0]}`, 'aria-current': segments.includes(route.segments[0] ?? '') ? 'page' : undefined},
-                icon(name), title, name === 'overview' && problems > 0 && h('span.count', problems, unseen(' alerts')))),
-        manualLink(TOPICS.contents, icon('help'), 'Manual')),
+        h('nav', {'aria-label': 'Sections'},
+            entry(route, OVERVIEW, problems > 0 && h('span.count', problems, unseen(' alerts'))),
+            manualLink(TOPICS.contents, icon('help'), 'Manual'),
+            Object.entries(SECTIONS).map(([heading, sections]) => h('div', {'role': 'group', 'aria-label': heading},
+                h('p', {'aria-hidden': true}, heading), sections.map((section) => entry(route, section))))),
         Settings({}));
 });

@@ -72,17 +72,27 @@ export function shape(stream, fields, set, formats) {
         transform && TransformTrial({stream, filter: filterOf(fields), transform}));
 }
 
+/** @param {Api.Table[]} tables */
+const lackingOldValues = (tables) => tables.filter((table) => table.replica_identity !== 'full').map(({name}) => name);
+
+/** @type {Component<{stream: string, fields: Fields, set: Setter}>} */
+export const OldValues = component(({stream, fields, set}) => {
+    const selected = selectedTables(useTables(stream) ?? [], fields.filter.tables);
+    return checkbox('It needs old values', fields.wantsOldValues, (wantsOldValues) => set({wantsOldValues}),
+        selected.length > 0 && lackingOldValues(selected).length === 0 ? 'The updates and deletes of these tables have them.'
+            : 'Without them, an update does not say what has changed, and a delete has only the key.');
+});
+
 /**
  * The name, the filter with its trial, the cards that are its children, and the button. `more` stands below the filter.
- * Actions and old values apply only if it `getsEvents`, and not rows.
- * @type {Component<{stream: string, choice: Child, fields: Fields, set: Setter, more: Child, getsEvents: boolean,
+ * Actions apply only if it `getsEvents`, and not rows.
+ * @type {Component<{stream: string, choice: Child, fields: Fields, set: Setter, more?: Child, getsEvents: boolean,
  *     action: Api.Action<{secret?: string}>, label: string, refusal?: string, next?: string}>}
  */
 export const GroupForm = component((props) => {
     const {stream, choice, fields, set, more, getsEvents, action, label, refusal, next = 'try', children} = props;
     const published = useTables(stream) ?? [];
-    const selected = selectedTables(published, fields.filter.tables);
-    const lacking = selected.filter((table) => table.replica_identity !== 'full').map(({name}) => name);
+    const lacking = lackingOldValues(selectedTables(published, fields.filter.tables));
     const {busy, error, run} = useRunner();
     async function create() {
         const {secret} = await send(action);
@@ -95,10 +105,7 @@ export const GroupForm = component((props) => {
             fieldRow(Field({label: 'Name', value: fields.name, onInput: (name) => set({name}), required: true, pattern: NAME_PATTERN,
                 placeholder: 'billing', hint: 'Letters, digits, - and _.'}), choice),
             filterFields(stream, published, fields.filter, (filter) => set({filter}), getsEvents),
-            more,
-            getsEvents && checkbox('It needs old values', fields.wantsOldValues, (wantsOldValues) => set({wantsOldValues}),
-                selected.length > 0 && lacking.length === 0 ? 'The updates and deletes of these tables have them.'
-                    : 'Without them, an update does not say what has changed, and a delete has only the key.')),
+            more),
         h('aside', {'aria-label': 'Trial of the filter'}, h('div.sticky', {tabIndex: 0},
             card({title: 'Your filter on real events'}, FilterTrial({stream, filter: filterOf(fields),
                 settings: fields.mode === 'rows' ? {mode: 'rows'} : {},

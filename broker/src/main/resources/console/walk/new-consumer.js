@@ -8,9 +8,9 @@ import {topicOf} from '../logic/manual.js';
 import {button} from '../ui/button.js';
 import {Choice, Field, fieldRow} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
-import {card, PageHead} from '../ui/layout.js';
+import {card, disclosure, PageHead} from '../ui/layout.js';
 import {helpLink} from '../ui/text.js';
-import {behaviour, consumerOf, DEFAULTS, firstFields, GroupForm, shape} from './group-form.js';
+import {behaviour, consumerOf, DEFAULTS, firstFields, GroupForm, OldValues, shape} from './group-form.js';
 import {stepper} from './steps.js';
 
 /** @type {Component<{stream: string, choice: Child, table?: string}>} */
@@ -24,19 +24,23 @@ const NewConsumer = component(({stream, choice, table}) => {
         ...(isPulse ? {delivery} : {visibility_timeout: visibility || undefined})});
     return GroupForm({
         stream, choice, fields, set, action, getsEvents: true, label: 'Create the group',
-        more: !isPulse && removalField(fields, false, (removes) => set({removes})),
+        more: fields.start === 'rows' && h('p.hint', 'It also gets the existing rows. To change that, open the settings below.'),
         refusal: isPulse && filter.tables?.length !== 1 ? 'Tick exactly one table for Prisma Pulse.' : undefined,
     },
-    card({title: 'Who reads them', actions: helpLink(topicOf(typed))},
-        Choice({label: 'Delivery', value: delivery, onChange: (value) => set({delivery: value}), options: [
-            ['pull', 'Pull', 'Your program asks, with HTTP or any AWS SDK.'],
-            ['pulse', 'Prisma Pulse', 'Your Prisma Client streams the changes of one table.'],
-        ]}),
-        !isPulse && fieldRow(
-            Field({label: 'Visibility timeout', value: visibility, onInput: (text) => set({visibility: text}),
-                placeholder: '30s', hint: 'A message that is not acknowledged in this time comes again.'}),
-            maxDeliveriesField(fields.most, (most) => set({most})))),
-    !isPulse && [behaviour(fields, set), shape(stream, fields, set)]);
+    disclosure('More settings: existing rows, order, retries, old values, format and Prisma Pulse',
+        card({title: 'Who reads them', actions: helpLink(topicOf(typed))},
+            Choice({label: 'Delivery', value: delivery, onChange: (value) => set({delivery: value}), options: [
+                ['pull', 'Pull', 'Your program asks, with HTTP or any AWS SDK.'],
+                ['pulse', 'Prisma Pulse', 'Your Prisma Client streams the changes of one table.'],
+            ]}),
+            !isPulse && fieldRow(
+                Field({label: 'Visibility timeout', value: visibility, onInput: (text) => set({visibility: text}),
+                    placeholder: '30s', hint: 'A message that is not acknowledged in this time comes again.'}),
+                maxDeliveriesField(fields.most, (most) => set({most})))),
+        card({title: 'Updates and deletes'},
+            !isPulse && removalField(fields, false, (removes) => set({removes})),
+            OldValues({stream, fields, set})),
+        !isPulse && [behaviour(fields, set), shape(stream, fields, set)]));
 });
 
 /** @type {Page} */

@@ -59,7 +59,8 @@ const KeyAndCode = component(({group, onKey}) => {
             hint: isolated(`The model of ${group.filter.tables?.[0]} in your schema.prisma.`)})),
         CodeChoice({label: 'the code',
             texts: consumerSnippets({base: clientUrl(), group, token: token || 'KEY_ID.SECRET', model: model.trim()})}),
-        !isPulse && h('div.actions', helpLink('typeScript', 'TypeScript client'), helpLink('java', 'Java client'),
+        !isPulse && h('div.actions', helpLink('python', 'Python client'), helpLink('typeScript', 'TypeScript client'),
+            helpLink('java', 'Java client'),
             !group.queue && h('span.hint', 'For Prisma Pulse, ',
                 h('a', {href: href(['new-consumer'], {stream: group.stream})}, 'create a group'), ' with that delivery.')));
 });
