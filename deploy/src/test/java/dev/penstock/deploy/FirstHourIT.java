@@ -1,130 +1,162 @@
 package dev.penstock.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.penstock.testkit.FreePorts;
 import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows the six steps of the manual in one shell, from each of the two archives. */
+/** Follows the five steps of the manual across their links, word for word, from a checkout and with the installed program. */
 @Tag("slow")
-@Tag("nightly")
-@Tag("third-3")
 class FirstHourIT {
 
-    private static final Pattern STEP = Pattern.compile("(?m)^\\d\\. .*\\((.+)\\)$");
-    private static final Pattern COMMANDS = Pattern.compile("(?s)```sh\n(.*?)```");
+    private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
 
-    private static final String HIDE_JAVA = """
-    mkdir -p no-java/bin && printf '#!/bin/sh\\nexit 99\\n' > no-java/bin/java && chmod +x no-java/bin/java
-    export JAVA_HOME=$PWD/no-java PATH=$PWD/no-java/bin:$PATH
-    """;
+    /** The Python of pytest has the packages that the steps install, so that pip needs no index. */
+    private static final String USE_PYTHON_OF_PYTEST = """
+            python=$(sed -n '1s/^#!//p' "$(command -v pytest)")
+            "$python" -c 'import ensurepip, psycopg'
+            mkdir bin && ln -s "$python" bin/python3
+            "$python" -c 'import sysconfig; print(sysconfig.get_path("purelib"))' > packages
+            """;
 
-    /** A failed step leaves no node behind. */
-    private static final String CLEAN_UP = """
-    trap 'jobs -p > jobs; kill $(cat jobs) 2> /dev/null || :' EXIT
-    trap 'exit 1' TERM
-    """;
+    private static final String HIDE_JAVA = "printf '#!/bin/sh\\nexit 99\\n' > bin/java && chmod +x bin/java";
 
-    private final int port = FreePorts.row(8);
+    private static final String INSTALL = """
+            sha256sum penstock-*-jre.tar.gz > SHA256SUMS
+            sed "s|@VERSION@|$VERSION|; s|@DOWNLOADS@|file://$PWD|" "$DEPLOY/install.sh.in" | sh
+            """;
 
     @TempDir
-    private Path directory;
+    private Path home;
 
-    @Test
-    void shouldLeadFromTheDemoToProduction() throws Exception {
-        try (Shell shell = new Shell(directory)) {
-            shell.run("tar xzf \"$ARCHIVE\" --strip-components 1");
-            shell.export("PENSTOCK_NO_RECORDING", 1);
-            shell.export("PENSTOCK_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+    private Shell shell;
 
-            assertThat(followSteps(shell, CLEAN_UP)).hasSize(3);
-        }
+    @BeforeEach
+    void prepareTheMachine() throws Exception {
+        shell = new Shell(home);
+        shell.assumeInstalled("psql", "curl", "pytest");
+        assumeTrue(shell.succeeds(USE_PYTHON_OF_PYTEST), "the Python of pytest lacks venv or psycopg");
+        shell.export("PYTHONPATH", Files.readString(home.resolve("packages")).strip());
+        shell.export("PIP_NO_INDEX", 1);
+        shell.export("PYTHONUNBUFFERED", 1);
+        shell.export("PYTHONDONTWRITEBYTECODE", 1);
+        shell.export("PATH", home.resolve("bin") + ":" + System.getenv("PATH"));
+        shell.export("HOME", home);
+        shell.export("XDG_STATE_HOME", home.resolve("state"));
+        shell.export("XDG_CACHE_HOME", Path.of("target/cache").toAbsolutePath());
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        // JUnit would log a warning for each link.
+        shell.run("rm -rf bin shop-app/.venv");
+        shell.close();
     }
 
     @Test
-    void shouldNeedNoJavaWithTheArchiveThatBringsItsOwn() throws Exception {
-        try (Shell shell = new Shell(directory)) {
-            Assumptions.assumeTrue(
-                    shell.succeeds("grep -q '^JAVA_VERSION=.25' /usr/lib/jvm/*/release"), "no JDK 25 is installed");
-            Shell.Job bundling = shell.start("exec sh \"$DEPLOY/bundle.sh\" \"$ARCHIVE\" .");
-            // The training takes longer than other commands may.
-            bundling.process().waitFor(10, TimeUnit.MINUTES);
-            assertThat(bundling.exitCode()).as(bundling.output()).isZero();
-            shell.run("tar xzf ./*-jre.tar.gz --strip-components 1");
+    void shouldLeadFromACheckoutToProduction() throws Exception {
+        shell.export("PENSTOCK_NO_BUILD", 1);
+        shell.export("PENSTOCK_NO_RECORDING", 1);
+        shell.export("PENSTOCK_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+        Path readme = CHECKOUT.resolve("README.md");
+        List<Path> steps = steps(CHECKOUT);
+        assertThat(links(readme, "(?m)^\\d\\. ")).isEqualTo(steps);
+        assertThat(links(CHECKOUT.resolve("docs/README.md"), "(?m)^\\d\\. ")).isEqualTo(steps);
+        assertThat(steps.get(0))
+                .content()
+                .contains(matches(Files.readString(readme), "(?s)(```python.*?```)")
+                        .get(0));
 
-            assertThat(followSteps(shell, HIDE_JAVA + CLEAN_UP))
+        try (TestPostgres postgres = developersPostgres();
+                Reader reader = new Reader(shell, postgres)) {
+            reader.typeInBoth("cd " + Shell.quoted(CHECKOUT) + "\n");
+            for (Path step : steps) {
+                reader.follow(Files.readString(step));
+            }
+
+            assertThat(reader.demoNodes()).hasSize(3);
+            assertThat(postgres.query("select slot_name from pg_replication_slots"))
+                    .isEmpty();
+        }
+    }
+
+    /** It also takes the two pages that go on with the node of the last step. */
+    @Test
+    @Tag("nightly")
+    @Tag("third-3")
+    void shouldLeadFromTheInstallerToThreeNodesWithoutJava() throws Exception {
+        assumeTrue(shell.succeeds("grep -q '^JAVA_VERSION=.25' /usr/lib/jvm/*/release"), "no JDK 25 is installed");
+        Shell.Job bundling = shell.start("exec sh \"$DEPLOY/bundle.sh\" \"$ARCHIVE\" .");
+        // The training takes longer than other commands may.
+        bundling.process().waitFor(10, TimeUnit.MINUTES);
+        assertThat(bundling.exitCode()).as(bundling.output()).isZero();
+        shell.run(HIDE_JAVA);
+        shell.export("JAVA_HOME", home);
+        String exportPath = matches(shell.run(INSTALL), "(export PATH=.*\n)").get(0);
+        Path installed = home.resolve(".local/lib/penstock/" + Shell.VERSION);
+        List<Path> pages = new ArrayList<>(steps(installed));
+        pages.add(installed.resolve("docs/get-started/replay.md"));
+        pages.add(installed.resolve("docs/get-started/three-nodes.md"));
+
+        try (TestPostgres postgres = developersPostgres();
+                Reader reader = new Reader(shell, postgres)) {
+            reader.typeInBoth(exportPath);
+            for (Path page : pages) {
+                reader.follow(Files.readString(page)
+                        .replaceAll("(?s)## (Put the program on the PATH|End the trial).*?\n## ", "## "));
+            }
+
+            assertThat(reader.demoNodes())
                     .hasSize(3)
                     .allSatisfy(line -> assertThat(line).contains("/runtime/bin/java", "-XX:AOTCache="));
+            assertThat(postgres.query("select slot_name from pg_replication_slots"))
+                    .isEmpty();
         }
     }
 
-    /** Checks what the steps print, and returns the command lines of the demo's nodes. */
-    private List<String> followSteps(Shell shell, String preparation) throws Exception {
-        shell.assumeInstalled("psql", "curl");
-        try (TestPostgres postgres = TestPostgres.started()) {
-            shell.export("XDG_STATE_HOME", directory.resolve("state"));
-            shell.export("XDG_CACHE_HOME", Path.of("target/cache").toAbsolutePath());
-            shell.export("DATABASE_URL", "postgresql://postgres@127.0.0.1:" + postgres.port() + "/postgres");
-            List<String> steps = steps();
-
-            Shell.Job demo = shell.start(preparation + "exec " + steps.get(0).strip() + " --http-port " + (port + 3)
-                    + " --pg-port " + (port + 7));
-            demo.awaitThat(() -> demo.output().contains("lost 0"));
-            List<String> nodes = demo.process()
-                    .descendants()
-                    .flatMap(one -> one.info().commandLine().stream())
-                    .filter(line -> line.contains("penstock.jar start"))
-                    .toList();
-            demo.stop();
-            String output = shell.run(preparation + String.join("", steps.subList(1, steps.size())));
-
-            assertThat(steps).hasSize(6);
-
-            assertThat(demo.output()).doesNotContain("recording");
-            assertThat(output)
-                    .containsSubsequence(
-                            "0 failed",
-                            "{\"id\":1,\"status\":\"new\"}",
-                            "{\"results\":[{\"ok\":true}]}",
-                            "shipped",
-                            "1 would come again",
-                            "moved my-service",
-                            "follower",
-                            "{\"id\":2,\"status\":\"new\"}",
-                            "created 000001",
-                            "dropped slot");
-            return nodes;
-        }
+    /** The role owns its database, and has no attribute but those that the steps give it. */
+    private static TestPostgres developersPostgres() throws IOException, SQLException {
+        TestPostgres postgres = TestPostgres.started();
+        postgres.execute("create role me login password 'secret'", "create database shop owner me");
+        return postgres;
     }
 
-    /** Returns the commands of each page, with the ports of this test. */
-    private List<String> steps() throws IOException {
-        Path docs = directory.resolve("docs");
-        List<String> steps = new ArrayList<>();
-        for (MatchResult page : STEP.matcher(Files.readString(docs.resolve("README.md")))
-                .results()
-                .toList()) {
-            String commands = COMMANDS.matcher(Files.readString(docs.resolve(page.group(1))))
-                    .results()
-                    .map(block -> block.group(1))
-                    .collect(Collectors.joining());
-            steps.add(Pattern.compile(":780(\\d)")
-                    .matcher(commands)
-                    .replaceAll(found -> ":" + (port + Integer.parseInt(found.group(1)))));
+    /** Returns the pages to which the section "Get started" of the README leads, each by the link at the end of the one before. */
+    private static List<Path> steps(Path root) throws IOException {
+        List<Path> steps = new ArrayList<>();
+        List<Path> next = links(root.resolve("README.md"), "(?s)## Get started.*?\n(?:1\\. )?");
+        while (!next.isEmpty()) {
+            steps.add(next.get(0));
+            next = links(next.get(0), "Next, ");
         }
+        assertThat(steps).hasSize(5);
         return steps;
+    }
+
+    private static List<Path> links(Path page, String before) throws IOException {
+        return matches(Files.readString(page), before + "\\[[^\\]]+\\]\\(([^)]+)\\)").stream()
+                .map(link -> page.resolveSibling(link).normalize())
+                .toList();
+    }
+
+    private static List<String> matches(String text, String regex) {
+        return Pattern.compile(regex)
+                .matcher(text)
+                .results()
+                .map(found -> found.group(1))
+                .toList();
     }
 }

@@ -78,6 +78,13 @@ final class Shell implements AutoCloseable {
 
     /** A script that is to be stopped must end with {@code exec}. */
     Job start(String script) throws IOException {
+        Job job = startWithInput(script);
+        job.process().getOutputStream().close();
+        return job;
+    }
+
+    /** Leaves the standard input of the script open. */
+    Job startWithInput(String script) throws IOException {
         Path log = Files.createTempFile(directory, "output-", ".log");
         ProcessBuilder builder = new ProcessBuilder("sh", "-ec", script)
                 .directory(directory.toFile())
@@ -90,7 +97,6 @@ final class Shell implements AutoCloseable {
         builder.environment().putAll(environment);
         Process process = builder.start();
         started.push(process);
-        process.getOutputStream().close();
         return new Job(process, log);
     }
 

@@ -81,8 +81,6 @@ class FirstConsumerClusterIT {
         }
         Assumptions.assumeTrue(NpmProject.isInstalled("curl"), "the page's commands need curl");
         Rows.insert(cluster, 1);
-        Files.createSymbolicLink(
-                directory.resolve("penstock"), Path.of("../penstock").toRealPath());
 
         Application shell = start(directory, "sh", "-euc", code("sh"));
         shell.awaitExit(0);
@@ -129,17 +127,6 @@ class FirstConsumerClusterIT {
     }
 
     @Test
-    void shouldConsumeWithTheProgramOfTheReadme() throws Exception {
-        PythonClient.assumeInstalled();
-        String program = blocks(Path.of("../README.md"))
-                .filter(block -> block.group(1).equals("python"))
-                .findFirst()
-                .orElseThrow()
-                .group(2);
-        consume(directory, "consumer.py", program, List.of(PythonClient.command()));
-    }
-
-    @Test
     void shouldConsumeInJavaScript() throws Exception {
         NpmProject.missing().ifPresent(reason -> Assumptions.abort(reason));
         NpmProject.SQS_CLIENTS.install();
@@ -164,6 +151,8 @@ class FirstConsumerClusterIT {
 
     private Application start(Path project, String... command) throws IOException {
         Map<String, String> admin = Map.of(
+                "PATH",
+                Path.of("..").toRealPath() + ":" + System.getenv("PATH"),
                 "PENSTOCK_NO_BUILD",
                 "1",
                 "PENSTOCK_URL",

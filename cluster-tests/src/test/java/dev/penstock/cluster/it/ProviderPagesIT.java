@@ -80,7 +80,7 @@ class ProviderPagesIT {
     }
 
     /**
-     * Runs the blocks of a page, checks that both events arrive, and returns what was printed.
+     * Runs the blocks of a page and of the one that continues it, checks that both events arrive, and returns what was printed.
      *
      * @param project the statements with which the provider creates a project
      * @param afterRole statements for what the provider's server does for the role that the page creates
@@ -101,8 +101,6 @@ class ProviderPagesIT {
             statement.execute("select pg_reload_conf()");
             Files.copy(postgres.certificate(), directory.resolve("supabase-ca.crt"));
             Files.copy(postgres.certificate(), directory.resolve("global-bundle.pem"));
-            Files.createSymbolicLink(
-                    directory.resolve("penstock"), BrokerProgram.home().resolve("penstock"));
             List<String> blocks = blocks(page, postgres.port());
             String variables = blocks.get(0);
 
@@ -110,10 +108,14 @@ class ProviderPagesIT {
             for (String sql : afterRole) {
                 statement.execute(sql);
             }
-            String printed = run(CLEAN_UP + variables + String.join("", blocks.subList(2, blocks.size())));
+            String printed = run(CLEAN_UP + variables + String.join("", blocks("hosted", postgres.port())));
 
             assertThat(printed)
-                    .containsSubsequence("0 failed", "{\"id\":1,\"status\":\"new\"}", "{\"id\":1,\"status\":\"paid\"}");
+                    .containsSubsequence(
+                            "0 failed",
+                            "{\"id\":1,\"status\":\"new\"}",
+                            "{\"id\":1,\"status\":\"paid\"}",
+                            "my-service.env");
             return printed;
         }
     }
@@ -130,7 +132,13 @@ class ProviderPagesIT {
     }
 
     private String run(String commands) throws Exception {
-        Map<String, String> variables = Map.of("PENSTOCK_NO_BUILD", "1", "PENSTOCK_NO_RECORDING", "1");
+        Map<String, String> variables = Map.of(
+                "PATH",
+                BrokerProgram.home() + ":" + System.getenv("PATH"),
+                "PENSTOCK_NO_BUILD",
+                "1",
+                "PENSTOCK_NO_RECORDING",
+                "1");
         Application shell = Application.start(directory, variables, "bash", "-euc", commands);
         try {
             shell.awaitExit(0);
