@@ -9,11 +9,11 @@ import java.net.HttpURLConnection;
 import java.util.List;
 
 /**
- * The group that the consumer of the README reads. It may stay unread, because the demo's stream keeps all events anyway. It has the
- * settings of the manual's first group, so that the command for that group succeeds on a demo.
+ * The group that the consumer of the README reads. It may stay unread, because the demo's stream keeps all events anyway. Its name is not that
+ * of the manual's first group, which people and their scripts create on a demo.
  */
 final class VisitorGroup {
-    static final String NAME = "my-service";
+    static final String NAME = "your-service";
 
     private VisitorGroup() {}
 
