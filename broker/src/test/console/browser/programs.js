@@ -102,8 +102,7 @@ export const demoInfo = () => JSON.parse(readFileSync(INFO_FILE, 'utf8'));
 /** Postgres and three nodes, which are started again when they end. */
 export function startDemo() {
     demo = start(['demo', '--no-load', '--http-port', `${PORT}`, '--pg-port', `${PORT + 50}`,
-        '--data-dir', join(DIRECTORY, 'demo'), '--info-file', INFO_FILE,
-        '--node-env', Object.keys(ENVIRONMENT).filter((name) => name.startsWith('PENSTOCK_TIMEOUTS__')).join(',')]);
+        '--data-dir', join(DIRECTORY, 'demo'), '--info-file', INFO_FILE]);
     return demo.until('the demo', () => existsSync(INFO_FILE)).then(demoInfo);
 }
 

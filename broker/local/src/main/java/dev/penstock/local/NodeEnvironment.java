@@ -21,6 +21,11 @@ public record NodeEnvironment(Set<String> present, List<String> named) {
             "PATH|HOME|TMPDIR|TZ|LANG|LC_\\w+|LD_LIBRARY_PATH|MALLOC_ARENA_MAX|JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS"
                     + "|PENSTOCK_(JAVA_OPTS|NO_RECORDING|COMMAND)");
 
+    /** These settings name no database, no destination and no file that a node would write. */
+    private static final Pattern HARMLESS_SETTINGS = Pattern.compile(
+            "PENSTOCK_((LIMITS|TIMEOUTS|DELIVERY|STORAGE|SQS|METRICS)__\\w+|LOG__(LEVEL|FORMAT)|HTTP__CORS_ORIGINS"
+                    + "|WEBHOOKS__(CA_FILE|DISABLE_AFTER|ALLOWED_NETWORKS))");
+
     /** Only these are worth a note, because a node with our configuration would ignore the others. */
     private static final Pattern WITH_EFFECT = Pattern.compile("PENSTOCK_(\\w+__\\w+|INSECURE)|PGPASSFILE");
 
@@ -42,7 +47,9 @@ public record NodeEnvironment(Set<String> present, List<String> named) {
 
     private Stream<String> leftOut() {
         return present.stream()
-                .filter(name -> !OF_THE_MACHINE.matcher(name).matches() && !named.contains(name))
+                .filter(name -> !OF_THE_MACHINE.matcher(name).matches()
+                        && !HARMLESS_SETTINGS.matcher(name).matches()
+                        && !named.contains(name))
                 .sorted();
     }
 }

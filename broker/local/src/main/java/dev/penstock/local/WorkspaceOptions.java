@@ -38,8 +38,8 @@ public final class WorkspaceOptions {
             paramLabel = "NAME",
             split = ",",
             description =
-                    "Give the nodes this variable of the environment, such as PENSTOCK_LOG__FORMAT. May be repeated."
-                            + " Default: only those that a JVM needs.")
+                    "Give the nodes this variable of the environment, such as PENSTOCK_BACKUP__TARGET. May be repeated."
+                            + " Default: only those that name no database and no destination.")
     private List<String> nodeVariables = List.of();
 
     public NodeEnvironment nodeEnvironment() {

@@ -8,10 +8,16 @@ import org.junit.jupiter.api.Test;
 
 class NodeEnvironmentTest {
     @Test
-    void shouldKeepOnlyTheVariablesOfTheMachineAndTheNamedOnes() {
+    void shouldKeepOnlyTheVariablesThatAreHarmlessAndTheNamedOnes() {
         NodeEnvironment environment = new NodeEnvironment(
-                Set.of("PATH", "AWS_PROFILE", "PGHOST", "PENSTOCK_SOURCE__URL", "PENSTOCK_LOG__FORMAT"),
-                List.of("PENSTOCK_LOG__FORMAT"));
+                Set.of(
+                        "PATH",
+                        "AWS_PROFILE",
+                        "PGHOST",
+                        "PENSTOCK_SOURCE__URL",
+                        "PENSTOCK_LOG__FORMAT",
+                        "PENSTOCK_LOG__FILE"),
+                List.of("PENSTOCK_LOG__FILE"));
 
         assertThat(String.join(" ", environment.around(List.of("penstock"))))
                 .isEqualTo("env -u AWS_PROFILE -u PENSTOCK_SOURCE__URL -u PGHOST penstock");
