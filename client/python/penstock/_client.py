@@ -87,8 +87,8 @@ class PenstockClient:
         Args:
             handler: A plain or an `async` function, which runs in another thread. Its message is acknowledged when it
                 returns, and is delivered again if it raises.
-            around: Takes a message, and returns a context manager inside which the handler is called. Calls that can
-                overlap, through `concurrency` or `timeout_seconds`, inherit no context variables from the caller.
+            around: Takes a message, and returns a context manager inside which the handler is called. Calls that run at
+                the same time never share the caller's context variables, so set here those that they need.
             concurrency: How many messages are handled at once, up to 1,000.
             batch: The most messages that one request leases, up to 1,000.
             timeout_seconds: After this time the handler is signalled, and its delivery fails.

@@ -2,7 +2,6 @@ import math
 import threading
 from collections.abc import Callable
 from contextlib import closing
-from contextvars import Context, copy_context
 from dataclasses import dataclass
 from functools import partial
 from time import monotonic
@@ -10,6 +9,7 @@ from typing import Any, TypeVar
 from urllib.parse import quote
 
 from ._calls import Wrapped
+from ._contexts import Contexts
 from ._errors import PenstockError, unexpected_answer
 from ._events import Message
 from ._health import Health
@@ -40,11 +40,6 @@ class Work:
     loop: Loop
     is_stopped: Callable[[], bool]
     health: Health
-
-    def new_context(self) -> Context:
-        """Calls that can overlap inherit nothing, because a copy would share its values, such as a database session."""
-        can_overlap = self.limits.concurrency > 1 or self.limits.timeout_seconds
-        return Context() if can_overlap else copy_context()
 
 
 def consume(transport: Transport, group: str, work: Work) -> None:
@@ -81,6 +76,7 @@ class Consumer:
         self._path = path
         self._leases = leases
         self._work = work
+        self._contexts = Contexts(work.limits, has_wrapper=work.handler.around is not None)
         self._lock = threading.RLock()
         # Handlers have a condition of their own, so that a message does not wake all of them.
         self._may_begin = threading.Condition(self._lock)
@@ -211,7 +207,8 @@ class Consumer:
     def _call(self, message: Message) -> BaseException | None:
         try:
             finish = partial(self._work.loop.finish, cancel=message.signal)
-            self._work.new_context().run(self._work.handler.call, message, finish)
+            with self._contexts.for_call() as context:
+                context.run(self._work.handler.call, message, finish)
         except BaseException as error:
             if isinstance(error, SystemExit | KeyboardInterrupt):
                 self._faults.append(error)

@@ -162,6 +162,30 @@ class ClusterTest(unittest.TestCase):
         self.assertEqual(self.sessions(timeout_seconds=600), ["none, wrapped"] * 3)
         self.assertEqual(self.sessions(), ["caller, wrapped"] * 3)
 
+    def test_should_lend_the_context_to_one_call_at_a_time_despite_a_timeout(self) -> None:
+        self.insert(3)
+        found: list[str] = []
+        first: list[threading.Thread] = []
+        may_end = threading.Event()
+
+        def handle(_: Message) -> None:
+            found.append(session.get())
+            if len(found) == 1:
+                first.append(threading.current_thread())
+                may_end.wait()
+            elif len(found) == 2:
+                may_end.set()
+                first[0].join()
+            else:
+                self.stop.set()
+
+        session.set("caller")
+        with self.assertLogs("penstock") as logged:
+            client.consume(self.name, handle, timeout_seconds=1, stop=self.stop)
+
+        self.assertEqual(found, ["caller", "none", "caller"])
+        self.assertIn("still running after its timeout", "".join(logged.output))
+
     def test_should_run_a_plain_handler_without_a_loop_and_let_it_end_its_child(self) -> None:
         self.insert()
         child = multiprocessing.get_context("fork").Process(target=time.sleep, args=(30,))
