@@ -4,6 +4,7 @@ import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.TableName;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,8 +16,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Translates a condition on the columns of one row into SQL. A text that is SQL for its table means what it means in Postgres, and any other is read
- * as a filter. Only quoted names and literals of the user's text get into the result, whose form is stored and must not change. Pure.
+ * Translates a condition on the columns of one row into SQL. A text that is SQL for its table means what it means in Postgres, except where it has
+ * {@link #warnings}, and any other is read as a filter.
+ * Only quoted names and literals of the user's text get into the result, whose form is stored and must not change. Pure.
  */
 public final class SqlCondition {
 
@@ -35,8 +37,28 @@ public final class SqlCondition {
     /** Reads a new condition for a table with these columns. Throws {@link IllegalArgumentException}. */
     public static DocumentTree.Condition of(String text, Predicate<String> isColumn) {
         Where.requireShort(text);
-        SqlWords.of(text).ifPresent(SqlWords::refuseTraps);
+        for (String word : SqlWords.of(text).map(SqlWords::bareFunctions).orElse(List.of())) {
+            if (!isColumn.test(word)) {
+                throw new IllegalArgumentException("expected no function such as " + word);
+            }
+        }
         return read(text, isColumn);
+    }
+
+    /** Returns a sentence for each way in which an accepted text means something else than it does in Postgres. They quote no constant. */
+    public static List<String> warnings(String text) {
+        List<String> warnings = new ArrayList<>();
+        SqlWords.of(text).ifPresent(words -> {
+            if (words.comparesWithNull()) {
+                warnings.add(
+                        "the condition's '= null' is read as 'is null', and '!= null' as 'is not null'. Write these instead, because in Postgres no comparison with null is true");
+            }
+            for (String word : words.bareFunctions()) {
+                warnings.add("the condition's " + word + " is read as the column. Write " + TableName.quoted(word)
+                        + " instead, because in Postgres it is a function without the quotes");
+            }
+        });
+        return warnings;
     }
 
     /** Returns whether the condition can have been stored for this text. */

@@ -21,7 +21,7 @@ record SqlWords(List<String> words) {
     private static final Set<String> KEYWORDS =
             Set.of("and", "or", "not", "is", "null", "in", "like", "between", "true", "false");
 
-    /** Without quotes these are no columns, even if the table has them. */
+    /** Without quotes Postgres takes these for functions, even if the table has such columns. */
     private static final Pattern FUNCTION = Pattern.compile(
             "(?i)(current_|session_|system_)?user|current_(catalog|date|role|schema)|(current_|local)time(stamp)?");
 
@@ -63,23 +63,26 @@ record SqlWords(List<String> words) {
         return mapped(word -> isName(word) ? TableName.quoted(today.apply(column(word, isColumn))) : word);
     }
 
-    /** Throws {@link IllegalArgumentException} for SQL that does not mean what it seems to. */
-    void refuseTraps() {
-        List<String> all = words.stream()
+    /** Returns the bare words that are functions in Postgres, in lower case. */
+    List<String> bareFunctions() {
+        return foldedWords().stream()
+                .filter(word -> FUNCTION.matcher(word).matches())
+                .distinct()
+                .toList();
+    }
+
+    boolean comparesWithNull() {
+        List<String> all = foldedWords();
+        return IntStream.range(0, all.size())
+                .anyMatch(i -> all.get(i).equals("null")
+                        && (i == 0 || !Set.of("is", "not").contains(all.get(i - 1))));
+    }
+
+    private List<String> foldedWords() {
+        return words.stream()
                 .filter(word -> !word.isBlank())
                 .map(SqlWords::folded)
                 .toList();
-        for (int i = 0; i < all.size(); i++) {
-            String word = all.get(i);
-            if (FUNCTION.matcher(word).matches()) {
-                throw new IllegalArgumentException(
-                        "expected no function such as " + word + "; a column with that name needs double quotes");
-            }
-            if (word.equals("null") && (i == 0 || !Set.of("is", "not").contains(all.get(i - 1)))) {
-                throw new IllegalArgumentException(
-                        "expected 'is null' or 'is not null', because in SQL no comparison with null is true");
-            }
-        }
     }
 
     private String mapped(UnaryOperator<String> change) {

@@ -41,9 +41,9 @@ class SqlConditionTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            kind != null                            | is not null
-            (null) = kind                           | is null
-            user = 'a'                              | needs double quotes
+            kind = current_user                     | no function such as current_user
+            kind > null                             | null
+            kind in ('a', null)                     | expected
             'PAID' == "payState"                    | a column in each test
             record.kind = 'a' and "user" like 'a%'  | a column in each test
             kind in ("user")                        | in a list
@@ -52,6 +52,27 @@ class SqlConditionTest {
             """)
     void shouldRefuseWhatWouldSelectOtherRowsThanInSql(String text, String reason) {
         assertThatThrownBy(() -> SqlCondition.of(text, IS_COLUMN)).hasMessageContaining(reason);
+    }
+
+    /** The second column has what 0.5.0 stores. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            kind = null    | ("kind" is null)     | 'is null'
+            kind != null   | ("kind" is not null) | 'is not null'
+            kind <> NULL   | ("kind" is not null) | 'is not null'
+            (null) = kind  | ("kind" is null)     | 'is null'
+            user = 'a'     | ("user" = E'a')      | Write "user"
+            """)
+    void shouldWarnOfWhatPostgresReadsDifferently(String text, String sql, String advice) {
+        assertThat(SqlCondition.of(text, IS_COLUMN).sql()).isEqualTo(sql);
+        assertThat(SqlCondition.warnings(text)).singleElement().asString().contains(advice);
+    }
+
+    @Test
+    void shouldNotWarnOfPlainSqlOrOfAFilter() {
+        assertThat(SqlCondition.warnings("kind is not null and \"user\" is null or kind = '= null'"))
+                .isEmpty();
+        assertThat(SqlCondition.warnings("record.kind == null")).isEmpty();
     }
 
     @Test

@@ -171,6 +171,13 @@ public record DocumentRequest(boolean isTimer, SettingValues values) {
                 .filter(where -> !where.isEmpty());
     }
 
+    List<String> warningsOfConditions() {
+        return conditions()
+                .flatMap(text -> SqlCondition.warnings(text).stream())
+                .distinct()
+                .toList();
+    }
+
     /** Throws {@link Refused} if a node of the cluster would not find the conditions of the tree in this request. */
     void requireReadable(DocumentTree tree, FeatureSupport cluster) {
         if (!cluster.supports(Feature.SQL_CONDITIONS)

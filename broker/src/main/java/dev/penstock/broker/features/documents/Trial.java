@@ -46,14 +46,15 @@ public record Trial(
 
     static Trial of(SourceConfig source, String name, DocumentRequest request, List<String> key) {
         return of(
-                source,
-                catalog -> new DocumentDefinition(name, TreeResolver.resolve(request, catalog::find), 0, ""),
-                key,
-                Optional.empty());
+                        source,
+                        catalog -> new DocumentDefinition(name, TreeResolver.resolve(request, catalog::find), 0, ""),
+                        key,
+                        Optional.empty())
+                .withWarningsOf(request);
     }
 
     static Trial of(SourceConfig source, DocumentDefinition stored, List<String> key, Optional<Instant> horizon) {
-        return of(source, catalog -> stored, key, horizon);
+        return of(source, catalog -> stored, key, horizon).withWarningsOf(DocumentRequest.of(stored));
     }
 
     private static Trial of(
@@ -125,6 +126,14 @@ public record Trial(
         return json.filter(bytes -> bytes.length > MAX_SHOWN_BYTES).isPresent()
                 ? withWarning("this document is larger than the 1 MiB that a preview shows")
                 : new Trial(tree, tables, findings, json.map(JsonSlice::of), pending);
+    }
+
+    private Trial withWarningsOf(DocumentRequest request) {
+        Trial warned = this;
+        for (String warning : request.warningsOfConditions()) {
+            warned = warned.withWarning(warning);
+        }
+        return warned;
     }
 
     private Trial withWarning(String text) {

@@ -132,6 +132,27 @@ class TimersIT {
     }
 
     @Test
+    void shouldReadAComparisonWithNullAsATestForNullAndWarn() throws Exception {
+        publish("bills (id int primary key, at timestamptz, paid_at timestamptz)");
+        publish("notices (id int primary key, bill int references bills, \"user\" text)");
+        Path file = Files.writeString(home.resolve("null.yaml"), """
+                timers: [{name: open, table: bills, where: paid_at = null, due: at}]
+                documents: [{name: noticed, root: bills, with: [notices where user != null]}]
+                groups: [{name: open, filter: {tables: [timers.open]}}]""");
+
+        CliRun applied = run("apply -f " + file);
+        CliRun updated = run("timers update open --max-overdue 1d");
+        cluster.postgres().execute("insert into bills values (1, now(), now()), (2, now(), null)");
+
+        assertThat(applied.exitCode()).as(applied.err()).isZero();
+        assertThat(applied.out() + applied.err()).containsIgnoringWhitespaces("read as 'is null'", "Write \"user\"");
+        assertThat(updated.exitCode()).as(updated.err()).isZero();
+        assertThat(updated.err()).containsIgnoringWhitespaces("read as 'is null'");
+        assertThat(run("timers show open").err()).containsIgnoringWhitespaces("read as 'is null'");
+        assertThat(next("open")).containsExactly("insert 2");
+    }
+
+    @Test
     void shouldWarnOfAnotherTimeZoneAndOfAnIndexThatIsDroppedLater() throws Exception {
         publish("visits (id int primary key, at timestamp)");
         cluster.postgres().execute("""
