@@ -14705,7 +14705,7 @@ components:
       - warnings
     TimerChange:
       type: object
-      description: "A member that is left out keeps its value, except for `fire_overdue`, and a list replaces the present one."
+      description: "A member that is left out keeps its value unless its description says otherwise, and a list replaces the present one."
       properties:
         table:
           type: string

@@ -28,7 +28,7 @@ record Firing(boolean isSent, boolean isAlarming, SentDocument state) {
     /** @param isBuilding whether all due rows are being read, which is how a decision to fire the held ones reaches them */
     static Firing of(
             long dueMicros, @Nullable SentDocument was, Timer timer, TimerProgress progress, boolean isBuilding) {
-        long time = dueMicros - timer.offsetMillis() * 1_000;
+        long time = dueMicros - timer.settings().offsetMillis() * 1_000;
         Row row =
                 new Row(dueMicros, was != null && isCutOff(was.digest(), time) ? was.digest() : time, timer, progress);
         if (was != null
@@ -66,7 +66,7 @@ record Firing(boolean isSent, boolean isAlarming, SentDocument state) {
         }
 
         Firing overdue() {
-            return timer.firesOverdue() ? sent() : recorded(LEFT_OUT);
+            return timer.settings().firesOverdue() ? sent() : recorded(LEFT_OUT);
         }
 
         Firing arrived() {

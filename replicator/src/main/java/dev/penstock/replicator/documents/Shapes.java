@@ -60,7 +60,9 @@ final class Shapes {
                 key(plan),
                 digest(List.of(
                         root.key().stream().map(name -> root.column(name).id()).toList(), keyTypes(root))),
-                digest(List.of(root.column(timer.column()).type().sql(), timer.timeZone())));
+                digest(List.of(
+                        root.column(timer.column()).type().sql(),
+                        timer.settings().timeZone())));
     }
 
     private static List<String> keyTypes(JoinedTable root) {

@@ -28,16 +28,20 @@ final class TimerCodec {
     }
 
     static void write(ByteWriter out, Timer timer) {
-        out.text(timer.column())
-                .zigzag(timer.offsetMillis())
-                .text(timer.timeZone())
-                .flag(timer.firesOverdue())
-                .i64(timer.sinceMicros());
+        write(out, timer.settings());
+        out.i64(timer.sinceMicros());
         if (flags(timer) != TIMER) {
             TimerControl control = timer.control();
             out.varint(control.maxOverdueMillis()).flag(control.paused());
             out.varint(control.round()).varint(control.dismissedBelow());
         }
+    }
+
+    private static void write(ByteWriter out, Timer.Settings settings) {
+        out.text(settings.column())
+                .zigzag(settings.offsetMillis())
+                .text(settings.timeZone())
+                .flag(settings.firesOverdue());
     }
 
     static void write(ByteWriter out, TimerProgress progress) {
@@ -55,14 +59,15 @@ final class TimerCodec {
 
     static Timer readTimer(ByteReader in, int flags) {
         return new Timer(
-                in.text(),
-                in.zigzag(),
-                in.text(),
-                in.flag("fires overdue rows"),
+                readSettings(in),
                 in.i64(),
                 (flags & EXTENDED) == 0
                         ? TimerControl.NONE
                         : new TimerControl(in.varint(), in.flag("paused"), in.varint(), in.varint()));
+    }
+
+    private static Timer.Settings readSettings(ByteReader in) {
+        return new Timer.Settings(in.text(), in.zigzag(), in.text(), in.flag("fires overdue rows"));
     }
 
     static TimerProgress readProgress(ByteReader in, int flags) {

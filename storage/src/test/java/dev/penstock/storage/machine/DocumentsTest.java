@@ -194,7 +194,11 @@ class DocumentsTest {
                 .root()
                 .timed(
                         Optional.of(new DocumentTree.Condition("(not paid)", List.of("paid"))),
-                        new Timer("ends_at", Duration.ofDays(-3).toMillis(), "Asia/Tokyo", true, since, control));
+                        new Timer(
+                                new Timer.Settings(
+                                        "ends_at", Duration.ofDays(-3).toMillis(), "Asia/Tokyo", true),
+                                since,
+                                control));
         TimerProgress timer = TimerProgress.first(new TimerProgress.Basis(since, 1, 2, 3))
                 .reaching(since + 1_000_000, 4)
                 .on(new TimerProgress.Basis(since, 5, 6, 3));

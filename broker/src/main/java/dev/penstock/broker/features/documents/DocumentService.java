@@ -1,6 +1,5 @@
 package dev.penstock.broker.features.documents;
 
-import dev.penstock.base.alerts.Words;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.ErrorCode;
@@ -135,12 +134,7 @@ public final class DocumentService implements AutoCloseable {
             Trial trial = passed(wanted);
             Optional<DocumentTree> former =
                     find(wanted.name()).map(one -> today(one).root());
-            Optional<String> overdue = trial.due()
-                    .filter(rows -> rows > 0 && former.isEmpty())
-                    .map(rows -> wanted.request().timer().orElseThrow().firesOverdue()
-                            ? "it fires " + Words.count(rows, "overdue row") + " at once"
-                            : "it leaves out " + Words.count(rows, "overdue row")
-                                    + ", because fire_overdue is not set");
+            Optional<String> overdue = trial.fateOfOverdueRows().filter(sentence -> former.isEmpty());
             return Stream.concat(trial.sentencesAfter(former).stream(), overdue.stream())
                     .toList();
         });

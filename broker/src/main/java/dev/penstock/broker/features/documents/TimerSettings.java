@@ -68,21 +68,24 @@ public final class TimerSettings {
 
     /** Returns the settings that have a place in the stored timer. */
     static SettingValues of(Timer timer) {
+        Timer.Settings settings = timer.settings();
         return SettingValues.NONE
-                .with(DUE, new Due(timer.column(), Duration.ofMillis(timer.offsetMillis())).text())
-                .with(TIME_ZONE, timer.timeZone())
-                .with(FIRE_OVERDUE, timer.firesOverdue())
+                .with(DUE, new Due(settings.column(), Duration.ofMillis(settings.offsetMillis())).text())
+                .with(TIME_ZONE, settings.timeZone())
+                .with(FIRE_OVERDUE, settings.firesOverdue())
                 .with(MAX_OVERDUE, limitText(timer.control().maxOverdueMillis()));
     }
 
     /** The timer gets its start when it is stored. */
     static Timer timer(SettingValues values) {
         Due due = Due.parse(values.json(DUE).asText());
-        return new Timer(
+        Timer.Settings settings = new Timer.Settings(
                 due.column(),
                 due.offset().toMillis(),
                 values.json(TIME_ZONE).asText(),
-                values.json(FIRE_OVERDUE).asBoolean(),
+                values.json(FIRE_OVERDUE).asBoolean());
+        return new Timer(
+                settings,
                 0,
                 TimerControl.NONE.withMaxOverdue(
                         limitMillis(values.json(MAX_OVERDUE).asText())));

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.documents;
 
+import dev.penstock.base.alerts.Words;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.features.documents.DocumentFinding.Check;
@@ -104,7 +105,7 @@ public record Trial(
         Trial read = new Trial(tree, tables, findings, document, Optional.of(rows));
         // A stored timer has had this advice, and its zone may be right.
         if (rows.overdue().isPresent() && rows.timeType().equals("timestamp")) {
-            read = ZoneCheck.of(tree.timer().orElseThrow(), catalog.timeZone(), rows.now())
+            read = ZoneCheck.of(tree.timer().orElseThrow().settings(), catalog.timeZone(), rows.now())
                     .map(read::with)
                     .orElse(read);
         }
@@ -161,19 +162,29 @@ public record Trial(
         return pending.flatMap(DocumentPages.Pending::overdue);
     }
 
+    /** Returns what a new timer does with the rows that are due, if there are any. */
+    Optional<String> fateOfOverdueRows() {
+        return due().filter(rows -> rows > 0)
+                .map(rows -> Words.count(rows, "overdue row"))
+                .map(rows -> tree.timer().orElseThrow().settings().firesOverdue()
+                        ? "it fires " + rows + " at once"
+                        : "it leaves out " + rows + ", because fire_overdue is not set");
+    }
+
     /** Returns the findings, and what the change of a timer does with the rows that it makes due. */
     List<String> sentencesAfter(Optional<DocumentTree> before) {
         Optional<String> ofChange = tree.timer()
                 .filter(timer -> before.isPresent() && due().orElse(0L) > 0)
                 .flatMap(timer -> {
                     Optional<Timer> was = continued(before);
-                    if (timer.firesOverdue()) {
+                    if (timer.settings().firesOverdue()) {
                         return Optional.of("all due rows that have not fired yet fire at once, which are at most "
                                 + due().orElseThrow());
                     }
                     return was.isEmpty()
                             ? Optional.of("the rows that this change makes due are overdue, and do not fire")
-                            : was.filter(old -> timer.offsetMillis() < old.offsetMillis())
+                            : was.filter(old -> timer.settings().offsetMillis()
+                                            < old.settings().offsetMillis())
                                     .map(old -> "the rows that the smaller offset makes due fire at once"
                                             + (hasLimit() ? ", unless max_overdue holds them back" : ""));
                 });

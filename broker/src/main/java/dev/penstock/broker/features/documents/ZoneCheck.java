@@ -15,7 +15,7 @@ final class ZoneCheck {
     private ZoneCheck() {}
 
     /** Is for a column with the type timestamp. */
-    static Optional<DocumentFinding> of(Timer timer, String databaseZone, Instant now) {
+    static Optional<DocumentFinding> of(Timer.Settings timer, String databaseZone, Instant now) {
         boolean agrees = ZoneId.getAvailableZoneIds().stream()
                 .filter(databaseZone::equalsIgnoreCase)
                 .anyMatch(name -> offsets(name, now).equals(offsets(timer.timeZone(), now)));

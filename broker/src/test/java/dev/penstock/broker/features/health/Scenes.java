@@ -455,8 +455,9 @@ public final class Scenes {
         DocumentState plain = documents(
                         Optional.of(new DocumentProgress.Problem(isBroken, "denied", NOW_MILLIS)), List.of())
                 .stored();
-        DocumentTree root =
-                plain.definition().root().timed(Optional.empty(), new Timer("created_at", 0, "UTC", false, 0));
+        DocumentTree root = plain.definition()
+                .root()
+                .timed(Optional.empty(), new Timer(new Timer.Settings("created_at", 0, "UTC", false), 0));
         return new DocumentStatus(
                 "shop",
                 new DocumentState(1, 2, 1, new DocumentDefinition("unpaid", root, 0, "{}"), plain.progress()),

@@ -35,7 +35,7 @@ class MisreadConditionsIT extends DocumentsTestBase {
     }
 
     private static DocumentTree timer(DocumentTree.Condition where) {
-        return root("orders").timed(Optional.of(where), new Timer("at", 0, "UTC", true, 1));
+        return root("orders").timed(Optional.of(where), new Timer(new Timer.Settings("at", 0, "UTC", true), 1));
     }
 
     private void store(DocumentTree tree) {

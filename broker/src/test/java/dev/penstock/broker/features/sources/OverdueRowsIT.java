@@ -29,10 +29,7 @@ class OverdueRowsIT extends DocumentsTestBase {
                 "update orders set at = '2020-01-01Z', note = 'new' where id = 1",
                 "update orders set at = '2020-01-01Z', note = 'pending' where id = 2");
         Timer timer = new Timer(
-                "at",
-                0,
-                "UTC",
-                false,
+                new Timer.Settings("at", 0, "UTC", false),
                 EpochMicros.of(Instant.now()),
                 TimerControl.NONE.withMaxOverdue(limit.toMillis()));
         assertThat(build(root("orders")

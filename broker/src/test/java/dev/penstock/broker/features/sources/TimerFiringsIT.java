@@ -24,7 +24,11 @@ class TimerFiringsIT extends DocumentsTestBase {
 
     private static DocumentTree timer(Duration offset, String zone, boolean firesOverdue) {
         return root("orders", one("customers", "id", "customer_id"))
-                .timed(Optional.empty(), new Timer("at", offset.toMillis(), zone, firesOverdue, EpochMicros.of(START)));
+                .timed(
+                        Optional.empty(),
+                        new Timer(
+                                new Timer.Settings("at", offset.toMillis(), zone, firesOverdue),
+                                EpochMicros.of(START)));
     }
 
     /** The first order is overdue, and the second has become due before the builder starts. */

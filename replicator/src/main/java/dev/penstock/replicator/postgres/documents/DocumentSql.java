@@ -112,7 +112,7 @@ record DocumentSql(DocumentPlan plan, List<Access> access, Map<String, String> e
     }
 
     private TimerSql timer() {
-        return new TimerSql(plan.root(), plan.timer().orElseThrow(), access.get(0).condition);
+        return new TimerSql(plan.root(), plan.timer().orElseThrow().settings(), access.get(0).condition);
     }
 
     /** Selects the key, the timer's column and the due time. */

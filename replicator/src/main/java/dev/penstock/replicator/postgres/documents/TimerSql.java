@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The conditions of a timer, on the unqualified columns of its table. They compare the bare column with constants, so that an index serves them. Pure. */
-record TimerSql(JoinedTable root, Timer timer, Optional<String> condition) {
+record TimerSql(JoinedTable root, Timer.Settings timer, Optional<String> condition) {
     static final Set<String> TYPES = Set.of("timestamptz", "timestamp", "date");
 
     /** Its id is above all attribute numbers, and below those of joined tables. */

@@ -70,7 +70,8 @@ public record TimerApi(DocumentService timers, DefaultStream defaultStream, Read
 
             @JsonUnwrapped TimerRule rule) {}
 
-    @Doc("A member that is left out keeps its value, except for `fire_overdue`, and a list replaces the present one.")
+    @Doc(
+            "A member that is left out keeps its value unless its description says otherwise, and a list replaces the present one.")
     record TimerChange(
             @JsonUnwrapped @As(ChangedSettings.class) SettingValues settings) {}
 
