@@ -254,11 +254,12 @@ class ClusterTest(unittest.TestCase):
         self.assertEqual(shaped.json, [events[2_000].offset])
 
     def test_should_run_the_programs_of_the_manual(self) -> None:
-        page = Path(__file__).parents[3] / "docs/recipes/python.md"
-        plain, with_asyncio, follower = re.findall(r"(?s)```python\n(.*?)```", page.read_text("utf-8"))
+        for page in os.environ["MANUAL_PAGES"].split(os.pathsep):
+            with self.subTest(page):
+                plain, with_asyncio, follower = re.findall(r"(?s)```python\n(.*?)```", Path(page).read_text("utf-8"))
 
-        self.assertEqual([self.exit_code(plain), self.exit_code(with_asyncio)], [0, 0])
-        self.assertEqual(self.exit_code(follower), -signal.SIGTERM)
+                self.assertEqual([self.exit_code(plain), self.exit_code(with_asyncio)], [0, 0])
+                self.assertEqual(self.exit_code(follower), -signal.SIGTERM)
 
     def exit_code(self, program: str) -> int:
         """Sends SIGTERM when the program has printed a change."""

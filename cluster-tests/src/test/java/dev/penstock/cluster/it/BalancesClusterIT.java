@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** The exactly-once helpers of both clients, in the application of {@code examples/typescript} and its twin in Java. */
 @Tag("slow")
@@ -31,11 +30,12 @@ class BalancesClusterIT {
         this.client = cluster.client();
     }
 
-    @Test
-    void shouldAddUpBalancesExactlyWhileConsumersAndTheLeaderAreKilled() throws Exception {
+    @EachVersion("examples/typescript")
+    void shouldAddUpBalancesExactlyWhileConsumersAndTheLeaderAreKilled(Path example) throws Exception {
         NpmProject.missing().ifPresent(reason -> Assumptions.abort(reason));
-        NpmProject.TYPESCRIPT_EXAMPLE.installWithClient();
-        NpmProject.TYPESCRIPT_EXAMPLE.run("npm", "run", "build");
+        NpmProject project = NpmProject.TYPESCRIPT_EXAMPLE.from(example);
+        project.installWithClient();
+        project.run("npm", "run", "build");
         cluster.addSource();
         postgres.execute("create table balances (customer_id bigint primary key, total numeric not null)");
         client.createGroup(
@@ -46,17 +46,17 @@ class BalancesClusterIT {
         try (Application java = java(variables, 25)) {
             java.awaitExit(Balances.CRASHED);
         }
-        try (Application typescript = typescript(variables)) {
+        try (Application typescript = typescript(project, variables)) {
             awaitBookings(typescript);
         }
         try (Application java = java(variables, -1);
-                Application typescript = typescript(variables)) {
+                Application typescript = typescript(project, variables)) {
             awaitBookings(java, typescript);
             cluster.crashLeader(() -> order(100));
             awaitBookings(java, typescript);
         }
 
-        try (Application typescript = typescript(variables)) {
+        try (Application typescript = typescript(project, variables)) {
             List<String> orders = postgres.query("select count(*) from orders");
             typescript.runUntil(() ->
                     postgres.query("select count(*) from penstock_processed").equals(orders));
@@ -86,8 +86,8 @@ class BalancesClusterIT {
                 Integer.toString(crashAfter));
     }
 
-    private static Application typescript(Map<String, String> variables) throws IOException {
-        return Application.start(NpmProject.TYPESCRIPT_EXAMPLE.directory(), variables, "node", "build/balances.js");
+    private static Application typescript(NpmProject project, Map<String, String> variables) throws IOException {
+        return Application.start(project.directory(), variables, "node", "build/balances.js");
     }
 
     /** Writes orders until each consumer has booked some more. */

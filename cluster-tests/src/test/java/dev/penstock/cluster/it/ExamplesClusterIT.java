@@ -19,7 +19,6 @@ import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** Runs the applications in {@code examples}. {@link BalancesClusterIT} runs the one in TypeScript. */
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.TestInstance;
 class ExamplesClusterIT {
 
     static final Path PYTHON = Path.of("../examples/python");
-    private static final Path SPRING = Path.of("../examples/spring");
     private static final Pattern LISTENING = Pattern.compile("listening at (\\S+)\n");
 
     private final TestPostgres postgres;
@@ -42,8 +40,8 @@ class ExamplesClusterIT {
         client = cluster.client();
     }
 
-    @Test
-    void shouldExtendTheLeaseAndStopAtASignalInPython() throws Exception {
+    @EachVersion("examples/python/worker.py")
+    void shouldExtendTheLeaseAndStopAtASignalInPython(Path program) throws Exception {
         PythonClient.assumeInstalled();
         String group = "example-shipping";
         client.createGroup(ofOrders(group).visibleAfter(Duration.ofSeconds(12)));
@@ -51,7 +49,7 @@ class ExamplesClusterIT {
         Map<String, String> variables = Application.variables(cluster, "consume:example-*");
         variables.put("WORK_SECONDS", "14");
 
-        try (Application worker = Application.start(PYTHON, variables, PythonClient.command("worker.py"))) {
+        try (Application worker = Application.start(PYTHON, variables, PythonClient.command(program.toString()))) {
             worker.runUntil(() -> worker.printed().contains("for 19.90"));
 
             ReceiveOptions rival = ReceiveOptions.upTo(1).waiting(Duration.ofSeconds(1));
@@ -68,8 +66,8 @@ class ExamplesClusterIT {
         }
     }
 
-    @Test
-    void shouldVerifyWebhooksInPython() throws Exception {
+    @EachVersion("examples/python/webhook.py")
+    void shouldVerifyWebhooksInPython(Path program) throws Exception {
         Assumptions.assumeTrue(NpmProject.isInstalled("python3"), "not installed: python3");
         Webhooks webhooks = client.webhooks();
         // The endpoint needs the secret before it has a port. Until then the webhook has no events.
@@ -77,8 +75,8 @@ class ExamplesClusterIT {
                         ofOrders("example-hook"), to(cluster.uri(0, "").toString()))
                 .secret();
 
-        try (Application endpoint =
-                Application.start(PYTHON, Map.of("WEBHOOK_SECRET", secret, "PORT", "0"), "python3", "webhook.py")) {
+        try (Application endpoint = Application.start(
+                PYTHON, Map.of("WEBHOOK_SECRET", secret, "PORT", "0"), "python3", program.toString())) {
             endpoint.runUntil(() -> LISTENING.matcher(endpoint.printed()).find());
             String url = LISTENING
                     .matcher(endpoint.printed())
@@ -99,12 +97,12 @@ class ExamplesClusterIT {
         }
     }
 
-    @Test
-    void shouldListenInSpring() throws Exception {
+    @EachVersion("examples/spring")
+    void shouldListenInSpring(Path example) throws Exception {
         Assumptions.assumeTrue(NpmProject.isInstalled("mvn"), "not installed: mvn");
         Path project = Files.createTempDirectory(Path.of("target"), "spring-example-");
         NpmProject.runIn(
-                SPRING, "cp", "-R", "pom.xml", "src", project.toAbsolutePath().toString());
+                example, "cp", "-R", "pom.xml", "src", project.toAbsolutePath().toString());
         NpmProject.runIn(project, "mvn", "-q", "-Plint", "package");
         String group = "example-invoices";
         client.createGroup(ofOrders(group));

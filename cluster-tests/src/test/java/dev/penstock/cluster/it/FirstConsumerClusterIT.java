@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 class FirstConsumerClusterIT {
     private static final Path PAGE = Path.of("../docs/get-started/consuming.md");
     private static final Path SDK_PAGE = Path.of("../docs/recipes/aws-sdk.md");
-    private static final Path JAVA_CLIENT_PAGE = Path.of("../docs/recipes/java.md");
     private static final Pattern BLOCK = Pattern.compile("```(\\w+)\n(.*?)```", Pattern.DOTALL);
     private static final String GROUP = "my-service";
     private static final List<String> JAVA =
@@ -54,8 +53,8 @@ class FirstConsumerClusterIT {
     }
 
     /** The program whose class has this name. */
-    private static String javaClientProgram(String name) throws IOException {
-        return blocks(JAVA_CLIENT_PAGE)
+    private static String javaClientProgram(Path page, String name) throws IOException {
+        return blocks(page)
                 .map(block -> block.group(2))
                 .filter(program -> program.contains("class " + name))
                 .findAny()
@@ -97,15 +96,15 @@ class FirstConsumerClusterIT {
         consume(directory, "Consumer.java", code("java"), JAVA);
     }
 
-    @Test
-    void shouldConsumeWithTheJavaClient() throws Exception {
-        consume(directory, "Shipping.java", javaClientProgram("Shipping").replace("shipping", GROUP), JAVA);
+    @EachVersion("docs/recipes/java.md")
+    void shouldConsumeWithTheJavaClient(Path page) throws Exception {
+        consume(directory, "Shipping.java", javaClientProgram(page, "Shipping").replace("shipping", GROUP), JAVA);
     }
 
-    @Test
-    void shouldFollowWithTheJavaClient() throws Exception {
+    @EachVersion("docs/recipes/java.md")
+    void shouldFollowWithTheJavaClient(Path page) throws Exception {
         environment.put("PENSTOCK_TOKEN", cluster.token());
-        Files.writeString(directory.resolve("Follow.java"), javaClientProgram("Follow"));
+        Files.writeString(directory.resolve("Follow.java"), javaClientProgram(page, "Follow"));
         try (Application program = start(directory, line(JAVA, "Follow.java"))) {
             program.runUntil(() -> {
                 // It begins at the end, wherever that is when it has connected.

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the tests of the example applications, which start their nodes through the clients. */
@@ -37,28 +36,31 @@ class FrameworksIT {
         postgres.close();
     }
 
-    @Test
-    void shouldTestDjangoAndLetItDropItsDatabase() throws Exception {
+    @EachVersion("examples/django")
+    void shouldTestDjangoAndLetItDropItsDatabase(Path example) throws Exception {
         pytest(
-                DJANGO,
+                example,
                 Map.of("PGHOST", "127.0.0.1", "PGPORT", Integer.toString(postgres.port()), "PGUSER", "postgres"));
 
         assertThat(postgres.query("select datname from pg_database")).doesNotContain("test_shop");
     }
 
-    @Test
-    void shouldTestFlask() throws Exception {
-        pytest(FLASK, Map.of("TEST_DATABASE_URL", postgres.url()));
+    @EachVersion("examples/flask")
+    void shouldTestFlask(Path example) throws Exception {
+        pytest(example, Map.of("TEST_DATABASE_URL", postgres.url()));
     }
 
-    @Test
-    void shouldTestPrisma() throws Exception {
+    @EachVersion("examples/prisma")
+    void shouldTestPrisma(Path example) throws Exception {
         NpmProject.missing().ifPresent(reason -> Assumptions.abort(reason));
-        NpmProject.PRISMA_EXAMPLE.installWithClient();
-        Path project = NpmProject.PRISMA_EXAMPLE.directory();
-        postgres.execute(Files.readString(project.resolve("prisma/migrations/0_init/migration.sql")));
+        NpmProject prisma = NpmProject.PRISMA_EXAMPLE.from(example);
+        prisma.installWithClient();
+        Path project = prisma.directory();
+        postgres.execute(
+                "drop schema public cascade; create schema public",
+                Files.readString(project.resolve("prisma/migrations/0_init/migration.sql")));
 
-        NpmProject.PRISMA_EXAMPLE.run("npm", "run", "check");
+        prisma.run("npm", "run", "check");
         run(project, Map.of("TEST_DATABASE_URL", postgres.url() + "?schema=public"), "npm", "test");
     }
 

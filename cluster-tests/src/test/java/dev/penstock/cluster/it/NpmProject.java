@@ -77,6 +77,13 @@ final class NpmProject {
         return directory;
     }
 
+    /** Returns this project for its own sources, and else one in a directory of its own for those of a release. */
+    NpmProject from(Path version) {
+        return version.equals(sources.toAbsolutePath().normalize())
+                ? this
+                : new NpmProject(version, Path.of(directory + "-released"), build);
+    }
+
     /** Installs what {@code package-lock.json} names, unless an earlier run did, and builds the project. */
     synchronized void install() throws IOException, InterruptedException {
         if (installed) {
@@ -111,10 +118,10 @@ final class NpmProject {
     /** Files that were deleted from the sources go too. */
     private void copySources() throws IOException {
         Files.createDirectories(directory);
-        for (Path old : children(directory)) {
+        for (Path old : sourcesIn(directory)) {
             FileTrees.delete(old);
         }
-        for (Path child : children(sources)) {
+        for (Path child : sourcesIn(sources)) {
             try (Stream<Path> files = Files.walk(child)) {
                 for (Path file : files.toList()) {
                     Files.copy(file, directory.resolve(sources.relativize(file)), StandardCopyOption.REPLACE_EXISTING);
@@ -123,7 +130,7 @@ final class NpmProject {
         }
     }
 
-    private static List<Path> children(Path parent) throws IOException {
+    static List<Path> sourcesIn(Path parent) throws IOException {
         try (Stream<Path> children = Files.list(parent)) {
             return children.filter(
                             child -> !NOT_SOURCES.contains(child.getFileName().toString()))

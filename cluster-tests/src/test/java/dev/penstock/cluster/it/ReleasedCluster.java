@@ -39,8 +39,7 @@ final class ReleasedCluster implements AutoCloseable {
      * @param settings further lines of each node's configuration
      */
     static ReleasedCluster start(String commit, String... settings) throws Exception {
-        String resting = System.getenv().getOrDefault("PENSTOCK_RESTING_RELEASES", "");
-        Assumptions.assumeFalse(List.of(resting.split(" ", -1)).contains(commit), RunReport.RESTING_RELEASE + commit);
+        Assumptions.assumeFalse(ReleasedFiles.isResting(commit), RunReport.RESTING_RELEASE + commit);
         PreviousRelease release = PreviousRelease.of(BrokerProgram.home(), commit);
         // Up to version 0.4.0 a source reads only some hundred rows a second over TLS.
         ProcessCluster cluster = new ProcessCluster(TestPostgres.started("ssl=off"), settings);

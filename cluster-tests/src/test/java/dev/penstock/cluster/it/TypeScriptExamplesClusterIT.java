@@ -75,48 +75,57 @@ class TypeScriptExamplesClusterIT {
         return Files.readString(NpmProject.TYPESCRIPT_CLIENT.directory().resolve("examples/" + program + ".ts"));
     }
 
-    @Test
-    void shouldFollowAStream() throws Exception {
-        run("follow", Map.of(), () -> {
+    @EachVersion("client/typescript/examples/follow.ts")
+    void shouldFollowAStream(Path source) throws Exception {
+        run(source, Map.of(), () -> {
             // It begins at the end, wherever that is when it has connected.
             Rows.insert(cluster, 1);
             return program.printed().contains("order ");
         });
     }
 
-    @Test
-    void shouldConsumeAGroup() throws Exception {
+    @EachVersion("client/typescript/examples/tables.ts")
+    void shouldTellTablesApart(Path source) throws Exception {
+        Rows.insert(cluster, 1);
+        run(source, Map.of(), () -> {
+            postgres.execute("update orders set status = 'paid' where id = (select max(id) from orders)");
+            return program.printed().contains(" is paid");
+        });
+    }
+
+    @EachVersion("client/typescript/examples/consume.ts")
+    void shouldConsumeAGroup(Path source) throws Exception {
         client.createGroup(GroupSpec.named("shipping").ofTables(List.of("public.orders")));
         Rows.insert(cluster, 1);
 
-        run("consume", Map.of(), () -> program.printed().contains("delivery 1") && isFinished("shipping"));
+        run(source, Map.of(), () -> program.printed().contains("delivery 1") && isFinished("shipping"));
     }
 
-    @Test
-    void shouldSendAMessageAndHandleIt() throws Exception {
-        run("queue", Map.of(), () -> program.printed().equals("{\"resize\":\"photo-42.jpg\"}\n"));
+    @EachVersion("client/typescript/examples/queue.ts")
+    void shouldSendAMessageAndHandleIt(Path source) throws Exception {
+        run(source, Map.of(), () -> program.printed().equals("{\"resize\":\"photo-42.jpg\"}\n"));
     }
 
-    @Test
-    void shouldSendAnEmailForEachRow() throws Exception {
+    @EachVersion("client/typescript/examples/email.ts")
+    void shouldSendAnEmailForEachRow(Path source) throws Exception {
         client.createGroup(
                 GroupSpec.named("emails").ofTables(List.of("public.orders")).ofActions(List.of("insert")));
         Rows.insert(cluster, 3);
 
-        run("email", Map.of("MAIL_URL", server.url("/emails")), () -> isFinished("emails"));
+        run(source, Map.of("MAIL_URL", server.url("/emails")), () -> isFinished("emails"));
 
         assertThat(requests()).hasSize(4).allMatch(request -> request.contains("\"subject\":\"Order "));
         assertThat(requests().stream().distinct()).hasSize(3);
     }
 
-    @Test
-    void shouldKeepASearchIndex() throws Exception {
+    @EachVersion("client/typescript/examples/search.ts")
+    void shouldKeepASearchIndex(Path source) throws Exception {
         client.createGroup(GroupSpec.named("search").ofTables(List.of("public.orders")));
         long offset = Rows.insert(cluster, 1);
         postgres.execute("delete from orders where id = (select max(id) from orders)");
         cluster.awaitLogEnd(offset + 2);
 
-        run("search", Map.of("SEARCH_URL", server.url("/orders")), () -> isFinished("search"));
+        run(source, Map.of("SEARCH_URL", server.url("/orders")), () -> isFinished("search"));
 
         assertThat(requests())
                 .anyMatch(request -> request.matches("PUT /orders/_doc/\\d+\\?version_type=external&version=" + offset
@@ -125,15 +134,15 @@ class TypeScriptExamplesClusterIT {
                         "DELETE /orders/_doc/\\d+\\?version_type=external&version=" + (offset + 1) + " .*"));
     }
 
-    @Test
-    void shouldKeepAReadModelOverARestart() throws Exception {
+    @EachVersion("client/typescript/examples/read-model.ts")
+    void shouldKeepAReadModelOverARestart(Path source) throws Exception {
         Path model = directory.resolve("orders.json");
         long before = Rows.insert(cluster, 1);
         Files.writeString(model, "{\"position\":\"" + before + "\",\"orders\":[]}");
         for (int start = 0; start < 2; start++) {
             long offset = Rows.insert(cluster, 2) + 1;
             run(
-                    "read-model",
+                    source,
                     Map.of("MODEL_FILE", model.toString()),
                     () -> Files.readString(model).contains(String.format("\"position\":\"%016d\"", offset)));
         }
@@ -144,15 +153,15 @@ class TypeScriptExamplesClusterIT {
                 .hasSize(4);
     }
 
-    @Test
-    void shouldStartAWorkflowForEachPaidOrder() throws Exception {
+    @EachVersion("client/typescript/examples/workflow.ts")
+    void shouldStartAWorkflowForEachPaidOrder(Path source) throws Exception {
         client.createGroup(
                 GroupSpec.named("workflows").ofTables(List.of("public.orders")).matching("record.status == 'paid'"));
         long offset = Rows.insert(cluster, 2);
         postgres.execute("update orders set status = 'paid' where id = (select max(id) from orders)");
         cluster.awaitLogEnd(offset + 3);
 
-        run("workflow", Map.of("WORKFLOW_URL", server.url("/workflows")), () -> isFinished("workflows"));
+        run(source, Map.of("WORKFLOW_URL", server.url("/workflows")), () -> isFinished("workflows"));
 
         assertThat(requests())
                 .hasSize(2)
@@ -160,8 +169,8 @@ class TypeScriptExamplesClusterIT {
                         + " \\{\"workflow\":\"ship-order\",\"input\":\\{\"order\":\\1,\"amount\":\"[\\d.]+\"}}"));
     }
 
-    @Test
-    void shouldLogWhoChangedWhat() throws Exception {
+    @EachVersion("client/typescript/examples/audit.ts")
+    void shouldLogWhoChangedWhat(Path source) throws Exception {
         Path log = directory.resolve("audit.jsonl");
         long before = Rows.insert(cluster, 1);
         Files.writeString(log, "{\"offset\":\"" + before + "\"}\n");
@@ -170,7 +179,7 @@ class TypeScriptExamplesClusterIT {
         cluster.awaitLogEnd(before + 3);
 
         run(
-                "audit",
+                source,
                 Map.of("AUDIT_FILE", log.toString()),
                 () -> Files.readAllLines(log).size() == 3);
 
@@ -188,13 +197,28 @@ class TypeScriptExamplesClusterIT {
         return Long.parseLong(client.group(group).floor()) >= cluster.logEnd();
     }
 
+    /** Returns the script within the client's project, whose own build has compiled today's programs. */
+    private static String compiled(Path source) throws IOException, InterruptedException {
+        String name = source.getFileName().toString().replace(".ts", "");
+        if (source.startsWith(ReleasedFiles.CHECKOUT.resolve("client"))) {
+            return "build/examples/" + name + ".js";
+        }
+        NpmProject.TYPESCRIPT_CLIENT.runAlone("sh", "-euc", """
+                mkdir -p build/released
+                cp "$0" build/released/program.ts
+                echo '{"extends": "../../tsconfig.json", "include": ["program.ts"], "exclude": [], "compilerOptions": {"rootDir": ".", "outDir": "out"}}' > build/released/tsconfig.json
+                node_modules/.bin/tsc -p build/released
+                """, source.toString());
+        return "build/released/out/program.js";
+    }
+
     /** Such programs run until they are stopped. */
-    private void run(String name, Map<String, String> environment, Callable<Boolean> done) throws Exception {
+    private void run(Path source, Map<String, String> environment, Callable<Boolean> done) throws Exception {
         Map<String, String> variables = new HashMap<>(environment);
         variables.put("PENSTOCK_URL", cluster.urls().get(0).toString());
         variables.put("PENSTOCK_TOKEN", cluster.token());
-        try (Application node = Application.start(
-                NpmProject.TYPESCRIPT_CLIENT.directory(), variables, "node", "build/examples/" + name + ".js")) {
+        try (Application node =
+                Application.start(NpmProject.TYPESCRIPT_CLIENT.directory(), variables, "node", compiled(source))) {
             program = node;
             node.runUntil(done);
         }

@@ -1,0 +1,66 @@
+package dev.penstock.cluster.it;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.ArgumentsProvider;
+import org.junit.jupiter.params.support.ParameterDeclarations;
+
+/**
+ * Finds an example as it is today, and as it is in each release that has the turn. Versions with the same code count once, so a release
+ * costs time only after its example has been changed.
+ */
+final class ExampleVersions implements ArgumentsProvider {
+    private static final Pattern PROGRAM = Pattern.compile("(?s)```(?:java|python|ts)\n.*?```");
+
+    @Override
+    public Stream<Arguments> provideArguments(ParameterDeclarations parameters, ExtensionContext context)
+            throws IOException, InterruptedException {
+        String example =
+                context.getRequiredTestMethod().getAnnotation(EachVersion.class).value();
+        return of(example).stream().map(Arguments::of);
+    }
+
+    /** Returns absolute paths, today's first. */
+    static List<Path> of(String example) throws IOException, InterruptedException {
+        Path today = ReleasedFiles.CHECKOUT.resolve(example);
+        Map<String, Path> byCode = new LinkedHashMap<>(Map.of(code(today), today));
+        for (String release : ReleasedFiles.releases()) {
+            for (Path root : ReleasedFiles.of(release).stream().toList()) {
+                Path released = root.resolve(example);
+                if (Files.exists(released)) {
+                    byCode.putIfAbsent(code(released), released);
+                }
+            }
+        }
+        return List.copyOf(byCode.values());
+    }
+
+    private static String code(Path example) throws IOException {
+        if (Files.isDirectory(example)) {
+            Map<Path, String> files = new TreeMap<>();
+            for (Path child : NpmProject.sourcesIn(example)) {
+                files.put(child.getFileName(), code(child));
+            }
+            return files.toString();
+        }
+        String text = Files.readString(example, StandardCharsets.ISO_8859_1);
+        return example.toString().endsWith(".md")
+                ? PROGRAM.matcher(text)
+                        .results()
+                        .map(MatchResult::group)
+                        .toList()
+                        .toString()
+                : text;
+    }
+}

@@ -1,0 +1,75 @@
+package dev.penstock.cluster.it;
+
+import dev.penstock.local.process.FileTrees;
+import dev.penstock.testkit.RunReport;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Assumptions;
+
+/** The manuals and the examples of the releases, which git writes below {@code target}. Thread-safe. */
+final class ReleasedFiles {
+    static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
+
+    private static final Pattern RELEASE = Pattern.compile("(?m)^## .*, commit (\\w+)$");
+    private static final String EXTRACT = """
+            paths=$(git ls-tree --name-only "$0" docs examples client/typescript/examples)
+            git archive --output "$1/files.tar" "$0" $paths
+            tar -x -f "$1/files.tar" -C "$1"
+            """;
+
+    private static final Map<String, Path> EXTRACTED = new HashMap<>();
+
+    private ReleasedFiles() {}
+
+    /** Returns the commits of the releases that have the turn, the newest first. */
+    static List<String> releases() throws IOException {
+        return RELEASE.matcher(Files.readString(CHECKOUT.resolve("CHANGELOG.md")))
+                .results()
+                .map(heading -> heading.group(1))
+                .filter(commit -> !isResting(commit))
+                .toList();
+    }
+
+    /** Returns whether {@code .ci/run} has left the release to another run. */
+    static boolean isResting(String commit) {
+        return List.of(System.getenv()
+                        .getOrDefault("PENSTOCK_RESTING_RELEASES", "")
+                        .split(" ", -1))
+                .contains(commit);
+    }
+
+    /** Returns the root of the release's files, or nothing if the checkout lacks the commit. */
+    static synchronized Optional<Path> of(String commit) throws IOException, InterruptedException {
+        if (!EXTRACTED.containsKey(commit) && hasCommit(commit)) {
+            Path root = Path.of("target/released-files", commit).toAbsolutePath();
+            FileTrees.delete(Files.createDirectories(root));
+            NpmProject.runIn(
+                    CHECKOUT,
+                    "sh",
+                    "-euc",
+                    EXTRACT,
+                    commit,
+                    Files.createDirectories(root).toString());
+            EXTRACTED.put(commit, root);
+        }
+        return Optional.ofNullable(EXTRACTED.get(commit));
+    }
+
+    /** Skips the test if the checkout lacks the commit. */
+    static void assumePresent(String commit) throws IOException, InterruptedException {
+        Assumptions.assumeTrue(of(commit).isPresent(), RunReport.MISSING_RELEASE + commit);
+    }
+
+    /** Git ends with 1 if it lacks the commit. If it cannot read the repository, the extraction fails with the reason. */
+    private static boolean hasCommit(String commit) throws IOException, InterruptedException {
+        ProcessBuilder git = new ProcessBuilder("git", "rev-parse", "--quiet", "--verify", commit + "^{commit}")
+                .directory(CHECKOUT.toFile());
+        return Files.exists(CHECKOUT.resolve(".git")) && git.start().waitFor() != 1;
+    }
+}
