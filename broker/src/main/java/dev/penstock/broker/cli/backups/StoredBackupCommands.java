@@ -72,7 +72,7 @@ final class StoredBackupCommands {
                 throw new CommandFailed(
                         ExitCode.NOT_FOUND,
                         target + "/backups has no " + (name == null ? "complete backup" : "backup " + Excerpt.of(name)),
-                        name == null ? "check the target" : "penstock backup list shows the names");
+                        name == null ? "check the target" : "penstock backup ls shows the names");
             }
             return found;
         }
@@ -106,10 +106,10 @@ final class StoredBackupCommands {
     }
 
     @Command(
-            name = "list",
-            aliases = "ls",
+            name = "ls",
+            aliases = "list",
             description = "Lists the backups in a target, the oldest first.",
-            footer = {"", "Example: penstock backup list /mnt/backups"})
+            footer = {"", "Example: penstock backup ls /mnt/backups"})
     static final class ListAll extends OfTarget {
 
         @Option(names = "--json", description = "Print JSON.")
@@ -308,7 +308,7 @@ final class StoredBackupCommands {
                     throw new CommandFailed(
                             ExitCode.USAGE,
                             target + " has backups of several clusters or histories",
-                            "compare them with penstock backup list, and choose one with --backup; the newest of each are "
+                            "compare them with penstock backup ls, and choose one with --backup; the newest of each are "
                                     + String.join(", ", newest.values()));
                 }
             }

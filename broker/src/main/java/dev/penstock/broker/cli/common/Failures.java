@@ -132,7 +132,7 @@ public final class Failures {
             case "UNKNOWN_STREAM" -> "penstock streams ls and penstock sources ls show what there is";
             case "UNKNOWN_BACKFILL" -> "penstock backfill ls shows what there is";
             case "UNKNOWN_EVENT" -> "an event has its id in its JSON; penstock tail prints offsets";
-            case "UNKNOWN_KEY" -> "penstock keys list shows what there is";
+            case "UNKNOWN_KEY" -> "penstock keys ls shows what there is";
             case "MASTER_KEY" ->
                 "give all nodes the same cluster.master_key (32 or more random characters, as penstock init writes it),"
                         + " then restart them one by one";

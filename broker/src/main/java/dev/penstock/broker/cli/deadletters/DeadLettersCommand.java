@@ -45,10 +45,10 @@ public final class DeadLettersCommand extends ParentCommand {
     }
 
     @Command(
-            name = "list",
-            aliases = "ls",
+            name = "ls",
+            aliases = "list",
             description = "Lists the dead letters of a group, oldest first.",
-            footer = {"", "Example: penstock dead-letters list orders-worker --events"})
+            footer = {"", "Example: penstock dead-letters ls orders-worker --events"})
     static final class ListLetters extends ClientCommand.OfGroup implements Runnable {
 
         @Option(
@@ -131,7 +131,7 @@ public final class DeadLettersCommand extends ParentCommand {
         @Parameters(
                 index = "1",
                 paramLabel = "NUMBER",
-                description = "Number of the dead letter, from dead-letters list.")
+                description = "Number of the dead letter, from dead-letters ls.")
         private String number = "";
 
         @Override
@@ -247,7 +247,7 @@ public final class DeadLettersCommand extends ParentCommand {
                 throw new CommandFailed(
                         ExitCode.USAGE,
                         "expected either numbers or --all, but got " + (all ? "both" : "neither"),
-                        "see them with penstock dead-letters list " + group);
+                        "see them with penstock dead-letters ls " + group);
             }
             PenstockClient client = session.client();
             if (consent.willAsk()) {

@@ -44,7 +44,7 @@ import picocli.CommandLine.Option;
         })
 public final class SinksCommand extends ParentCommand {
 
-    @Command(name = "list", aliases = "ls", description = "Lists the sinks, and with --all the webhooks too.")
+    @Command(name = "ls", aliases = "list", description = "Lists the sinks, and with --all the webhooks too.")
     static final class Ls extends ClientCommand implements Runnable {
 
         @Option(names = "--all", description = "Also list the sinks of the type webhook.")

@@ -114,7 +114,7 @@ public final class WebhooksCommand extends ParentCommand {
         }
     }
 
-    @Command(name = "list", aliases = "ls", description = "Lists all webhooks.")
+    @Command(name = "ls", aliases = "list", description = "Lists all webhooks.")
     static final class Ls extends ClientCommand implements Runnable {
 
         @Override

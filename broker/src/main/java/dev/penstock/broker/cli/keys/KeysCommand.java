@@ -55,7 +55,7 @@ public final class KeysCommand extends ParentCommand {
         session.err().println("The secret is shown only this time. Store it in a safe place.");
     }
 
-    @Command(name = "list", aliases = "ls", description = "Lists all keys, including revoked ones.")
+    @Command(name = "ls", aliases = "list", description = "Lists all keys, including revoked ones.")
     static final class Ls extends ClientCommand implements Runnable {
 
         @Override

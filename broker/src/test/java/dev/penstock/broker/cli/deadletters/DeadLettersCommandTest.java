@@ -89,6 +89,6 @@ class DeadLettersCommandTest extends OnFakeApi {
                 .isEqualTo(2);
         assertThat(run("dead-letters", "redrive", "workers", "--rate", "0").err())
                 .contains("expected --rate 1 or more");
-        assertThat(CliRun.of(home, "dead-letters").err()).contains("list", "show", "redrive", "purge");
+        assertThat(CliRun.of(home, "dead-letters").err()).contains("ls", "show", "redrive", "purge");
     }
 }
