@@ -7,9 +7,13 @@ import {toString} from 'mdast-util-to-string';
 import {visit} from 'unist-util-visit';
 import {parse} from 'yaml';
 
-/** @typedef {{title: string, pages: {title: string, file: string}[]}} Section */
+/** @typedef {{title: string, pages: {title: string, file: string, isDetails?: boolean}[]}} Section */
 
 const INDEX = 'docs/README.md';
+/** The text of the link to the details of a guide. The navigation has them below that guide, with their own title. */
+const DETAILS = 'in detail';
+/** All that remains at the path of a released page whose content stands on another one. */
+const MOVED = /^# .+\n\nThis page has moved to \[.+]\((.+)\)\.\n$/;
 const [filesUrl, sources] = process.argv.slice(2);
 
 /** @param {string} url */
@@ -39,7 +43,9 @@ function readSections() {
                 const file = path.join('docs', link.url.replace(/#.*/, ''));
                 if (isRelative(link.url) && file.endsWith('.md') && !known.has(file)) {
                     known.add(file);
-                    sections.at(-1)?.pages.push({title: toString(link), file});
+                    const isDetails = toString(link) === DETAILS;
+                    const title = toString(isDetails ? fromMarkdown(readFileSync(file)).children[0] : link);
+                    sections.at(-1)?.pages.push({title, file, isDetails});
                 }
             });
         }
@@ -96,9 +102,8 @@ function forViewer(_key, value) {
  * @param {string} mark what begins a heading
  */
 function listOf(sections, mark) {
-    return sections
-        .map(({title, pages}) => `${mark} ${title}\n\n${pages.map(page => `- [${page.title}](${page.file})\n`).join('')}`)
-        .join('\n');
+    const item = (/** @type {Section['pages'][0]} */ page) => `${page.isDetails ? '  ' : ''}- [${page.title}](${page.file})\n`;
+    return sections.map(({title, pages}) => `${mark} ${title}\n\n${pages.map(item).join('')}`).join('\n');
 }
 
 /**
@@ -113,7 +118,15 @@ function write(file, text) {
 const sections = readSections();
 const pages = new Set(sections.flatMap(section => section.pages.map(page => page.file)));
 const docs = readdirSync('docs', {recursive: true, encoding: 'utf8'}).map(file => `docs/${file}`);
-const unlisted = docs.filter(file => file.endsWith('.md') && !pages.has(file));
+const unlisted = [];
+for (const file of docs.filter(one => one.endsWith('.md') && !pages.has(one))) {
+    const target = MOVED.exec(readFileSync(file, 'utf8'))?.[1].replace('.md', '.html');
+    if (target) {
+        write(file.replace(/md$/, 'html'), `<!doctype html><meta http-equiv="refresh" content="0; url=${target}"><a href="${target}">This page has moved.</a>\n`);
+    } else {
+        unlisted.push(file);
+    }
+}
 if (unlisted.length > 0) {
     fail(`The navigation lacks ${unlisted.join(', ')}. Add each page of the manual to a list in ${INDEX}.`);
 }

@@ -12,10 +12,10 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Holds docs/reference/guarantees.md and the tests that it names together. */
+/** Holds the promises of docs/reference/guarantees.md and the tests that docs/internals/promises.md names together. */
 @Tag("slow")
 class GuaranteesTest {
-    private static final Path PAGE = Path.of("../docs/reference/guarantees.md");
+    private static final Path PAGE = Path.of("../docs/internals/promises.md");
     private static final Pattern SENTENCE = Pattern.compile("^([0-9]+)\\. \\*\\*(.+)\\*\\*$");
     private static final Pattern TEST = Pattern.compile("^ {3,4}- \\[`(\\w+)\\.(\\w+)`]\\((.+)\\)$");
     private static final int PROMISES = 11;
@@ -54,6 +54,15 @@ class GuaranteesTest {
             assertThat(promises.get(i).sentence()).endsWith(".");
             assertThat(promises.get(i).links()).isNotEmpty();
         }
+    }
+
+    @Test
+    void shouldNameTestsForExactlyThePromisesOfTheManual() throws IOException {
+        assertThat(Files.readAllLines(Path.of("../docs/reference/guarantees.md")))
+                .filteredOn(SENTENCE.asMatchPredicate())
+                .containsExactlyElementsOf(Files.readAllLines(PAGE).stream()
+                        .filter(SENTENCE.asMatchPredicate())
+                        .toList());
     }
 
     @Test

@@ -28,7 +28,7 @@ public final class RunReport {
     private static final int SLOWEST = 20;
     private static final int MAX_PROBLEM_CHARS = 3_000;
     private static final List<Path> PAGES_OF_PROMISES =
-            List.of(Path.of("docs/reference/guarantees.md"), Path.of("CONTRIBUTING.md"));
+            List.of(Path.of("docs/internals/promises.md"), Path.of("CONTRIBUTING.md"));
 
     private final List<TestResult> results = new ArrayList<>();
     private final Map<String, Long> millis = new HashMap<>();

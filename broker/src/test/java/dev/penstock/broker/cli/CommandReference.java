@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -26,6 +28,10 @@ final class CommandReference {
             This page lists the commands with their options, as `--help` shows them. [Command line](cli.md) has what they have in
             common, such as the exit codes. [`demo`](#demo) and [`bench`](#bench) are at the end.
 
+            Options that many commands have stand once, as [shared options](#shared-options). A command names the sets that it takes, unless
+            the section above it names them for all of its commands. An option that ends in `-env` reads a secret from an environment variable
+            instead of a file.
+
             """;
 
     /** A set of options stands only once if that saves this many rows. For fewer, a link is not worth the reader's detour. */
@@ -33,6 +39,9 @@ final class CommandReference {
 
     /** The heading of a set names at most this many of its options. */
     private static final int NAMES_IN_HEADING = 3;
+
+    private static final Pattern INSTEAD_OF_A_FILE =
+            Pattern.compile("Environment variable with the value, instead of (--[a-z-]+)\\.");
 
     /** Two commands have the same option only if its name, its value and its description are all equal. */
     private record Option(String name, String row) {}
@@ -111,59 +120,77 @@ final class CommandReference {
     }
 
     private String write() {
-        contents(commands);
+        list(commands.stream()
+                .map(CommandLine::getCommandSpec)
+                .map(spec ->
+                        "- " + link(spec) + ": " + escaped(spec.usageMessage().description()[0]))
+                .toList());
         paragraph("## Shared options");
-        paragraph(
-                "Several commands have each of these sets of options. A command names the sets that it takes below its own options.");
         for (SharedSet set : sharedSets) {
             paragraph("### " + set.heading());
-            table("Argument", set.options().stream().map(Option::row).toList());
+            list(set.options().stream().map(Option::row).toList());
         }
-        commands.forEach(command -> section(command, "##"));
+        commands.forEach(command -> section(command, "##", List.of()));
         return page.toString().stripTrailing() + "\n";
     }
 
-    private void contents(List<CommandLine> listed) {
-        table(
-                "Command",
-                listed.stream()
-                        .map(CommandLine::getCommandSpec)
-                        .map(spec -> row(
-                                "[" + name(spec) + "](#" + anchor(name(spec)) + ")",
-                                escaped(spec.usageMessage().description()[0])))
-                        .toList());
-    }
-
-    private void section(CommandLine command, String level) {
+    /** @param named the sets that a section above this one has named for all of its commands */
+    private void section(CommandLine command, String level, List<SharedSet> named) {
         CommandSpec spec = command.getCommandSpec();
+        List<CommandLine> below = subcommands(command);
         paragraph(level + " " + name(spec));
         paragraph(escaped(String.join(" ", spec.usageMessage().description())));
         if (spec.aliases().length > 0) {
             paragraph("It is also called `" + String.join("` or `", spec.aliases()) + "`.");
         }
-        String synopsis =
-                spec.subcommands().isEmpty() ? help(command, "synopsis") : spec.qualifiedName(" ") + " [COMMAND]\n";
-        String usage = (synopsis + help(command, "footer")).strip();
-        paragraph("```\n" + usage.lines().map(String::stripTrailing).collect(Collectors.joining("\n")) + "\n```");
-        arguments(spec);
-        contents(subcommands(command));
-        subcommands(command).forEach(subcommand -> section(subcommand, level + "#"));
+        String usage = ((below.isEmpty() ? help(command, "synopsis") : "") + help(command, "footer")).strip();
+        if (!usage.isEmpty()) {
+            paragraph("```\n" + usage.lines().map(String::stripTrailing).collect(Collectors.joining("\n")) + "\n```");
+        }
+        arguments(spec, below.isEmpty() ? named : List.of());
+        if (!below.isEmpty()) {
+            paragraph(below.stream()
+                    .map(subcommand -> link(subcommand.getCommandSpec()))
+                    .collect(Collectors.joining(", ", "Its commands are ", ".")));
+            List<SharedSet> common = setsOf(
+                    withSubcommands(command).filter(one -> subcommands(one).isEmpty()));
+            links("Each of them takes ", common, named);
+            below.forEach(subcommand -> section(subcommand, level + "#", common));
+        }
     }
 
-    private void arguments(CommandSpec spec) {
-        List<SharedSet> shared = sharedSets.stream()
-                .filter(set -> set.commands().contains(name(spec)))
+    /** Returns the sets that all these commands take. */
+    private List<SharedSet> setsOf(Stream<CommandLine> takers) {
+        List<String> names = takers.map(one -> name(one.getCommandSpec())).toList();
+        return sharedSets.stream()
+                .filter(set -> set.commands().containsAll(names))
                 .toList();
+    }
+
+    private void arguments(CommandSpec spec, List<SharedSet> named) {
+        List<SharedSet> shared = setsOf(Stream.of(spec.commandLine()));
         Stream<String> parameters = spec.positionalParameters().stream()
                 .filter(parameter -> !parameter.hidden())
-                .map(CommandReference::row);
+                .map(parameter -> row(label(parameter), parameter));
         Stream<String> ownOptions = options(spec).stream()
                 .filter(option -> shared.stream().noneMatch(set -> set.options().contains(option)))
                 .map(Option::row);
-        table("Argument", Stream.concat(parameters, ownOptions).toList());
-        if (!shared.isEmpty()) {
-            paragraph("It takes " + shared.stream().map(SharedSet::link).collect(Collectors.joining(", ")) + ".");
+        list(Stream.concat(parameters, ownOptions).toList());
+        links("It takes ", shared, named);
+    }
+
+    private void links(String beginning, List<SharedSet> sets, List<SharedSet> named) {
+        List<String> links = sets.stream()
+                .filter(set -> !named.contains(set))
+                .map(SharedSet::link)
+                .toList();
+        if (!links.isEmpty()) {
+            paragraph(beginning + String.join(", ", links) + ".");
         }
+    }
+
+    private static String link(CommandSpec spec) {
+        return "[" + spec.name() + "](#" + anchor(name(spec)) + ")";
     }
 
     private static String help(CommandLine command, String section) {
@@ -171,12 +198,27 @@ final class CommandReference {
         return command.getHelpSectionMap().get(section).render(command.getHelp());
     }
 
+    /** An option that reads a secret from a variable stands in the row of the one that reads it from a file. */
     private static List<Option> options(CommandSpec spec) {
+        Map<String, OptionSpec> variables = spec.options().stream()
+                .filter(option -> !fileOptionOf(option).isEmpty())
+                .collect(Collectors.toMap(CommandReference::fileOptionOf, option -> option));
         return spec.options().stream()
                 .filter(option -> !option.usageHelp() && !option.versionHelp() && !option.hidden())
+                .filter(option -> fileOptionOf(option).isEmpty())
                 .sorted(Comparator.comparing(OptionSpec::longestName))
-                .map(option -> new Option(option.longestName(), row(option)))
+                .map(option -> {
+                    OptionSpec variable = variables.get(option.longestName());
+                    String label = label(option) + (variable == null ? "" : ", " + label(variable));
+                    return new Option(option.longestName(), row(label, option));
+                })
                 .toList();
+    }
+
+    /** Returns the option whose secret this one reads from a variable, or an empty text. */
+    static String fileOptionOf(ArgSpec argument) {
+        Matcher description = INSTEAD_OF_A_FILE.matcher(String.join(" ", argument.description()));
+        return description.matches() ? description.group(1) : "";
     }
 
     private static String label(ArgSpec argument) {
@@ -203,17 +245,13 @@ final class CommandReference {
         return description.replace("%n", " ").replace("%%", "%").replaceAll("[\\\\*<\\[$]", "\\\\$0");
     }
 
-    private static String row(ArgSpec argument) {
-        return row("`" + label(argument) + "`", escaped(String.join(" ", argument.description())));
+    private static String row(String label, ArgSpec argument) {
+        return "- `" + label + "`: " + escaped(String.join(" ", argument.description()));
     }
 
-    private static String row(String name, String meaning) {
-        return "| " + name.replace("|", "\\|") + " | " + meaning.replace("|", "\\|") + " |";
-    }
-
-    private void table(String heading, List<String> rows) {
+    private void list(List<String> rows) {
         if (!rows.isEmpty()) {
-            paragraph(row(heading, "Meaning") + "\n| --- | --- |\n" + String.join("\n", rows));
+            paragraph(String.join("\n", rows));
         }
     }
 

@@ -46,8 +46,8 @@ class CommandReferenceTest {
         // then
         assertThat(generated)
                 .contains("\n### groups create\n")
-                .containsOnlyOnce("| `--token-file FILE` |")
-                .containsOnlyOnce("| `--max-deliveries N` |");
+                .containsOnlyOnce("- `--token-file FILE`: ")
+                .containsOnlyOnce("- `--max-deliveries N`: ");
         assertThat(PAGE)
                 .as("docs/reference/commands.md is generated: see the comment at its top")
                 .usingCharset("UTF-8")
@@ -55,7 +55,7 @@ class CommandReferenceTest {
     }
 
     @Test
-    void shouldShowEachArgumentOfACommandInItsSectionOrInASetThatItLinksTo() {
+    void shouldShowEachArgumentOfACommandInItsSectionOrInASetThatItOrItsParentLinksTo() {
         // given
         Map<String, String> sections = sectionsByAnchor(CommandReference.markdown(program));
 
@@ -64,21 +64,41 @@ class CommandReferenceTest {
 
         // then
         assertThat(commands).hasSizeGreaterThan(100).allSatisfy(command -> {
-            String anchor = command.qualifiedName("-").substring("penstock-".length());
+            String anchor = anchorOf(command);
             assertThat(sections.keySet()).contains(anchor);
             List<String> rows = new ArrayList<>(rowsOf(sections.get(anchor)));
-            LINK_TO_SET
-                    .matcher(sections.get(anchor))
-                    .results()
-                    .forEach(link -> rows.addAll(rowsOf(sections.get(link.group(1)))));
+            rows.addAll(linkedRows(sections, anchor, "It takes "));
+            if (command.subcommands().isEmpty()) {
+                for (CommandSpec above = command.parent(); above.parent() != null; above = above.parent()) {
+                    rows.addAll(linkedRows(sections, anchorOf(above), "Each of them takes "));
+                }
+            }
             List<ArgSpec> arguments = command.args().stream()
                     .filter(CommandReferenceTest::isShown)
                     .toList();
-            assertThat(rows).as(anchor).hasSameSizeAs(arguments);
+            assertThat(rows)
+                    .as(anchor)
+                    .hasSameSizeAs(arguments.stream()
+                            .filter(argument ->
+                                    CommandReference.fileOptionOf(argument).isEmpty())
+                            .toList());
             for (ArgSpec argument : arguments) {
                 assertThat(rows).as("%s: %s", anchor, argument).anyMatch(row -> describes(row, argument));
             }
         });
+    }
+
+    private static List<String> linkedRows(Map<String, String> sections, String anchor, String beginning) {
+        return sections.get(anchor)
+                .lines()
+                .filter(line -> line.startsWith(beginning))
+                .flatMap(line -> LINK_TO_SET.matcher(line).results())
+                .flatMap(link -> rowsOf(sections.get(link.group(1))).stream())
+                .toList();
+    }
+
+    private static String anchorOf(CommandSpec command) {
+        return command.qualifiedName("-").substring("penstock-".length());
     }
 
     /** Fails if two headings have the same anchor, because a link would then lead to the wrong one. */
@@ -101,10 +121,10 @@ class CommandReferenceTest {
                 .flatMap(command -> Stream.concat(Stream.of(command), commandsBelow(command)));
     }
 
-    /** Returns the rows of the table of arguments, without the escapes of Markdown. */
+    /** Returns the items of the list of arguments, without the escapes of Markdown. */
     private static List<String> rowsOf(String section) {
         return section.lines()
-                .filter(line -> line.startsWith("| `"))
+                .filter(line -> line.startsWith("- `"))
                 .map(row -> row.replaceAll("\\\\(.)", "$1"))
                 .toList();
     }
@@ -117,9 +137,13 @@ class CommandReferenceTest {
     private static boolean describes(String row, ArgSpec argument) {
         String names =
                 argument instanceof OptionSpec option ? String.join(", ", option.names()) : argument.paramLabel();
+        String fileOption = CommandReference.fileOptionOf(argument);
+        if (!fileOption.isEmpty()) {
+            return row.startsWith("- `" + fileOption + " FILE, " + names + " VARIABLE`: ");
+        }
         String meaning =
                 String.join(" ", argument.description()).replace("%n", " ").replace("%%", "%");
-        return row.replace("[no-]", "").matches(Pattern.quote("| `" + names) + "[ \\[`].*")
-                && row.endsWith("` | " + meaning + " |");
+        return row.replace("[no-]", "").matches(Pattern.quote("- `" + names) + "[ \\[`].*")
+                && row.endsWith("`: " + meaning);
     }
 }

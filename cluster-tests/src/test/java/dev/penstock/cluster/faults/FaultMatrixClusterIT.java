@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** The fault matrix of docs/reference/guarantees.md. It measures time, so no other test runs beside it. */
+/** The fault matrix of docs/internals/promises.md. It measures time, so no other test runs beside it. */
 @Tag("faults")
 @Isolated
 class FaultMatrixClusterIT {

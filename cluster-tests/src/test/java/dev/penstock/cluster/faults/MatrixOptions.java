@@ -8,7 +8,7 @@ import java.util.Properties;
 import java.util.stream.Stream;
 
 /**
- * The system properties that steer the matrix; docs/reference/guarantees.md explains them.
+ * The system properties that steer the matrix; docs/internals/promises.md explains them.
  *
  * @param duration after which no further fault begins; empty for one round
  * @param names of the selected faults; empty for all

@@ -74,6 +74,8 @@ final class RecipePage implements AutoCloseable {
         }
         Map<String, String> all = new HashMap<>(variables);
         all.putAll(Map.of(
+                "PATH",
+                directory + ":" + System.getenv("PATH"),
                 "PENSTOCK_NO_BUILD",
                 "1",
                 "PENSTOCK_URL",

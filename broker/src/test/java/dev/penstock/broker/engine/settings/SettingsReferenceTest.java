@@ -28,16 +28,20 @@ class SettingsReferenceTest {
 
     private static final Path PAGE = Path.of("..", "docs", "reference", "settings.md");
 
+    private static final List<String> HEAD =
+            List.of("| Member | Option | Default | Meaning |", "| --- | --- | --- | --- |");
+
     /** A first line, its indentation and the name of the part, and the last line. */
     private static final Pattern PART =
             Pattern.compile("(?ms)^(( *)<!-- settings: ([a-z ]*[a-z])(?: -->)?\\n).*?^( *<!-- end of settings)");
 
     @Test
     void shouldBeInTheManual() throws IOException {
+        List<List<String>> sinkParts = sinkParts();
         for (Path file : files()) {
             String generated = PART.matcher(Files.readString(file))
                     .replaceAll(part -> Matcher.quoteReplacement(part.group(1)
-                            + lines(part.group(3))
+                            + lines(part.group(3), sinkParts)
                                     .map(line -> part.group(2) + line + "\n")
                                     .collect(Collectors.joining())
                             + part.group(4)));
@@ -83,11 +87,47 @@ class SettingsReferenceTest {
         return files;
     }
 
-    private static Stream<String> lines(String part) {
-        for (SinkType type : SinkTypes.ALL) {
-            if (part.equals("sink " + type.name())) {
-                return table(type.settings());
-            }
+    /** Returns the types of sinks that each part names, as {@code sink sqs sns} does. */
+    private static List<List<String>> sinkParts() throws IOException {
+        List<List<String>> parts = new ArrayList<>();
+        for (Path file : files()) {
+            PART.matcher(Files.readString(file))
+                    .results()
+                    .map(part -> typesOf(part.group(3)))
+                    .filter(types -> !types.isEmpty())
+                    .forEach(parts::add);
+        }
+        return parts;
+    }
+
+    private static List<String> typesOf(String part) {
+        return part.startsWith("sink ")
+                ? List.of(part.substring("sink ".length()).split(" "))
+                : List.of();
+    }
+
+    /** Returns the settings that all these types have, without those that a part for them and further types shows. */
+    private static Stream<String> sinkTable(List<String> types, List<List<String>> sinkParts) {
+        List<String> rows = commonRows(types);
+        sinkParts.stream()
+                .filter(part -> part.size() > types.size() && part.containsAll(types))
+                .forEach(part -> rows.removeAll(commonRows(part)));
+        return Stream.concat(HEAD.stream(), rows.stream());
+    }
+
+    private static List<String> commonRows(List<String> types) {
+        List<SinkType> named = SinkTypes.ALL.stream()
+                .filter(type -> types.contains(type.name()))
+                .toList();
+        assertThat(named).hasSameSizeAs(types);
+        List<String> rows = new ArrayList<>(rows(named.get(0).settings()));
+        named.forEach(type -> rows.retainAll(rows(type.settings())));
+        return rows;
+    }
+
+    private static Stream<String> lines(String part, List<List<String>> sinkParts) {
+        if (!typesOf(part).isEmpty()) {
+            return sinkTable(typesOf(part), sinkParts);
         }
         return switch (part) {
             case "webhooks" -> table(EndpointSettings.ALL);
@@ -123,15 +163,14 @@ class SettingsReferenceTest {
     }
 
     private static Stream<String> table(List<Setting<?>> settings) {
-        return Stream.concat(
-                Stream.of("| Member | Option | Default | Meaning |", "| --- | --- | --- | --- |"),
-                settings.stream()
-                        .map(setting -> "| `%s` | `%s` | %s | %s |"
-                                .formatted(
-                                        setting.name(),
-                                        option(setting),
-                                        setting.defaultInWords(),
-                                        setting.description())));
+        return Stream.concat(HEAD.stream(), rows(settings).stream());
+    }
+
+    private static List<String> rows(List<Setting<?>> settings) {
+        return settings.stream()
+                .map(setting -> "| `%s` | `%s` | %s | %s |"
+                        .formatted(setting.name(), option(setting), setting.defaultInWords(), setting.description()))
+                .toList();
     }
 
     private static String option(Setting<?> setting) {
