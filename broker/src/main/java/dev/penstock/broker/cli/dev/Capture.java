@@ -151,7 +151,7 @@ public final class Capture {
         }
         if (!choices.isThrowaway() && !declared.excludedColumns().isEmpty()) {
             lines.add(
-                    "note: events have the excluded_columns too, because Postgres would refuse migrations of a table with a column list");
+                    "note: events have the excluded_columns here, so that Postgres accepts all your migrations; in tests and in production they lack them");
         }
         notes.show(lines);
     }
