@@ -122,7 +122,8 @@ const unlisted = [];
 for (const file of docs.filter(one => one.endsWith('.md') && !pages.has(one))) {
     const target = MOVED.exec(readFileSync(file, 'utf8'))?.[1].replace('.md', '.html');
     if (target) {
-        write(file.replace(/md$/, 'html'), `<!doctype html><meta http-equiv="refresh" content="0; url=${target}"><a href="${target}">This page has moved.</a>\n`);
+        const refresh = `<meta http-equiv="refresh" content="0; url=${target}">`;
+        write(file.replace(/md$/, 'html'), `<!doctype html>${refresh}<a href="${target}">This page has moved.</a>\n`);
     } else {
         unlisted.push(file);
     }
