@@ -1,6 +1,7 @@
 package dev.penstock.broker.cli.dev;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.penstock.broker.features.groups.api.TestApi;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -8,7 +9,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 
 /** Hears from a throw-away node when a test waits for a look at the tables. Confined to one thread. */
 public final class TestRequests {
@@ -22,7 +22,7 @@ public final class TestRequests {
     private long round;
 
     TestRequests(URI node, String token) {
-        this.route = node.resolve("/v1/tests/looked");
+        this.route = node.resolve(TestApi.LOOKED);
         this.token = token;
     }
 
@@ -36,13 +36,12 @@ public final class TestRequests {
                 .header("Authorization", "Bearer " + token)
                 .header("Content-Type", "application/json")
                 .timeout(TIMEOUT)
-                .POST(HttpRequest.BodyPublishers.ofByteArray(
-                        json.writeValueAsBytes(Map.of("round", round, "late", late))))
+                .POST(HttpRequest.BodyPublishers.ofByteArray(json.writeValueAsBytes(new TestApi.Look(round, late))))
                 .build();
         HttpResponse<byte[]> response = http.send(request, HttpResponse.BodyHandlers.ofByteArray());
         if (response.statusCode() != 200) {
             throw new IOException("the node has responded with " + response.statusCode());
         }
-        round = json.readTree(response.body()).path("round").asLong();
+        round = json.readValue(response.body(), TestApi.NextLook.class).round();
     }
 }

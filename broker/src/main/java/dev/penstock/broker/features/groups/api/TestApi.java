@@ -19,6 +19,9 @@ import java.util.concurrent.CompletableFuture;
 /** The routes that the clients' fixtures for tests and {@code penstock dev} call. Only a throw-away node has them, so they are not in the API's document. Thread-safe. */
 public record TestApi(TestService tests, WebhookGuard guard) {
 
+    /** Takes a {@link Look}, and returns the {@link NextLook}. */
+    public static final String LOOKED = "/v1/tests/looked";
+
     private static final Api API = new Api("tests", "Run the tests of an application on a throw-away node.");
 
     /** The service gives up first, because it can say what the test was waiting for. */
@@ -26,13 +29,13 @@ public record TestApi(TestService tests, WebhookGuard guard) {
 
     record TestBegun(long logIndex) {}
 
-    record Look(
+    public record Look(
             @Doc("The round of the look that has ended.") long round,
 
             @Doc("The tables that had rows before they were published.")
             List<String> late) {}
 
-    record NextLook(long round) {}
+    public record NextLook(long round) {}
 
     record DrainRequest(
             @Doc("The receipt of the message that was handled. Without it a new drain begins.")
@@ -50,7 +53,7 @@ public record TestApi(TestService tests, WebhookGuard guard) {
                         .fails(ErrorCode.WAIT_TIMEOUT, ErrorCode.WAIT_FAILED)
                         .handle(call -> tests.reset().thenApply(index -> Reply.ok(new TestBegun(index))))
                         .waiting(exchange -> GRACE_MILLIS),
-                API.post("/v1/tests/looked", Access.admin())
+                API.post(LOOKED, Access.admin())
                         .named(
                                 "reportLook",
                                 "Report a look of penstock dev at the tables, and wait until the next one is due.")
