@@ -104,6 +104,13 @@ final class RunOptions {
     Integer latencySeconds;
 
     @Option(
+            names = "--failover-seconds",
+            paramLabel = "N",
+            description = "Length of the load after the leader is killed in production. Default: 60.")
+    @Nullable
+    Integer failoverSeconds;
+
+    @Option(
             names = "--consumers",
             paramLabel = "N",
             description = "Consumers of each group in production, and partitions for Kafka. Default: ${DEFAULT-VALUE}.")
@@ -194,6 +201,7 @@ final class RunOptions {
                 choose(rounds, 1, production ? 3 : 5),
                 choose(roundSeconds, 3, production ? 10 : 3),
                 choose(latencySeconds, 3, 8),
+                choose(failoverSeconds, 5, 60),
                 restartSeconds);
     }
 
@@ -221,6 +229,7 @@ final class RunOptions {
         checkRange("--rounds", rounds, 1, 100, problems);
         checkRange("--round-seconds", roundSeconds, 1, 60, problems);
         checkRange("--latency-seconds", latencySeconds, 1, 3600, problems);
+        checkRange("--failover-seconds", failoverSeconds, 5, 300, problems);
         checkRange("--restart-seconds", restartSeconds, 3, 300, problems);
         if (parts.contains(Part.RESTART) && !parts.contains(Part.DRAIN)) {
             problems.add("the part restart needs the part drain, which measures the warm rate");

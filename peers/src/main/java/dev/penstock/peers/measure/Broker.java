@@ -71,6 +71,9 @@ public interface Broker {
         /** Creates a group unless it exists, and returns the endless loop of one more consumer, which has connections of its own. */
         Runnable subscribe(String table, String group, boolean ordered, Receiver.Listener listener) throws Exception;
 
+        /** Kills the {@link #connectors}, and starts others without waiting for them. */
+        default void replaceConnectors() throws Exception {}
+
         /** Suspends the processes that would keep busy while other systems have their turns. */
         default void suspend() throws Exception {}
 

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -24,6 +25,9 @@ public final class Production {
     private static final int GROUPS = 5;
     private static final int ORDERED_GROUPS = 2;
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+    /** The usual delay is that of these seconds before the leader is killed. As many go before them unmeasured. */
+    private static final int USUAL_SECONDS = 10;
 
     private final Broker.Deployable broker;
     private final Relay relay;
@@ -60,6 +64,7 @@ public final class Production {
             paced(Load.BUSY, 5);
             return paced(Load.ORDINARY, 3);
         });
+        DoubleStream.Builder highestRates = DoubleStream.builder();
         for (int round = 1; round <= timing.rounds(); round++) {
             awaitTurn(round);
             paced(Load.BUSY, 1);
@@ -68,8 +73,10 @@ public final class Production {
             report(Load.BUSY, paced(Load.BUSY, timing.latencySeconds()));
             // Comes last, because a system may still tidy up afterwards.
             report(Load.HIGHEST, backlog(timing.roundSeconds()));
+            highestRates.add(highestRate);
         }
         awaitTurn(timing.rounds() + 1);
+        failOver(Workload.whole(new Samples(highestRates.build()).median() / 2), timing.failoverSeconds());
         for (Arrivals arrivals : groups) {
             Await.until(arrivals.group + " has acknowledged all", 20, () -> broker.unacknowledged(arrivals.group) == 0);
         }
@@ -137,6 +144,38 @@ public final class Production {
         return figures;
     }
 
+    /** Kills the leader under a steady load, and finds when the delay is back. The system has only two nodes afterwards. */
+    private void failOver(int rowsPerSecond, int seconds) throws Exception {
+        ProcessHandle leader = broker.leader().orElseThrow();
+        groups.forEach(group -> group.expect((2 * USUAL_SECONDS + seconds) * rowsPerSecond));
+        long[] before = writers.stream(2 * USUAL_SECONDS * rowsPerSecond, rowsPerSecond);
+        leader.destroyForcibly();
+        broker.replaceConnectors();
+        long[] after = writers.stream(seconds * rowsPerSecond, rowsPerSecond);
+        long[] dueNanos =
+                LongStream.concat(LongStream.of(before), LongStream.of(after)).toArray();
+        List<long[]> arrivals = awaitAll();
+        int killed = before.length;
+        Recovery recovery = new Recovery(
+                delays(dueNanos, arrivals, killed / 2, killed).median(),
+                IntStream.range(0, seconds)
+                        .map(second -> killed + second * rowsPerSecond)
+                        .mapToObj(first -> delays(dueNanos, arrivals, first, first + rowsPerSecond)
+                                .median())
+                        .toList());
+        results.put(Figure.FAILOVER_RATE, rowsPerSecond);
+        results.put(Figure.FAILOVER_USUAL, recovery.usual());
+        results.put(
+                Figure.FAILOVER_LONGEST,
+                delays(dueNanos, arrivals, killed, dueNanos.length).highest());
+        if (recovery.seconds().isPresent()) {
+            results.put(Figure.FAILOVER_END, recovery.seconds().getAsInt());
+        } else {
+            results.put(Figure.FAILOVER_END, "not within " + seconds);
+        }
+        results.remark("the median delay in each second after the kill, in ms: " + recovery);
+    }
+
     private List<long[]> awaitAll() throws InterruptedException {
         List<long[]> arrivals = new ArrayList<>();
         for (Arrivals group : groups) {
@@ -146,9 +185,12 @@ public final class Production {
     }
 
     private static Samples delays(long[] sentNanos, List<long[]> arrivals) {
+        return delays(sentNanos, arrivals, 0, sentNanos.length);
+    }
+
+    private static Samples delays(long[] sentNanos, List<long[]> arrivals, int from, int to) {
         return new Samples(arrivals.stream()
-                .flatMapToDouble(
-                        nanos -> IntStream.range(0, nanos.length).mapToDouble(i -> (nanos[i] - sentNanos[i]) / 1e6)));
+                .flatMapToDouble(nanos -> IntStream.range(from, to).mapToDouble(i -> (nanos[i] - sentNanos[i]) / 1e6)));
     }
 
     /** Adds to the {@link Costs} of the system what else uses the machine. */

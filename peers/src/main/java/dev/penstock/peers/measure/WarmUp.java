@@ -1,6 +1,7 @@
 package dev.penstock.peers.measure;
 
 import dev.penstock.cluster.measure.Usage;
+import dev.penstock.peers.report.Figure;
 import dev.penstock.peers.report.Results;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +37,7 @@ final class WarmUp {
             results.progress("%s, warm-up: the compilers use %.0f %% of the machine".formatted(name, 100 * share));
         } while (share > QUIET && System.nanoTime() < endNanos);
         if (share > QUIET) {
+            results.put(Figure.NOT_WARM, name);
             results.remark("**not warm** for %s: the compilers still used %.0f %% of the machine"
                     .formatted(name, 100 * share));
         }

@@ -73,6 +73,28 @@ final class Writers {
         writePeriod();
     }
 
+    /**
+     * Writes a period at a time at a steady rate, and returns the time at which each change was due. Only the last transaction of each waits
+     * for the disk, so this takes far less of the machine than {@link #pace}.
+     */
+    long[] stream(int count, int rowsPerSecond) throws SQLException {
+        Connection connection = calls.get(0).getConnection();
+        Postgres.execute(connection, "set synchronous_commit = off");
+        long startNanos = System.nanoTime();
+        long[] dueNanos = new long[count];
+        for (int first = 0; first < count; first += Workload.PERIOD) {
+            long due = startNanos + first * 1_000_000_000L / rowsPerSecond;
+            Arrays.fill(dueNanos, first, first + Workload.PERIOD, due);
+            LockSupport.parkNanos(due - System.nanoTime());
+            int from = nextTransaction;
+            nextTransaction += Workload.PERIOD / Workload.MEAN_ROWS;
+            write(calls.get(0), from, nextTransaction - 1);
+            write(calls.get(1), nextTransaction - 1, nextTransaction);
+        }
+        Postgres.execute(connection, "set synchronous_commit = on");
+        return dueNanos;
+    }
+
     private void writePeriod() throws SQLException {
         int from = nextTransaction;
         nextTransaction += Workload.PERIOD / Workload.MEAN_ROWS;

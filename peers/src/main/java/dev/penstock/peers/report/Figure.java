@@ -28,6 +28,14 @@ public record Figure(String key, String title, Better better) {
 
     public static final Figure FAILOVER_GAP = cost("failover.gap", "Longest gap after SIGKILL of the leader, s");
 
+    public static final Figure FAILOVER_RATE = context("failover.rate", "rows/s, which is half of the highest rate");
+    public static final Figure FAILOVER_USUAL = context("failover.usual", "delay before the kill, median, ms");
+    public static final Figure FAILOVER_LONGEST = cost("failover.longest", "longest delay after it, ms");
+    public static final Figure FAILOVER_END = cost("failover.end", "until the delay is within twice the usual one, s");
+
+    /** Is no row. It is present if the compilers of a system were still busy when a measurement began. */
+    public static final Figure NOT_WARM = context("cold", "not warm");
+
     public static final Figure UNTIL_READY = cost("restart.ready", "from the start until ready, s");
     public static final Figure FIRST_SHARE =
             new Figure("restart.first", "share of the warm rate in the first 3 s, %", Better.HIGHER);

@@ -74,6 +74,9 @@ public final class Tables {
                     OF_EACH_LOAD.stream().map(figure -> figure.of(load)).toList()));
         }
         text.append(table(
+                "The leader is killed under load",
+                List.of(Figure.FAILOVER_RATE, Figure.FAILOVER_USUAL, Figure.FAILOVER_LONGEST, Figure.FAILOVER_END)));
+        text.append(table(
                 "Work",
                 List.of(
                         rate(Work.BY_10),
@@ -132,11 +135,20 @@ public final class Tables {
         double median = new Samples(rounds.stream().mapToDouble(Double::doubleValue)).median();
         boolean hasRatio = !column.system.equals(BASELINE) && figure.better() != Figure.Better.NEITHER;
         return String.format(Locale.ROOT, median < 100 ? "%.1f" : "%,.0f", median)
-                + (hasRatio ? ratio(figure, rounds) : "");
+                + (hasRatio ? ratio(figure, rounds, warning(column)) : "");
+    }
+
+    /** A ratio says little if one of its two systems was not warm. */
+    private String warning(Column peer) {
+        return columns.stream()
+                .filter(column -> column.equals(peer) || column.system.equals(BASELINE))
+                .filter(column -> column.has(Figure.NOT_WARM))
+                .map(column -> "; **" + column.system + " not warm**")
+                .collect(Collectors.joining());
     }
 
     /** Compares each round with the same round of the baseline. */
-    private String ratio(Figure figure, List<Double> theirs) {
+    private String ratio(Figure figure, List<Double> theirs, String warning) {
         List<Double> ours = columns.stream()
                 .filter(column -> column.system.equals(BASELINE))
                 .flatMap(column -> column.rounds(figure).stream())
@@ -152,8 +164,13 @@ public final class Tables {
         }
         Samples ratios = new Samples(DoubleStream.of(each));
         return each.length == 1
-                ? String.format(Locale.ROOT, " (%.2f)", ratios.median())
+                ? String.format(Locale.ROOT, " (%.2f%s)", ratios.median(), warning)
                 : String.format(
-                        Locale.ROOT, " (%.2f; %.2f to %.2f)", ratios.median(), ratios.lowest(), ratios.highest());
+                        Locale.ROOT,
+                        " (%.2f; %.2f to %.2f%s)",
+                        ratios.median(),
+                        ratios.lowest(),
+                        ratios.highest(),
+                        warning);
     }
 }

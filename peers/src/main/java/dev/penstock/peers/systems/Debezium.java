@@ -11,6 +11,7 @@ import dev.penstock.peers.process.Postgres;
 import dev.penstock.peers.process.Testbed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 
 /** Debezium in a standalone Kafka Connect. It writes JSON without schemas, and is tuned for both throughput and latency. Stateless. */
 final class Debezium {
@@ -70,7 +71,8 @@ final class Debezium {
         return io.debezium.connector.postgresql.Module.version();
     }
 
-    static ProcessHandle start(Testbed testbed, KafkaNodes kafka, Network network, Postgres postgres, String table)
+    /** Prepares the database and the files, and returns the command that starts a worker. */
+    static List<String> prepare(Testbed testbed, KafkaNodes kafka, Network network, Postgres postgres, String table)
             throws Exception {
         // Its connection has to outlast the turns of the other systems, in which it is suspended.
         postgres.execute("alter role postgres set wal_sender_timeout = 0");
@@ -84,12 +86,8 @@ final class Debezium {
         String connector = testbed.file(
                 "connector.properties",
                 CONNECTOR.formatted(network.toPostgres(postgres), EmbeddedServer.DATABASE, table));
-        ProcessHandle connect = testbed.serve(
-                "connect",
-                KafkaNodes.command(
-                        testbed, "256m", "2g", "org.apache.kafka.connect.cli.ConnectStandalone", worker, connector));
-        testbed.awaitReady("Debezium streams", 180, postgres::streams);
-        return connect;
+        return KafkaNodes.command(
+                testbed, "256m", "2g", "org.apache.kafka.connect.cli.ConnectStandalone", worker, connector);
     }
 
     /** Reads the row, the action and the table, and skips the rest. */

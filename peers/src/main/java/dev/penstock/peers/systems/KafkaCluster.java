@@ -67,6 +67,7 @@ final class KafkaCluster implements Broker.Replicated, Broker.Deployable {
     private @Nullable String captured;
     private @Nullable Postgres postgres;
     private @Nullable ProcessHandle connect;
+    private List<String> connectCommand = List.of();
 
     KafkaCluster(Testbed testbed, @Nullable Network network, Variant variant) throws IOException, InterruptedException {
         this.testbed = testbed;
@@ -159,7 +160,16 @@ final class KafkaCluster implements Broker.Replicated, Broker.Deployable {
         partitions = consumers;
         captured = Debezium.TOPIC_PREFIX + table;
         createTopic(captured, partitions);
-        connect = Debezium.start(testbed, nodes, Objects.requireNonNull(network), source(), table);
+        connectCommand = Debezium.prepare(testbed, nodes, Objects.requireNonNull(network), source(), table);
+        connect = testbed.serve("connect", connectCommand);
+        testbed.awaitReady("Debezium streams", 180, source()::streams);
+    }
+
+    /** The new worker starts at once, as under a supervisor, and goes on from the offset in its file. */
+    @Override
+    public void replaceConnectors() throws IOException {
+        connectors().forEach(ProcessHandle::destroyForcibly);
+        connect = testbed.serve("second-connect", connectCommand);
     }
 
     /** The consumers have Kafka's defaults, with which polling also acknowledges. Only a plain group keeps the order. */

@@ -103,7 +103,7 @@ abstract class PenstockCluster implements Broker.Replicated {
                     "PENSTOCK_RAFT__TLS__CERTIFICATE_FILE=" + files.resolve("raft.crt"),
                     "PENSTOCK_RAFT__TLS__KEY_FILE=" + files.resolve("raft.key"),
                     "PENSTOCK_RAFT__TLS__CA_FILE=" + network.authority()));
-            command.addAll(BrokerProgram.command());
+            command.addAll(program());
             nodes.add(ClusterPlan.node(
                     id,
                     network.toNode(http),
@@ -112,6 +112,12 @@ abstract class PenstockCluster implements Broker.Replicated {
                     command));
         }
         return nodes;
+    }
+
+    /** An installed program runs with its own Java and its profile. */
+    private static List<String> program() throws IOException {
+        String installed = System.getenv("PENSTOCK_LAUNCHER");
+        return installed == null ? BrokerProgram.command() : List.of(installed);
     }
 
     final PenstockClient connect() {

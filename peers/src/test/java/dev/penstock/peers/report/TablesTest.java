@@ -47,4 +47,19 @@ class TablesTest {
                 - `kafka`: two lines
                 """);
     }
+
+    @Test
+    void shouldSayBesideEachRatioWhichSystemWasNotWarm(@TempDir Path ours, @TempDir Path theirs) throws IOException {
+        Results penstock = new Results("penstock", ours);
+        penstock.put(Figure.NOT_WARM, "production");
+        penstock.put(Figure.DELAY.of(Load.ORDINARY), 10);
+        penstock.put(Figure.FAILOVER_END, 4);
+        Results kafka = new Results("kafka", theirs);
+        kafka.put(Figure.DELAY.of(Load.ORDINARY), 40);
+        kafka.put(Figure.FAILOVER_END, 12);
+
+        String markdown = new Tables(List.of(penstock.read(), kafka.read())).markdown();
+
+        assertThat(markdown).contains("40.0 (4.00; **penstock not warm**)", "12.0 (3.00; **penstock not warm**)");
+    }
 }
