@@ -60,6 +60,10 @@ final class GroupBacklogs {
         }
     }
 
+    private interface Counting {
+        void advance(WantedEvents events, WantedEvents.Log log, long readPosition, long oldestStampMillis);
+    }
+
     CompiledFilters filters() {
         return filters;
     }
@@ -76,6 +80,15 @@ final class GroupBacklogs {
      * @param nowMillis log time
      */
     Backlog of(MachineView view, GroupState group, long untilNanos, long nowMillis) {
+        return of(view, group, WantedEvents::count, untilNanos, nowMillis);
+    }
+
+    /** Returns what follows from the counts so far, at a cost that does not grow with the backlog. */
+    Backlog estimated(MachineView view, GroupState group, long nowMillis) {
+        return of(view, group, WantedEvents::estimate, nanoTime.getAsLong(), nowMillis);
+    }
+
+    private Backlog of(MachineView view, GroupState group, Counting counting, long untilNanos, long nowMillis) {
         StreamState stream = view.stream(group.streamId()).orElseThrow();
         GroupFilter filter = filters.of(group).orElse(null);
         if (filter == null) {
@@ -92,7 +105,7 @@ final class GroupBacklogs {
                         new DelayedMessageCount());
         var log = new WantedEvents.Log(view, stream, batches, () -> nanoTime.getAsLong() - untilNanos >= 0);
         long keptMillis = group.config().queue().map(QueueConfig::keptMillis).orElse(Long.MAX_VALUE);
-        count.all.count(log, group.readPosition(), nowMillis - keptMillis + 1);
+        counting.advance(count.all, log, group.readPosition(), nowMillis - keptMillis + 1);
         long delayed = count.all.first().isEmpty() ? 0 : delayed(count, log, group, filter, nowMillis);
         counts.put(group.id(), count);
         long blocked = group.blocked() == 0 ? 0 : BlockedEventCount.of(log, group, filter, view.blocked(group));

@@ -66,7 +66,7 @@ final class GroupDescriptions {
             Map<List<Long>, Long> ages = new HashMap<>();
             return groups.stream()
                     .sorted(Comparator.comparing(GroupState::name))
-                    .map(group -> described(view, group, untilNanos, ages))
+                    .map(group -> described(view, group, counted(view, group, untilNanos), ages))
                     .toList();
         }
     }
@@ -74,7 +74,8 @@ final class GroupDescriptions {
     GroupDescription describe(String name) {
         try (MachineView view = state.openView()) {
             long untilNanos = nanoTime.getAsLong() + MAX_COUNTING_NANOS;
-            return described(view, GroupCommandExecutor.named(view, name), untilNanos, new HashMap<>());
+            GroupState group = GroupCommandExecutor.named(view, name);
+            return described(view, group, counted(view, group, untilNanos), new HashMap<>());
         }
     }
 
@@ -83,19 +84,27 @@ final class GroupDescriptions {
      * that are far behind to the periodic {@link #list}.
      */
     List<GroupDescription> describe(MachineView view, Collection<Integer> ids) {
-        long nowNanos = nanoTime.getAsLong();
-        long untilNanos = nowNanos + MAX_COUNTING_NANOS;
+        long untilNanos = nanoTime.getAsLong() + MAX_COUNTING_NANOS;
         Map<List<Long>, Long> ages = new HashMap<>();
         return ids.stream()
                 .flatMap(id -> view.group(id).stream())
-                .map(group -> described(view, group, isFarBehind(view, group) ? nowNanos : untilNanos, ages))
+                .map(group -> described(
+                        view,
+                        group,
+                        isFarBehind(view, group)
+                                ? backlogs.estimated(view, group, state.logTimeMillis())
+                                : counted(view, group, untilNanos),
+                        ages))
                 .toList();
     }
 
     /** Goes on counting for this long, but for one batch at least, and estimates the rest. */
     GroupBacklogs.Backlog backlog(MachineView view, GroupState group, long millis) {
-        return backlogs.of(
-                view, group, nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(millis), state.logTimeMillis());
+        return counted(view, group, nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(millis));
+    }
+
+    private GroupBacklogs.Backlog counted(MachineView view, GroupState group, long untilNanos) {
+        return backlogs.of(view, group, untilNanos, state.logTimeMillis());
     }
 
     long delayMillis(MachineView view, GroupState group, long offset) {
@@ -108,10 +117,9 @@ final class GroupDescriptions {
 
     /** @param ages by stream and offset, for one response: many groups wait at the same event, and its age takes a read of its batch */
     private GroupDescription described(
-            MachineView view, GroupState group, long untilNanos, Map<List<Long>, Long> ages) {
+            MachineView view, GroupState group, GroupBacklogs.Backlog backlog, Map<List<Long>, Long> ages) {
         StreamState stream = view.stream(group.streamId()).orElseThrow();
         long lowWatermark = view.lowWatermark(group);
-        GroupBacklogs.Backlog backlog = backlogs.of(view, group, untilNanos, state.logTimeMillis());
         OptionalLong oldest =
                 group.unsettledRows() + group.blocked() > 0 ? OptionalLong.of(lowWatermark) : backlog.first();
         return new GroupDescription(

@@ -45,11 +45,27 @@ final class WantedEvents {
 
     /** Counts from {@code readPosition} to the end, as far as there is time, without what was appended before {@code oldestStampMillis}. */
     void count(Log log, long readPosition, long oldestStampMillis) {
+        beginAt(log, readPosition, oldestStampMillis);
+        countOn(log, oldestStampMillis);
+    }
+
+    /** Does the same, but reads no new batch if those that were counted give an estimate. */
+    void estimate(Log log, long readPosition, long oldestStampMillis) {
+        beginAt(log, readPosition, oldestStampMillis);
+        if (seen == 0) {
+            countOn(log, oldestStampMillis);
+        }
+    }
+
+    private void beginAt(Log log, long readPosition, long oldestStampMillis) {
         long start = Math.max(readPosition, log.stream.earliest());
         dropPassed(log, start, oldestStampMillis);
         if (to < start) {
             restart(start);
         }
+    }
+
+    private void countOn(Log log, long oldestStampMillis) {
         Optional<LogBatch> next = log.at(to);
         while (next.isPresent() && to < filter.endOffset()) {
             LogBatch batch = next.get();

@@ -100,6 +100,27 @@ class GroupBacklogsTest {
     }
 
     @Test
+    void shouldReadNoFurtherBatchForARepeatedEstimate() {
+        // given a first batch that is wanted, and three that are not
+        create("orders", "", "public.orders");
+        events.insert(Events.ORDERS, 10);
+        for (int i = 0; i < 3; i++) {
+            events.insert(Events.CUSTOMERS, 10);
+        }
+        GroupBacklogs backlogs = new GroupBacklogs(new BatchCache(0), () -> 0);
+
+        // then only a count improves the estimate
+        try (MachineView view = log.openView()) {
+            for (int i = 0; i < 3; i++) {
+                assertThat(backlogs.estimated(view, view.group("orders").orElseThrow(), log.logTimeMillis())
+                                .events())
+                        .isEqualTo(40);
+            }
+        }
+        assertThat(counted(backlogs, "orders", WITHOUT_LIMIT).events()).isEqualTo(10);
+    }
+
+    @Test
     void shouldCountWhatIsBlockedByItsKey() throws Exception {
         // given
         groups.create(
