@@ -23,6 +23,7 @@ final class BatchPace {
     private boolean hadRows;
     private boolean expectsGroups;
     private long closedNanos;
+    private long earlierCommitNanos = Long.MAX_VALUE;
 
     /** From {@code closedNanos} until the next batch may close. */
     private long gapNanos;
@@ -48,8 +49,9 @@ final class BatchPace {
         if (measuring) {
             measuring = false;
             long commitNanos = nowNanos - closedNanos;
-            // A response and the next request take about as long as a commit.
-            gapNanos = commitNanos + Math.min(commitNanos, longestPauseNanos);
+            // A response and the next request take about as long as a commit, but not as one that has met a stall.
+            gapNanos = commitNanos + Math.min(Math.min(commitNanos, earlierCommitNanos), longestPauseNanos);
+            earlierCommitNanos = commitNanos;
         }
     }
 

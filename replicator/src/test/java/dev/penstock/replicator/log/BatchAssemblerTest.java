@@ -63,6 +63,18 @@ class BatchAssemblerTest {
     }
 
     @Test
+    void shouldNotAddALongPauseToOneStalledCommit() {
+        store(Action.INSERT, 2, 3);
+        commit(Action.INSERT);
+        assertThat(closedAfter(3)).isEqualTo(2);
+        assertThat(closedAfter(30)).isEqualTo(2);
+        commit(Action.INSERT);
+
+        assertThat(closedAfter(2)).isEqualTo(2);
+        assertThat(closedAfter(1)).isEqualTo(3);
+    }
+
+    @Test
     void shouldNotPauseIfThePaceIsSwitchedOff() {
         SourceConfig.Limits unpaced = new SourceConfig.Limits(1 << 20, 1 << 20, 100, 10, 1 << 20, 15_000, false);
         batches = new BatchAssembler("main", "shop", unpaced, SourcePosition.ORIGIN, new OnlyBatches(closed::add));
