@@ -17,8 +17,11 @@ final class WaitingGroup {
     /** Acknowledgements that come with a waiting receive wait this long for a new event, whose entry they then share. */
     private static final long ACK_DELAY_MILLIS = 10;
 
-    /** A stream is busy while its batches come less than this time apart. All acknowledgements then wait this long. */
+    /** A stream is busy while its batches come less than this time apart. An acknowledgement of its own then waits this long. */
     private static final long BUSY_MILLIS = 40;
+
+    /** On a busy stream, those that come with a waiting receive outlast its usual gaps, because no response waits for them. */
+    private static final long BUSY_ACK_DELAY_MILLIS = 100;
 
     private static final long BUSY_NANOS = TimeUnit.MILLISECONDS.toNanos(BUSY_MILLIS);
 
@@ -99,9 +102,10 @@ final class WaitingGroup {
 
     void add(@Nullable PendingReceive receive, HeldCommands more, long nowNanos) {
         if (!more.commands().isEmpty()) {
-            long delayMillis = followsBusyStream(nowNanos) ? BUSY_MILLIS : receive == null ? 0 : ACK_DELAY_MILLIS;
-            long waitMillis =
-                    receive == null ? delayMillis : Math.min(receive.request().waitMillis(), delayMillis);
+            boolean isBusy = followsBusyStream(nowNanos);
+            long waitMillis = receive == null
+                    ? (isBusy ? BUSY_MILLIS : 0)
+                    : Math.min(receive.request().waitMillis(), isBusy ? BUSY_ACK_DELAY_MILLIS : ACK_DELAY_MILLIS);
             long dueNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(waitMillis);
             acksDueNanos = acks.isEmpty() ? dueNanos : earlier(acksDueNanos, dueNanos);
             acks.add(more);

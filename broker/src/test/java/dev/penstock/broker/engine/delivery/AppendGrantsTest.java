@@ -171,6 +171,9 @@ class AppendGrantsTest {
         assertThat(stepped.service().describe("a").group().leased()).isOne();
         nanos += 50_000_000;
         turns();
+        assertThat(stepped.service().describe("a").group().leased()).isEqualTo(acksWithReceive ? 1 : 0);
+        nanos += 51_000_000;
+        turns();
         assertThat(stepped.service().describe("a").group().leased()).isZero();
     }
 
