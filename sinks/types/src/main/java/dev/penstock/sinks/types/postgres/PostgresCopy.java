@@ -283,8 +283,10 @@ final class PostgresCopy implements Copy {
     @Override
     public Map<Place, Map<String, Long>> stored(List<Row> rows) {
         Map<Place, Map<String, Long>> stored = new HashMap<>();
-        for (List<Row> page : pages(rows, Row::event)) {
-            // Two rows with one key equal no row of the source.
+        Set<Place> asked = new HashSet<>();
+        List<Row> distinct = rows.stream().filter(row -> asked.add(row.place())).toList();
+        for (List<Row> page : pages(distinct, Row::event)) {
+            // Two stored rows with one key equal no row of the source.
             reading.withAssumptions(session -> stored(page, session))
                     .forEach(found -> stored.merge(found.getKey(), found.getValue(), (one, other) -> Map.of()));
         }

@@ -3,15 +3,21 @@ package dev.penstock.sinks.types.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.sinks.Outcome;
+import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.types.postgres.connection.PostgresSettings.Mode;
 import dev.penstock.sinks.types.postgres.connection.PostgresSettings.Option;
 import dev.penstock.sinks.types.postgres.source.Source;
+import dev.penstock.sinks.types.spi.Copy;
 import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.ColumnType;
+import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -47,6 +53,29 @@ class CopyIT {
                 .writeTo(sink);
 
         assertThat(db.rows("docs")).containsExactly("(1,4,second)", "(3,3,first)");
+    }
+
+    /** A comparison asks twice if it has read a row again after a change of its key. */
+    @Test
+    void shouldFindARowEqualThatIsLookedUpTwiceAtOnce() throws SQLException {
+        db.execute("create table docs (id text primary key, body text); insert into docs values ('1', 'same')");
+        TableVersion version = new TableVersion(
+                1,
+                1,
+                new TableName("public", "docs"),
+                List.of(new TableColumn(1, "id", ColumnType.TEXT), new TableColumn(2, "body", ColumnType.TEXT)),
+                List.of("id"));
+        SinkEvent event = script.insert("docs", "{'id':'1'}", "{'id':'1','body':'same'}")
+                .take()
+                .get(0)
+                .withVersion(Optional.of(version));
+
+        try (Copy copy = new PostgresCopy(db.settings(db.server("postgres"), Mode.COPY), db.source)) {
+            Copy.Row row = copy.rows(List.of(event)).get(0);
+
+            assertThat(row.digests()).isNotEmpty();
+            assertThat(copy.stored(List.of(row, row))).isEqualTo(Map.of(row.place(), row.digests()));
+        }
     }
 
     @Test
