@@ -206,8 +206,7 @@ class LayersTest {
                 BASE + "aws",
                 TYPES + "aws",
                 TYPES + "sns",
-                TYPES + "sqs",
-                BROKER + "features.backups");
+                TYPES + "sqs");
         confine("picocli..", BROKER + "cli..", "dev.penstock.local");
         confine("dev.penstock.local..", "dev.penstock.local..", BROKER + "cli.dev");
         confine("org.bouncycastle..", BASE + "tls", "dev.penstock.local.postgres");

@@ -1,5 +1,6 @@
 package dev.penstock.storage.codec;
 
+import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
@@ -352,5 +353,19 @@ public final class ModelCodec {
 
     public static KnownBackup readKnownBackup(ByteReader in) {
         return new KnownBackup(in.text(), in.varint(), in.varint(), in.i64());
+    }
+
+    public static void writeNumbering(ByteWriter out, Numbering numbering) {
+        Numbering.PositionIds ids = numbering.ids();
+        out.varint(ids.fromOffset()).varint(ids.fromMicros()).i64(ids.salt());
+        out.flag(numbering.retraces()).varint(numbering.jumps().size());
+        numbering.jumps().forEach(jump -> out.varint(jump.stored()).varint(jump.shown()));
+    }
+
+    public static Numbering readNumbering(ByteReader in) {
+        return new Numbering(
+                new Numbering.PositionIds(in.varint(), in.varint(), in.i64()),
+                in.flag("retracing"),
+                in.list("jumps", 2, () -> new Numbering.Jump(in.varint(), in.varint())));
     }
 }

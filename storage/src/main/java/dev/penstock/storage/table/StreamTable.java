@@ -72,23 +72,9 @@ public final class StreamTable {
                 .i64(stream.chain());
         ModelCodec.writeRetention(out, stream.retention());
         if (!isPlain) {
-            write(out, stream.numbering());
+            ModelCodec.writeNumbering(out, stream.numbering());
         }
         return out.toBytes();
-    }
-
-    private static void write(ByteWriter out, Numbering numbering) {
-        Numbering.PositionIds ids = numbering.ids();
-        out.varint(ids.fromOffset()).varint(ids.fromMicros()).i64(ids.salt());
-        out.flag(numbering.retraces()).varint(numbering.jumps().size());
-        numbering.jumps().forEach(jump -> out.varint(jump.stored()).varint(jump.shown()));
-    }
-
-    private static Numbering readNumbering(ByteReader in) {
-        return new Numbering(
-                new Numbering.PositionIds(in.varint(), in.varint(), in.i64()),
-                in.flag("retracing"),
-                in.list("jumps", 2, () -> new Numbering.Jump(in.varint(), in.varint())));
     }
 
     private static StreamState decode(int streamId, byte[] value) {
@@ -108,7 +94,7 @@ public final class StreamTable {
                 bytes,
                 chain,
                 ModelCodec.readRetention(in),
-                isNumbered ? readNumbering(in) : Numbering.PLAIN);
+                isNumbered ? ModelCodec.readNumbering(in) : Numbering.PLAIN);
         in.finish();
         return stream;
     }

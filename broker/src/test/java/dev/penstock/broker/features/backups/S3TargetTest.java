@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.backups;
 
+import dev.penstock.base.aws.S3Target;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

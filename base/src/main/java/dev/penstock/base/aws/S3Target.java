@@ -1,11 +1,5 @@
-package dev.penstock.broker.features.backups;
+package dev.penstock.base.aws;
 
-import dev.penstock.base.aws.AwsFailures;
-import dev.penstock.base.aws.AwsHosts;
-import dev.penstock.base.aws.AwsIdentity;
-import dev.penstock.base.aws.AwsKeys;
-import dev.penstock.base.aws.AwsTransport;
-import dev.penstock.base.aws.SdkClients;
 import dev.penstock.base.config.AwsSettings;
 import dev.penstock.base.config.S3Settings;
 import dev.penstock.base.config.Secret;
