@@ -37,7 +37,8 @@ class LimitsClusterIT {
     void shouldPassATransactionOfAMillionRowsInBoundedMemory() throws Exception {
         int rows = 1_000_000;
         long from = rig().logEnd();
-        postgres.execute("insert into orders (status) select 'bulk' from generate_series(1, " + rows + ")");
+        // The identity column would reach the keys that an earlier test's writers have used.
+        postgres.execute("insert into orders (id, status) select -n, 'bulk' from generate_series(1, " + rows + ") n");
         rig().awaitLogEnd(from + rows, Duration.ofMinutes(3));
 
         assertThat(rig().logEnd()).isEqualTo(from + rows);
