@@ -142,7 +142,7 @@ paths:
         in: query
         schema:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
         required: false
       - name: delivery
         in: query
@@ -945,7 +945,7 @@ paths:
         in: path
         schema:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
         required: true
       - name: event
         in: path
@@ -1346,7 +1346,7 @@ paths:
         in: path
         schema:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
         required: true
       - name: offset
         in: query
@@ -1500,7 +1500,7 @@ paths:
         in: path
         schema:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
         required: true
       requestBody:
         required: false
@@ -1544,7 +1544,7 @@ paths:
         in: path
         schema:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
         required: true
       responses:
         "204":
@@ -1579,7 +1579,7 @@ paths:
         in: path
         schema:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
         required: true
       requestBody:
         required: false
@@ -1624,7 +1624,7 @@ paths:
         in: path
         schema:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
         required: true
       - name: at
         in: query
@@ -1758,7 +1758,7 @@ paths:
         in: path
         schema:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
         required: true
       - name: event
         in: path
@@ -1814,7 +1814,7 @@ paths:
         in: path
         schema:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
         required: true
       - name: event
         in: path
@@ -1905,7 +1905,7 @@ paths:
         in: path
         schema:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
         required: true
       - name: until
         in: query
@@ -2022,7 +2022,7 @@ paths:
         in: path
         schema:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
         required: true
       - name: table
         in: query
@@ -2857,7 +2857,7 @@ paths:
         in: path
         schema:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
         required: true
       - name: search
         in: query
@@ -2920,7 +2920,7 @@ paths:
         in: path
         schema:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
         required: true
       - name: table
         in: path
@@ -2983,7 +2983,7 @@ paths:
         in: path
         schema:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
         required: true
       - name: language
         in: query
@@ -10261,6 +10261,93 @@ components:
       required:
       - receipts
       additionalProperties: false
+    NewArchiveSink:
+      type: object
+      properties:
+        name:
+          type: string
+          pattern: "^([A-Za-z0-9_-]{1,80}|[A-Za-z0-9_-]{1,75}[.](fifo|standard))$"
+          description: The name of the sink and of its group. Only a test needs none.
+        stream:
+          type: string
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
+          description: "By default, the stream of the default source."
+        start:
+          $ref: "#/components/schemas/Start"
+          description: Where it begins when it is created. The default is `latest`.
+        ordering:
+          type: string
+          enum:
+          - none
+          - key
+          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged."
+        key_columns:
+          type: object
+          maxProperties: 1000
+          additionalProperties:
+            type: array
+            items:
+              type: string
+            maxItems: 16
+          description: "With `ordering: key`, the columns that replace the key of the rows, by table or pattern."
+        filter:
+          $ref: "#/components/schemas/Filter"
+          description: The events that it gets.
+        backfill:
+          type: boolean
+          description: "Copies the existing rows of its tables into the stream, as events with the action `read` for every group that selects them. The default is `false`."
+        exclusive_backfill:
+          type: boolean
+          description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+        paced_backfill:
+          type: boolean
+          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
+        target:
+          type: string
+          description: "s3://BUCKET/PREFIX, or the absolute path of a directory that all nodes share."
+        endpoint:
+          type: string
+          description: "The server of the bucket, such as https://s3.eu-west-1.amazonaws.com."
+        access_key_id:
+          type: string
+          description: "A key of the sink's own. Without this, it uses the node's credentials if aws.sinks allows that."
+        secret_access_key:
+          type: string
+          description: The secret of that key.
+        region:
+          type: string
+          description: "The region for signatures. Without this, it is that of the destination, else aws.region, else us-east-1."
+        virtual_host:
+          type: boolean
+          description: "Requests have the bucket in the host name instead of the path. Default: false."
+        file_size:
+          type: string
+          description: "Compressed size at which a file is closed, from 16KiB to 1GiB. Default: 64MiB."
+        file_age:
+          $ref: "#/components/schemas/DurationInput"
+          description: "Age of its first event at which a file is closed, from 1s to 24h. Default: 300s."
+        timeout:
+          $ref: "#/components/schemas/DurationInput"
+          description: "Time that the destination may take for a batch, from 1s to 1h. Default: 30s."
+        retention:
+          type: string
+          enum:
+          - hold
+          description: "Retention keeps the events that are not archived yet. Default: hold."
+        transform:
+          $ref: "#/components/schemas/Transform"
+          description: "Columns to include, exclude, mask or rename, and the format or body of each message. Default: {}, events as they are."
+        type:
+          type: string
+          enum:
+          - archive
+      additionalProperties: false
+      required:
+      - type
+      dependentRequired:
+        type:
+        - target
+      description: "Writes the whole stream to a bucket or a directory, as compressed JSON lines."
     NewDocuments:
       type: object
       properties:
@@ -10270,7 +10357,7 @@ components:
           description: The derived table is `documents.NAME`.
         stream:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
         root:
           type: string
           description: "Table of which each row is one document, as schema.table."
@@ -10306,7 +10393,7 @@ components:
           description: The name of the sink and of its group. Only a test needs none.
         stream:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
           description: "By default, the stream of the default source."
         start:
           $ref: "#/components/schemas/Start"
@@ -10434,7 +10521,7 @@ components:
           pattern: "^([A-Za-z0-9_-]{1,80}|[A-Za-z0-9_-]{1,75}[.](fifo|standard))$"
         stream:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
           description: "By default, the stream of the default source."
         start:
           $ref: "#/components/schemas/Start"
@@ -10535,7 +10622,7 @@ components:
           description: The name of the sink and of its group. Only a test needs none.
         stream:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
           description: "By default, the stream of the default source."
         start:
           $ref: "#/components/schemas/Start"
@@ -10711,7 +10798,7 @@ components:
           description: The name of the sink and of its group. Only a test needs none.
         stream:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
           description: "By default, the stream of the default source."
         start:
           $ref: "#/components/schemas/Start"
@@ -10840,7 +10927,7 @@ components:
           description: The name of the sink and of its group. Only a test needs none.
         stream:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
           description: "By default, the stream of the default source."
         start:
           $ref: "#/components/schemas/Start"
@@ -10968,7 +11055,7 @@ components:
           description: The name of the sink and of its group. Only a test needs none.
         stream:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
           description: "By default, the stream of the default source."
         start:
           $ref: "#/components/schemas/Start"
@@ -11103,7 +11190,7 @@ components:
           description: The name of the sink and of its group. Only a test needs none.
         stream:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
           description: "By default, the stream of the default source."
         start:
           $ref: "#/components/schemas/Start"
@@ -11244,7 +11331,7 @@ components:
           description: The name of the sink and of its group. Only a test needs none.
         stream:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
           description: "By default, the stream of the default source."
         start:
           $ref: "#/components/schemas/Start"
@@ -11369,7 +11456,7 @@ components:
           description: The name of the sink and of its group. Only a test needs none.
         stream:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
           description: "By default, the stream of the default source."
         start:
           $ref: "#/components/schemas/Start"
@@ -11536,6 +11623,7 @@ components:
       - $ref: "#/components/schemas/NewRedisSink"
       - $ref: "#/components/schemas/NewRabbitmqSink"
       - $ref: "#/components/schemas/NewNatsSink"
+      - $ref: "#/components/schemas/NewArchiveSink"
       - $ref: "#/components/schemas/NewWebhookSink"
     NewSnsSink:
       type: object
@@ -11546,7 +11634,7 @@ components:
           description: The name of the sink and of its group. Only a test needs none.
         stream:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
           description: "By default, the stream of the default source."
         start:
           $ref: "#/components/schemas/Start"
@@ -11653,7 +11741,7 @@ components:
           description: The name of the sink and of its group. Only a test needs none.
         stream:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
           description: "By default, the stream of the default source."
         start:
           $ref: "#/components/schemas/Start"
@@ -11760,7 +11848,7 @@ components:
           description: The firings are inserts into the derived table `timers.NAME`.
         stream:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
         table:
           type: string
           description: "Table whose rows fire, as schema.table."
@@ -11807,7 +11895,7 @@ components:
           description: The name of the sink and of its group. Only a test needs none.
         stream:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
           description: "By default, the stream of the default source."
         start:
           $ref: "#/components/schemas/Start"
@@ -11931,7 +12019,7 @@ components:
           description: The name of the sink and of its group. Only a test needs none.
         stream:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
           description: "By default, the stream of the default source."
         start:
           $ref: "#/components/schemas/Start"
@@ -12091,7 +12179,7 @@ components:
           description: The name of the sink and of its group. Only a test needs none.
         stream:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
           description: "By default, the stream of the default source."
         start:
           $ref: "#/components/schemas/Start"
@@ -12435,7 +12523,7 @@ components:
       properties:
         stream:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
         table:
           type: string
           description: "A table or pattern, as for starting a backfill. It excludes `filter`."
@@ -12466,7 +12554,7 @@ components:
       properties:
         stream:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
         root:
           type: string
           description: "Table of which each row is one document, as schema.table."
@@ -12528,6 +12616,7 @@ components:
           - BACKFILL_EXISTS
           - BACKFILL_CHANGED
           - DOCUMENTS_CONFLICT
+          - FILL_REFUSED
           - KEY_EXISTS
           - KEY_REVOKED
           - KEY_CHANGED
@@ -14519,7 +14608,7 @@ components:
       properties:
         stream:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
           description: "By default, the stream of the default source."
         filter:
           $ref: "#/components/schemas/Filter"
@@ -14604,7 +14693,7 @@ components:
       properties:
         stream:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
           description: "By default, the stream of the default source."
         filter:
           $ref: "#/components/schemas/Filter"
@@ -14773,7 +14862,7 @@ components:
       properties:
         stream:
           type: string
-          pattern: "^[A-Za-z0-9_-]{1,75}$"
+          pattern: "^[A-Za-z0-9_-]{1,75}([.][A-Za-z0-9_-]{1,40})?$"
         table:
           type: string
           description: "Table whose rows fire, as schema.table."
@@ -15788,6 +15877,7 @@ components:
           - sink
           - documents
           - timer
+          - fill
         name:
           type: string
           description: "For a backfill its source and its number, such as `main/3`."

@@ -49,6 +49,7 @@ class LayersTest {
             "groups",
             "destinations",
             "verification",
+            "archives",
             "backups",
             "members",
             "health",
@@ -201,12 +202,7 @@ class LayersTest {
         confine("redis.clients..", TYPES + "redis");
         confine("com.rabbitmq..", TYPES + "rabbitmq");
         confine("io.nats..", TYPES + "nats");
-        confine(
-                "software.amazon..",
-                BASE + "aws",
-                TYPES + "aws",
-                TYPES + "sns",
-                TYPES + "sqs");
+        confine("software.amazon..", BASE + "aws", TYPES + "aws", TYPES + "sns", TYPES + "sqs");
         confine("picocli..", BROKER + "cli..", "dev.penstock.local");
         confine("dev.penstock.local..", "dev.penstock.local..", BROKER + "cli.dev");
         confine("org.bouncycastle..", BASE + "tls", "dev.penstock.local.postgres");

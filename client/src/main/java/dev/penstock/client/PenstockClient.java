@@ -438,6 +438,10 @@ public final class PenstockClient {
         return new StreamTokens(requests);
     }
 
+    public Fills fills() {
+        return new Fills(requests);
+    }
+
     public Documents documents() {
         return new Documents(requests);
     }

@@ -52,7 +52,7 @@ public final class AwsFailures {
             case "InvalidObjectState" ->
                 "the object is archived, so restore it and exempt the backups from the lifecycle rule";
             case "SecondLevelDomainForbidden", "PathStyleDomainForbidden" ->
-                "the server wants the bucket in the host name, so set backup.s3.virtual_host or --s3-virtual-host";
+                "the server wants the bucket in the host name, so set backup.s3.virtual_host, virtual_host of the archive, or --s3-virtual-host";
             case "AuthorizationHeaderMalformed", "IllegalLocationConstraintException", "InvalidRegion" ->
                 regionHint(refusal);
             default -> refusal.statusCode() / 100 == 3 ? regionHint(refusal) : generalHint(refusal);

@@ -44,10 +44,10 @@ public final class AwsTransport implements SdkHttpClient {
     private final int maxResponseBytes;
     private final Runnable closer;
 
-    private AwsTransport(EndpointClient client, Duration timeout) {
+    private AwsTransport(EndpointClient client, Duration timeout, int maxResponseBytes) {
         this.client = client;
         this.timeout = timeout;
-        this.maxResponseBytes = MAX_SINK_RESPONSE_BYTES;
+        this.maxResponseBytes = maxResponseBytes;
         this.closer = () -> {};
     }
 
@@ -76,7 +76,11 @@ public final class AwsTransport implements SdkHttpClient {
 
     /** Returns a transport for a sink. It uses the node's client with its rule for addresses, and leaves that open. */
     public static AwsTransport over(EndpointClient client, Duration timeout) {
-        return new AwsTransport(client, timeout);
+        return over(client, timeout, MAX_SINK_RESPONSE_BYTES);
+    }
+
+    static AwsTransport over(EndpointClient client, Duration timeout, int maxResponseBytes) {
+        return new AwsTransport(client, timeout, maxResponseBytes);
     }
 
     EndpointResponse send(String method, URI url, Map<String, String> headers, byte[] body) throws IOException {
@@ -126,6 +130,11 @@ public final class AwsTransport implements SdkHttpClient {
                 .statusCode(response.status())
                 .putHeader("Content-Length", Integer.toString(response.body().length));
         response.headers().forEach(result::putHeader);
+        // The SDK would take the tag of a whole object for its MD5, because it does not get the headers about
+        // encryption.
+        if (!head.rawQueryParameters().containsKey("partNumber")) {
+            result.removeHeader("etag");
+        }
         return HttpExecuteResponse.builder()
                 .response(result.build())
                 .responseBody(AbortableInputStream.create(new ByteArrayInputStream(response.body())))

@@ -4,11 +4,18 @@ import dev.penstock.base.config.AwsSettings;
 import dev.penstock.base.config.S3Settings;
 import dev.penstock.base.config.Secret;
 import dev.penstock.base.httpclient.EndpointAddress;
+import dev.penstock.base.httpclient.EndpointClient;
 import dev.penstock.storage.backup.BackupTarget;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.URI;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,19 +26,25 @@ import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
+import software.amazon.awssdk.services.s3.model.UploadPartRequest;
 import software.amazon.awssdk.utils.Md5Utils;
 
-/** Keeps backups in a bucket. Has network threads of its own until it is closed. */
+/** Keeps files in a bucket. */
 public final class S3Target implements BackupTarget {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     /** The pauses between these add up to at least 15 seconds after SlowDown, and 3 seconds after other failures. */
     private static final int ATTEMPTS = 8;
+
+    /** A large file travels in parts of this size. S3 wants at least 5 MiB, and at most 10,000 parts. */
+    private static final int PART_BYTES = 5 << 20;
 
     private final String location;
     private final String bucket;
@@ -40,38 +53,63 @@ public final class S3Target implements BackupTarget {
     private final AwsTransport transport;
     private final S3Client client;
 
+    /** @param virtualHost whether requests have the bucket in the host name instead of the path */
+    public record Server(EndpointAddress address, String region, boolean virtualHost) {}
+
     /**
+     * Has network threads of its own until it is closed.
+     *
      * @param target {@code s3://bucket/prefix}
      * @param identity is needed unless the bucket has a key of its own
      */
     public S3Target(URI target, S3Settings settings, Optional<AwsIdentity> identity) throws IOException {
+        this(
+                target,
+                server(settings, identity.map(AwsIdentity::settings)),
+                () -> keys(settings, identity),
+                new AwsTransport(
+                        settings.proxy()
+                                .or(() -> identity.flatMap(aws -> aws.settings().proxy())),
+                        settings.authoritiesFile()
+                                .or(() -> identity.flatMap(aws -> aws.settings().authoritiesFile())),
+                        TIMEOUT));
+    }
+
+    /** Uses the node's client with its rule for addresses. The timeout is that of one request. */
+    public S3Target(URI target, Server server, Supplier<AwsKeys> keys, EndpointClient http, Duration timeout) {
+        this(target, server, keys, AwsTransport.over(http, timeout, PART_BYTES + 1));
+    }
+
+    private S3Target(URI target, Server at, Supplier<AwsKeys> keys, AwsTransport transport) {
         String path = target.getPath().replaceFirst("/$", "");
         this.bucket = target.getAuthority();
         this.location = S3Settings.SCHEME + bucket + path;
         this.prefix = (path + "/").substring(1);
-        this.server = EndpointAddress.of(URI.create(settings.endpoint()));
-        Optional<AwsSettings> aws = identity.map(AwsIdentity::settings);
-        String region = settings.region()
-                .or(() -> AwsHosts.region(server.host()))
-                .or(() -> aws.filter(any -> settings.accessKeyId().isEmpty()).map(AwsSettings::region))
-                .orElse(S3Settings.DEFAULT_REGION);
-        var builder = SdkClients.configure(
+        this.server = at.address;
+        this.transport = transport;
+        this.client = SdkClients.configure(
                         S3Client.builder(),
                         server.origin(),
-                        region,
-                        () -> keys(settings, identity).forSdk(),
+                        at.region,
+                        () -> keys.get().forSdk(),
                         ATTEMPTS)
                 // The SDK cannot put the bucket before a name with an underscore.
-                .forcePathStyle(!settings.virtualHost() || server.host().contains("_"))
+                .forcePathStyle(!at.virtualHost || server.host().contains("_"))
                 // Many other stores refuse the newer checksums, or store the chunks' framing as a part of the object.
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false));
-        this.transport = new AwsTransport(
-                settings.proxy().or(() -> aws.flatMap(AwsSettings::proxy)),
-                settings.authoritiesFile().or(() -> aws.flatMap(AwsSettings::authoritiesFile)),
-                TIMEOUT);
-        this.client = builder.httpClient(transport).build();
+                .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
+                .httpClient(transport)
+                .build();
+    }
+
+    private static Server server(S3Settings settings, Optional<AwsSettings> aws) {
+        EndpointAddress address = EndpointAddress.of(URI.create(settings.endpoint()));
+        String region = settings.region()
+                .or(() -> AwsHosts.region(address.host()))
+                .or(() -> aws.filter(any -> settings.accessKeyId().isEmpty()).map(AwsSettings::region))
+                .orElse(S3Settings.DEFAULT_REGION);
+        return new Server(address, region, settings.virtualHost());
     }
 
     private static AwsKeys keys(S3Settings settings, Optional<AwsIdentity> identity) {
@@ -84,14 +122,126 @@ public final class S3Target implements BackupTarget {
     @Override
     public void write(String name, byte[] content) throws IOException {
         String md5 = Md5Utils.md5AsBase64(content);
-        RequestBody body = RequestBody.fromContentProvider(
-                () -> new ByteArrayInputStream(content), content.length, "application/octet-stream");
         call(
                 "write",
                 name,
                 "s3:PutObject",
                 () -> client.putObject(
-                        put -> put.bucket(bucket).key(prefix + name).contentMD5(md5), body));
+                        put -> put.bucket(bucket).key(prefix + name).contentMD5(md5), body(content)));
+    }
+
+    private static RequestBody body(byte[] content) {
+        return RequestBody.fromContentProvider(
+                () -> new ByteArrayInputStream(content), content.length, "application/octet-stream");
+    }
+
+    @Override
+    public void upload(String name, FileChannel content) throws IOException {
+        long size = content.size();
+        InputStream in = Channels.newInputStream(content.position(0));
+        if (size <= PART_BYTES) {
+            write(name, AwsTransport.readFully(in, size));
+            return;
+        }
+        String id = beginUpload(name);
+        try {
+            List<CompletedPart> parts = new ArrayList<>();
+            for (long at = 0; at < size; at += PART_BYTES) {
+                parts.add(uploadPart(
+                        name, id, parts.size() + 1, AwsTransport.readFully(in, Math.min(PART_BYTES, size - at))));
+            }
+            call(
+                    "write",
+                    name,
+                    "s3:PutObject",
+                    () -> client.completeMultipartUpload(end -> end.bucket(bucket)
+                            .key(prefix + name)
+                            .uploadId(id)
+                            .multipartUpload(upload -> upload.parts(parts))));
+        } catch (IOException e) {
+            try {
+                abortUpload(name, id);
+            } catch (IOException alsoFailed) {
+                e.addSuppressed(alsoFailed);
+            }
+            throw e;
+        }
+    }
+
+    private String beginUpload(String name) throws IOException {
+        return call(
+                        "write",
+                        name,
+                        "s3:PutObject",
+                        () -> client.createMultipartUpload(
+                                begin -> begin.bucket(bucket).key(prefix + name)))
+                .uploadId();
+    }
+
+    private CompletedPart uploadPart(String name, String id, int number, byte[] content) throws IOException {
+        UploadPartRequest request = UploadPartRequest.builder()
+                .bucket(bucket)
+                .key(prefix + name)
+                .uploadId(id)
+                .partNumber(number)
+                .contentMD5(Md5Utils.md5AsBase64(content))
+                .build();
+        String tag = call("write", name, "s3:PutObject", () -> client.uploadPart(request, body(content)))
+                .eTag();
+        return CompletedPart.builder().partNumber(number).eTag(tag).build();
+    }
+
+    private void abortUpload(String name, String id) throws IOException {
+        call(
+                "write",
+                name,
+                "s3:AbortMultipartUpload",
+                () -> client.abortMultipartUpload(
+                        abort -> abort.bucket(bucket).key(prefix + name).uploadId(id)));
+    }
+
+    /** An upload in parts needs the permission to write, and is no file until it is completed. */
+    @Override
+    public void probe() throws IOException {
+        abortUpload("probe", beginUpload("probe"));
+    }
+
+    @Override
+    public boolean download(String name, OutputStream out) throws IOException {
+        for (long at = 0; ; at += PART_BYTES) {
+            String range = "bytes=" + at + "-" + (at + PART_BYTES - 1);
+            Optional<byte[]> part = call("read", name, "s3:GetObject", () -> unlessMissing(() -> part(name, range)));
+            if (part.isEmpty()) {
+                return false;
+            }
+            if (part.get().length > PART_BYTES) {
+                throw new IOException(
+                        "cannot read " + location + "/" + name + ": " + server + " ignores the header Range");
+            }
+            out.write(part.get());
+            if (part.get().length < PART_BYTES) {
+                return true;
+            }
+        }
+    }
+
+    /** Returns no bytes for a range after the end of the file. */
+    private byte[] part(String name, String range) {
+        try {
+            return client.getObjectAsBytes(
+                            get -> get.bucket(bucket).key(prefix + name).range(range))
+                    .asByteArrayUnsafe();
+        } catch (S3Exception e) {
+            if (e.statusCode() == 416) {
+                return new byte[0];
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public boolean has(String name) throws IOException {
+        return list(name).containsKey(name);
     }
 
     @Override

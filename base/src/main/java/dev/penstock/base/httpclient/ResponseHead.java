@@ -29,6 +29,7 @@ record ResponseHead(int status, OptionalLong retryAfterMillis, Map<String, Strin
             "cf-ray",
             "content-encoding",
             "content-type",
+            "etag",
             "location",
             "proxy-authenticate",
             "proxy-status",

@@ -3,8 +3,10 @@ package dev.penstock.base.ports;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.Reply;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
@@ -79,6 +81,18 @@ public final class CommandExecutor {
             case KEY_CHANGED -> ErrorCode.KEY_CHANGED;
             case KEY_LIMIT -> ErrorCode.KEY_LIMIT;
         };
+    }
+
+    /** For a thread that may block: returns the result of a command, or throws {@link Refused}. */
+    public static <T> T await(CompletableFuture<T> result) {
+        try {
+            return result.get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw refusalOf(e);
+        } catch (ExecutionException e) {
+            throw refusalOf(Objects.requireNonNullElse(e.getCause(), e));
+        }
     }
 
     /** The refusal for a command without a reply. */

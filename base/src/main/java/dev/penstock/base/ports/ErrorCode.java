@@ -31,6 +31,8 @@ public enum ErrorCode {
     BACKFILL_EXISTS(409, "Another backfill prevents this"),
     BACKFILL_CHANGED(409, "The backfill has ended, or was changed meanwhile"),
     DOCUMENTS_CONFLICT(409, "Different documents or another timer have this name"),
+    /** It cannot be reached, a file of the range is missing or damaged, or the disks cannot hold the range. */
+    FILL_REFUSED(409, "A stream cannot be filled with this range of the archive"),
     KEY_EXISTS(409, "A key has this id"),
     KEY_REVOKED(409, "The key is revoked"),
     /** Rotated or revoked meanwhile. Nothing was applied. */

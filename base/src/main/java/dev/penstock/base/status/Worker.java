@@ -19,7 +19,8 @@ public record Worker(Kind kind, String name, long backfill) {
         WEBHOOK,
         SINK,
         DOCUMENTS,
-        TIMER;
+        TIMER,
+        FILL;
 
         public String word() {
             return name().toLowerCase(Locale.ROOT);

@@ -1,5 +1,6 @@
 package dev.penstock.broker.cli;
 
+import dev.penstock.broker.cli.archives.ArchiveCommand;
 import dev.penstock.broker.cli.backups.BackupCommand;
 import dev.penstock.broker.cli.common.CliEnvironment;
 import dev.penstock.broker.cli.common.CommandName;
@@ -154,6 +155,7 @@ public final class PenstockCommand extends ParentCommand implements CliEnvironme
         commands.put("dev-resources", ResourceCommands.ForDev::new);
         commands.put("sources", SourcesCommand::new);
         commands.put("backfill", BackfillCommand::new);
+        commands.put("archive", ArchiveCommand::new);
         commands.put("backup", BackupCommand::new);
         commands.put("keys", KeysCommand::new);
         commands.put("audit", AuditCommand::new);

@@ -257,6 +257,7 @@ public final class Node implements AutoCloseable {
         open.add("leader tasks", services.tasks);
         services.sinks.task().start();
         open.add("sinks", services.sinks.task());
+        open.add("fills", services.fills).start(disks::smallestDiskBytes);
         open.add("verifications", services.verifier).start();
         open.add("backups", services.backups).start(started);
         HistoryCopy copy = new HistoryCopy(

@@ -13,6 +13,8 @@ import dev.penstock.broker.engine.delivery.ReceiptHandles;
 import dev.penstock.broker.engine.events.EventReader;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
+import dev.penstock.broker.features.archives.FillPorts;
+import dev.penstock.broker.features.archives.FillService;
 import dev.penstock.broker.features.destinations.CopyRecords;
 import dev.penstock.broker.features.documents.DocumentService;
 import dev.penstock.broker.features.groups.GroupLimits;
@@ -111,6 +113,7 @@ final class NodeServices {
     final Optional<TestService> tests;
     final Sampler sampler;
     final NodeSinks sinks;
+    final FillService fills;
     final Verifier verifier;
 
     final SendService sending;
@@ -175,6 +178,12 @@ final class NodeServices {
         metrics.watchBackups(backups::status);
         var endpoints = open.add("endpoint connections", NodeSinks.openClient(config, network));
         sinks = NodeSinks.open(config, ports, groups, endpoints, sources, aws, metrics, network);
+        fills = new FillService(new FillPorts(
+                submitter,
+                ports,
+                sinks.service().destinations(),
+                network.counters().responseMemory().turn(),
+                ScratchDirectory.of(config)));
         metrics.watchCopies(sinks.service().copies()::all);
         verifier = new Verifier(
                 new Verifications(

@@ -63,7 +63,7 @@ record NodeSinks(SinkService service, StoredSinks stored, SinkTask task) {
                 groups,
                 new SinkDestinations(
                         SinkTypes.ALL, sinkPorts, codec, config.cluster().id()));
-        StoredSinks stored = new StoredSinks(service, metrics.sinks(), metrics.webhooks());
+        StoredSinks stored = new StoredSinks(service, metrics.sinks(), metrics.webhooks(), ScratchDirectory.of(config));
         SinkParts parts = new SinkParts(
                 groups.delivery(),
                 ports,

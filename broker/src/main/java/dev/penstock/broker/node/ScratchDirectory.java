@@ -1,7 +1,9 @@
 package dev.penstock.broker.node;
 
+import dev.penstock.base.config.NodeConfig;
 import dev.penstock.raft.disk.StartRefused;
 import dev.penstock.raft.disk.StartRefused.Reason;
+import dev.penstock.storage.archive.Scratch;
 import dev.penstock.storage.codec.ZstdLibrary;
 import dev.penstock.storage.kv.rocks.RocksLibrary;
 import java.io.IOException;
@@ -43,6 +45,10 @@ final class ScratchDirectory {
             // The error also means a file system that is mounted noexec.
             throw refusal(dataDirectory, e);
         }
+    }
+
+    static Scratch of(NodeConfig config) {
+        return new Scratch(config.node().dataDir().resolve("tmp"));
     }
 
     private static StartRefused refusal(Path directory, Throwable cause) {

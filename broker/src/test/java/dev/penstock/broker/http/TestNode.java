@@ -13,6 +13,9 @@ import dev.penstock.broker.engine.events.EventReader;
 import dev.penstock.broker.engine.events.EventSearch;
 import dev.penstock.broker.engine.events.EventSelector;
 import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.broker.features.archives.FillPorts;
+import dev.penstock.broker.features.archives.FillService;
+import dev.penstock.broker.features.archives.api.FillApi;
 import dev.penstock.broker.features.backups.SnapshotExports;
 import dev.penstock.broker.features.backups.api.BackupRoutes;
 import dev.penstock.broker.features.console.ConsoleRoutes;
@@ -96,6 +99,7 @@ import dev.penstock.expressions.settings.SettingCodec;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.flow.AcceptedGap;
 import dev.penstock.sinks.types.SinkTypes;
+import dev.penstock.storage.archive.Scratch;
 import dev.penstock.storage.backup.StoreSnapshot;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
@@ -384,6 +388,13 @@ public final class TestNode implements AutoCloseable {
                 Path.of("target"));
         routes.addAll(
                 new VerificationApi(new Verifier(new Verifications(service, compared), stored), readers).routes());
+        FillPorts fills = new FillPorts(
+                stored,
+                stored,
+                sinks.service.destinations(),
+                counters.responseMemory().turn(),
+                Scratch.ofThisMachine());
+        routes.addAll(new FillApi(new FillService(fills), readers).routes());
         WrongNames wrongNames = new WrongNames(service.appliedState(), readers);
         routes.addAll(SqsRoutes.of(
                 service,

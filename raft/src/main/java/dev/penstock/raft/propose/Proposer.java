@@ -8,6 +8,7 @@ import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.DocumentCommand;
+import dev.penstock.storage.command.FillCommand;
 import dev.penstock.storage.command.VersionCommand;
 import dev.penstock.storage.machine.ApplyResult;
 import java.util.ArrayList;
@@ -137,6 +138,7 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
                 || command instanceof BackfillCommand.BackfillChunk
                 || command instanceof VersionCommand.AppendVersions
                 || command instanceof DocumentCommand.AppendDocuments
+                || command instanceof FillCommand.AppendFilled
                 || command instanceof Command.StopSource
                 || command instanceof DeadLetterCommand.DeadLetter;
     }

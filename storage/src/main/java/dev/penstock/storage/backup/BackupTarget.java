@@ -1,11 +1,13 @@
 package dev.penstock.storage.backup;
 
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * Where backups are kept. A file has a name such as {@code data/abc}, and appears as a whole or not at all. The text of {@code
+ * Where backups or archives are kept. A file has a name such as {@code data/abc}, and appears as a whole or not at all. The text of {@code
  * toString} names the target and has no secret. Used by one thread at a time.
  */
 public interface BackupTarget extends AutoCloseable {
@@ -18,6 +20,17 @@ public interface BackupTarget extends AutoCloseable {
 
     /** Empty if there is no such file. */
     Optional<byte[]> read(String name) throws IOException;
+
+    /** Does what {@link #write} does, for a file of any size. It needs memory only for a part. */
+    void upload(String name, FileChannel content) throws IOException;
+
+    /** Copies a file of any size, and needs memory only for a part. Returns false if there is no such file. */
+    boolean download(String name, OutputStream out) throws IOException;
+
+    boolean has(String name) throws IOException;
+
+    /** Throws if files could not be written. It leaves none behind. */
+    void probe() throws IOException;
 
     /** Returns the sizes of the files in a folder such as {@code data/}, by their whole names. */
     Map<String, Long> list(String folder) throws IOException;

@@ -2,6 +2,9 @@ package dev.penstock.storage.backup;
 
 import dev.penstock.storage.kv.rocks.DirectorySync;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
@@ -17,21 +20,34 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** Keeps backups in a directory. If it creates the directory, only the owner can read it, because it has rows. */
+/** Keeps files in a directory. If it creates the directory, only the owner can read it, because it has rows. */
 public record DirectoryTarget(Path root) implements BackupTarget {
 
     public DirectoryTarget {
         root = root.toAbsolutePath().normalize();
     }
 
+    private interface Content {
+        void writeTo(Path file) throws IOException;
+    }
+
     @Override
     public void write(String name, byte[] content) throws IOException {
+        put(name, file -> Files.write(file, content));
+    }
+
+    @Override
+    public void upload(String name, FileChannel content) throws IOException {
+        put(name, file -> Files.copy(Channels.newInputStream(content.position(0)), file));
+    }
+
+    private void put(String name, Content content) throws IOException {
         Path file = root.resolve(name);
         Path unfinished = root.resolve(name + "." + UUID.randomUUID() + ".tmp");
         try {
             create(parentOf(file));
             try {
-                Files.write(unfinished, content);
+                content.writeTo(unfinished);
                 DirectorySync.sync(unfinished);
                 Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
             } finally {
@@ -69,6 +85,35 @@ public record DirectoryTarget(Path root) implements BackupTarget {
             return Optional.empty();
         } catch (IOException e) {
             throw failure("read", file, e);
+        }
+    }
+
+    @Override
+    public boolean download(String name, OutputStream out) throws IOException {
+        try {
+            Files.copy(root.resolve(name), out);
+            return true;
+        } catch (NoSuchFileException e) {
+            return false;
+        } catch (IOException e) {
+            throw failure("read", root.resolve(name), e);
+        }
+    }
+
+    @Override
+    public boolean has(String name) {
+        return Files.exists(root.resolve(name));
+    }
+
+    @Override
+    public void probe() throws IOException {
+        Path nearest = root;
+        while (!Files.exists(nearest)) {
+            nearest = parentOf(nearest);
+        }
+        if (!Files.isDirectory(nearest) || !Files.isWritable(nearest)) {
+            throw new IOException(
+                    "cannot write " + root + ": " + nearest + " is no directory in which this user may write");
         }
     }
 

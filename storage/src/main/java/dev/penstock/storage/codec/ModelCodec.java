@@ -1,11 +1,12 @@
 package dev.penstock.storage.codec;
 
-import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.Fill;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.KnownBackup;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.SourcePosition;
@@ -353,6 +354,16 @@ public final class ModelCodec {
 
     public static KnownBackup readKnownBackup(ByteReader in) {
         return new KnownBackup(in.text(), in.varint(), in.varint(), in.i64());
+    }
+
+    public static void writeFill(ByteWriter out, Fill fill) {
+        out.text(fill.history()).zigzag(fill.from()).zigzag(fill.to());
+        writeStart(out, fill.until());
+        writeFields(out.zigzag(fill.bytes()), fill.access());
+    }
+
+    public static Fill readFill(ByteReader in) {
+        return new Fill(in.text(), in.zigzag(), in.zigzag(), readStart(in), in.zigzag(), readFields(in));
     }
 
     public static void writeNumbering(ByteWriter out, Numbering numbering) {

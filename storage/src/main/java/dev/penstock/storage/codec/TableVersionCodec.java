@@ -2,6 +2,7 @@ package dev.penstock.storage.codec;
 
 import dev.penstock.storage.model.ColumnType;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableOrigin;
@@ -58,6 +59,15 @@ public final class TableVersionCodec {
                 readNumber(in),
                 in.list("replaced tables", 1, () -> readNumber(in)),
                 readOrigin(in));
+    }
+
+    /** Writes a version for another cluster, in which the Raft index would mean nothing. */
+    public static ByteWriter writeArchived(ByteWriter out, StreamTables.Stored stored) {
+        return write(out, stored.version()).varint(stored.offset()).i64(stored.wallMillis());
+    }
+
+    public static StreamTables.Stored readArchived(ByteReader in) {
+        return new StreamTables.Stored(read(in), in.varint(), 0, in.i64());
     }
 
     private static void writeColumn(ByteWriter out, TableColumn column) {

@@ -388,6 +388,8 @@ public enum CommandType {
             DocumentCommand.AppendDocuments.class,
             DocumentCommandCodec::writeAppend,
             DocumentCommandCodec::readAppend),
+    BEGIN_FILL(91, Feature.ARCHIVES, FillCommand.BeginFill.class, FillCodec::writeBegin, FillCodec::readBegin),
+    APPEND_FILLED(92, Feature.ARCHIVES, FillCommand.AppendFilled.class, FillCodec::writeAppend, FillCodec::readAppend),
     RAISE_FEATURE_LEVEL(
             52,
             Command.RaiseFeatureLevel.class,

@@ -4,14 +4,18 @@ import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.Reply.Rejected;
 import dev.penstock.storage.command.Reply.Rejection;
+import dev.penstock.storage.model.BackfillSpan;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BackfillState.Phase;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.table.BackfillSpanTable;
 import dev.penstock.storage.table.BackfillTable;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -79,8 +83,9 @@ final class BackfillHandler {
                     .ifPresent(oldest -> BackfillTable.delete(entry.tx, oldest));
         }
         long id = all.isEmpty() ? 1 : all.get(all.size() - 1).id() + 1;
-        BackfillTable.insert(
-                entry.tx,
+        insert(
+                entry,
+                state,
                 BackfillState.begun(
                         c.streamId(), id, c.schema(), c.table(), c.where(), c.rowsPerSecond(), entry.wallMillis));
         return new Reply.BackfillStarted(id, false);
@@ -119,9 +124,20 @@ final class BackfillHandler {
         for (String table : fresh) {
             id++;
             ids.put(table, id);
-            BackfillTable.insert(entry.tx, ofAllRows(c.streamId(), id, table, entry.wallMillis));
+            insert(entry, state, ofAllRows(c.streamId(), id, table, entry.wallMillis));
         }
         return new Reply.BackfillsStarted(c.tables().stream().map(ids::get).toList());
+    }
+
+    static void insert(ApplyContext entry, MachineState state, BackfillState begun) {
+        BackfillTable.insert(entry.tx, begun);
+        if (state.counters().supports(Feature.ARCHIVES)) {
+            BackfillSpanTable.put(entry.tx, begun, new BackfillSpan(endOfStream(state, begun), BackfillSpan.OPEN));
+        }
+    }
+
+    private static long endOfStream(MachineState state, BackfillState backfill) {
+        return Objects.requireNonNull(state.stream(backfill.streamId())).end();
     }
 
     static Rejected tooManyQueued() {
@@ -209,6 +225,11 @@ final class BackfillHandler {
             BackfillState moved = moved(backfill, c, entry.wallMillis);
             boolean orphaned = moved.isExclusive() && !moved.phase().isOver() && state.group(moved.groupId()) == null;
             BackfillTable.update(entry.tx, orphaned ? moved.with(Phase.CANCELED, "", entry.wallMillis) : moved);
+            if (moved.phase() == Phase.DONE) {
+                BackfillSpanTable.get(entry.tx, moved)
+                        .ifPresent(span -> BackfillSpanTable.put(
+                                entry.tx, moved, new BackfillSpan(span.first(), endOfStream(state, moved))));
+            }
         }
         return reply;
     }

@@ -44,7 +44,7 @@ final class ExclusiveBackfillHandler {
         return start(entry, c, paced, group.streamId, tables);
     }
 
-    private static Reply start(
+    private Reply start(
             ApplyContext entry,
             BackfillCommand.BackfillForGroup c,
             boolean paced,
@@ -80,7 +80,7 @@ final class ExclusiveBackfillHandler {
             ids.put(table, id);
             BackfillState begun = BackfillState.begun(
                     streamId, id, table.schema(), table.table(), c.where(), c.rowsPerSecond(), entry.wallMillis);
-            BackfillTable.insert(entry.tx, begun.forGroup(c.groupId(), paced));
+            BackfillHandler.insert(entry, state, begun.forGroup(c.groupId(), paced));
         }
         return new Reply.BackfillsStarted(tables.stream().map(ids::get).toList());
     }

@@ -7,6 +7,7 @@ import dev.penstock.storage.command.CommandBatch;
 import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.DocumentCommand;
+import dev.penstock.storage.command.FillCommand;
 import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.HistoryCommand;
 import dev.penstock.storage.command.KeyCommand;
@@ -64,6 +65,7 @@ public final class Machine {
     private final TrimHandler trims;
     private final DiskShareHandler diskShares;
     private final HistoryHandler histories;
+    private final FillHandler fills;
     private final ApiKeyHandler keys = new ApiKeyHandler();
     private final VersionCache versionCache = new VersionCache();
     private volatile MetaTable.Progress progress;
@@ -95,6 +97,7 @@ public final class Machine {
         sources = new SourceHandler(state, histories);
         addedSources = new AddedSourceHandler(state);
         streams = new StreamHandler(state);
+        fills = new FillHandler(state);
         DeduplicationWindow recent = new DeduplicationWindow(store);
         appends = new AppendHandler(state, new Deduplication(state, recent), histories);
         versions = new VersionHandler(state, appends);
@@ -305,6 +308,8 @@ public final class Machine {
             case PUT_DOCUMENTS -> documents.put(entry, (DocumentCommand.PutDocuments) command);
             case REMOVE_DOCUMENTS -> documents.remove(entry, (DocumentCommand.RemoveDocuments) command);
             case APPEND_DOCUMENTS -> documents.append(entry, (DocumentCommand.AppendDocuments) command);
+            case BEGIN_FILL -> fills.begin(entry, (FillCommand.BeginFill) command);
+            case APPEND_FILLED -> fills.append(entry, (FillCommand.AppendFilled) command);
             case MARK -> mark(entry);
             case RECORD_BACKUP -> recordBackup(entry, (Command.RecordBackup) command);
             case RAISE_FEATURE_LEVEL -> raise((Command.RaiseFeatureLevel) command);

@@ -88,6 +88,13 @@ final class MachineState {
         counters.now = next;
     }
 
+    int takeStreamId() {
+        MetaTable.Counters was = counters();
+        counters(new MetaTable.Counters(
+                was.clockMillis(), was.featureLevel(), was.nextStreamId() + 1, was.nextGroupId()));
+        return was.nextStreamId();
+    }
+
     @Nullable
     SourceState source(int streamId) {
         Kept<SourceState> kept = sources.get(streamId);
@@ -137,7 +144,7 @@ final class MachineState {
     List<StreamState> sourceStreams() {
         return streams.values().stream()
                 .map(kept -> kept.now)
-                .filter(stream -> !stream.isInternal())
+                .filter(stream -> !stream.isInternal() && !stream.isFilled())
                 .toList();
     }
 

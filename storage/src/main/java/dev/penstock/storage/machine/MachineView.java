@@ -5,13 +5,16 @@ import dev.penstock.storage.kv.KeyValueStore;
 import dev.penstock.storage.kv.ReadView;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.ApiKeyState;
+import dev.penstock.storage.model.BackfillSpan;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BatchTimes;
 import dev.penstock.storage.model.BlockedKey;
 import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.DocumentState;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.FeatureSupport;
+import dev.penstock.storage.model.Fill;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupPast;
 import dev.penstock.storage.model.GroupState;
@@ -34,6 +37,7 @@ import dev.penstock.storage.model.WebhookState;
 import dev.penstock.storage.table.AddedSourceTable;
 import dev.penstock.storage.table.ApiKeyTable;
 import dev.penstock.storage.table.AttributeTable;
+import dev.penstock.storage.table.BackfillSpanTable;
 import dev.penstock.storage.table.BackfillTable;
 import dev.penstock.storage.table.BatchMetadata;
 import dev.penstock.storage.table.BlockedKeyTable;
@@ -41,6 +45,7 @@ import dev.penstock.storage.table.DeadLetterTable;
 import dev.penstock.storage.table.DocumentTable;
 import dev.penstock.storage.table.ErrorTable;
 import dev.penstock.storage.table.ExhaustedTable;
+import dev.penstock.storage.table.FillTable;
 import dev.penstock.storage.table.GroupPastTable;
 import dev.penstock.storage.table.GroupTable;
 import dev.penstock.storage.table.HistoryTable;
@@ -145,7 +150,7 @@ public final class MachineView implements AutoCloseable, FeatureSupport {
         return SourceTable.get(view, streamId);
     }
 
-    /** Streams of sources, without the machine's internal ones. */
+    /** Streams of sources and filled streams, without the machine's internal ones. */
     public List<StreamState> streams() {
         return allStreams().stream().filter(stream -> !stream.isInternal()).toList();
     }
@@ -269,6 +274,21 @@ public final class MachineView implements AutoCloseable, FeatureSupport {
 
     public Optional<BackfillState> backfill(int streamId, long id) {
         return BackfillTable.get(view, streamId, id);
+    }
+
+    /** Empty for a backfill that began below {@link Feature#ARCHIVES}. */
+    public Optional<BackfillSpan> span(BackfillState backfill) {
+        return BackfillSpanTable.get(view, backfill);
+    }
+
+    /** Empty unless the stream is a filled one, and is not being deleted. */
+    public Optional<Fill> fill(StreamState stream) {
+        return stream.isFilled() ? FillTable.get(view, stream.id()) : Optional.empty();
+    }
+
+    /** Returns whether further events are to come from an archive. */
+    public boolean isFilling(StreamState stream) {
+        return fill(stream).filter(fill -> !fill.isDone(stream)).isPresent();
     }
 
     /** Returns the stream's definitions of documents, by name. */

@@ -13,7 +13,6 @@ import dev.penstock.storage.model.SourceState.Phase;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.table.DiskShareTable;
 import dev.penstock.storage.table.LargeValueTable;
-import dev.penstock.storage.table.MetaTable;
 import dev.penstock.storage.table.PublishedTable;
 import dev.penstock.storage.table.StreamChain;
 
@@ -48,16 +47,13 @@ final class SourceHandler {
             return new Rejected(
                     Rejection.SOURCE_CONFLICT, "expected a new name, but a stream " + c.source() + " exists");
         }
-        MetaTable.Counters counters = state.counters();
-        int streamId = counters.nextStreamId();
-        state.counters(new MetaTable.Counters(
-                counters.clockMillis(), counters.featureLevel(), streamId + 1, counters.nextGroupId()));
+        int streamId = state.takeStreamId();
         state.put(histories.numbered(
                 new StreamState(streamId, c.source(), 0, 0, 0, StreamChain.EMPTY, Retention.UNLIMITED)));
         DiskShareTable.set(
                 entry.tx, streamId, DiskShareTable.ofNewStreams(entry.tx).orElse(DiskShare.NONE));
         state.put(SourceState.intended(c.source(), streamId, c.database(), c.slot(), c.publication()));
-        if (counters.supports(Feature.LARGE_VALUES)) {
+        if (state.counters().supports(Feature.LARGE_VALUES)) {
             LargeValueTable.put(entry.tx, streamId, LargeValues.OF_NEW_SOURCE);
         }
         return new Reply.SourceOpened(streamId);

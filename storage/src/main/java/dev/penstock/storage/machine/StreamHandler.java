@@ -14,6 +14,7 @@ import dev.penstock.storage.table.BackfillTable;
 import dev.penstock.storage.table.BatchMetadata;
 import dev.penstock.storage.table.DiskShareTable;
 import dev.penstock.storage.table.DocumentTable;
+import dev.penstock.storage.table.FillTable;
 import dev.penstock.storage.table.LargeValueTable;
 import dev.penstock.storage.table.LogTable;
 import dev.penstock.storage.table.PausedSourceTable;
@@ -50,6 +51,7 @@ final class StreamHandler {
             return inUse(
                     stream, groups.size() + " groups are on it, such as " + groups.get(0).name + ": delete them first");
         }
+        FillTable.delete(entry.tx, stream.id());
         List<BatchMetadata> batches =
                 TrimRule.due(entry.tx, stream.kept(NOTHING), FOR_NOBODY, entry.clockMillis, TrimHandler.MAX_BATCHES);
         long bytes = 0;

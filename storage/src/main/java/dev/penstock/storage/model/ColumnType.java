@@ -28,6 +28,7 @@ public record ColumnType(
 
     public static final ColumnType TEXT = builtIn(25, "text", "text", -1);
 
+    private static final List<String> TEXTS = List.of("text", "varchar");
     private static final List<String> JSON_EXTENSIONS = List.of("hstore", "vector", "halfvec");
 
     public enum Kind implements Coded {
@@ -90,5 +91,11 @@ public record ColumnType(
 
     public ColumnType withoutLabels() {
         return new ColumnType(oid, declaredModifier, declared, sql, name, modifier, array, kind, List.of());
+    }
+
+    /** Returns whether a column keeps its values if it gets the other type. Postgres rewrites the table if another length or precision changes one. */
+    public boolean hasSameTexts(ColumnType other) {
+        return array == other.array
+                && (name.equals(other.name) || (TEXTS.contains(name) && TEXTS.contains(other.name)));
     }
 }

@@ -71,6 +71,10 @@ public record EventSubject(
         return new EventSubject(kind, schema, name, keyColumns, number, formerName, derived);
     }
 
+    public EventSubject withoutKey() {
+        return new EventSubject(kind, schema, name, List.of(), version, formerName, derived);
+    }
+
     public EventSubject renamedFrom(TableName former) {
         return new EventSubject(kind, schema, name, keyColumns, version, Optional.of(former), derived);
     }

@@ -95,7 +95,8 @@ public enum Feature {
     COMPACT_2(9, "The form `compact-2` of responses, and the acknowledgements of a larger receive."),
     TRIMMED_TIMES(10, "The latest commit time among the deleted events of a stream (`32`)."),
     GROUP_ENDS(10, "The end of a group (its field 7)."),
-    TAKEOVERS(10, "The guard of a sink against targets that another cluster has written (its field 28).");
+    TAKEOVERS(10, "The guard of a sink against targets that another cluster has written (its field 28)."),
+    ARCHIVES(10, "Archives and their record in `31`, filled streams (`33`), and the spans of backfills (`34`).");
 
     /** The feature level of this program. It becomes that of the cluster when the upgrade is finished. */
     public static final int LATEST_LEVEL =

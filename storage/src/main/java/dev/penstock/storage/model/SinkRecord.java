@@ -11,7 +11,8 @@ public record SinkRecord(long revision, byte[] value) {
     public enum Kind implements Coded {
         WRITTEN(1),
         TABLES(2),
-        VERIFICATIONS(3);
+        VERIFICATIONS(3),
+        ARCHIVE(4);
 
         private final int code;
 

@@ -1,5 +1,7 @@
 package dev.penstock.storage.model;
 
+import java.util.regex.Pattern;
+
 /**
  * Stream as applied.
  *
@@ -18,6 +20,10 @@ public record StreamState(
         Retention retention,
         Numbering numbering) {
 
+    public static final String LABEL = "[A-Za-z0-9_-]{1,40}";
+
+    private static final Pattern FILLED = Pattern.compile("[A-Za-z0-9_-]{1,75}\\." + LABEL);
+
     /** Suffix that no source and no other stream can have. */
     private static final String DEAD_LETTERS = ".dead";
 
@@ -33,6 +39,21 @@ public record StreamState(
     /** True for streams of the machine itself: they have holes and no source, and no group can read them. */
     public boolean isInternal() {
         return name.endsWith(DEAD_LETTERS);
+    }
+
+    /** Returns whether its events come from an archive, and not from a source. */
+    public boolean isFilled() {
+        return !isInternal() && !origin(name).equals(name);
+    }
+
+    /** A filled stream has the name of the stream that its events come from, a dot, and a label. Any other is its own origin. */
+    public static String origin(String stream) {
+        int dot = stream.indexOf('.');
+        return dot < 0 ? stream : stream.substring(0, dot);
+    }
+
+    public static boolean isFilledName(String name) {
+        return FILLED.matcher(name).matches() && !name.endsWith(DEAD_LETTERS);
     }
 
     public StreamState grown(long newEnd, long addedBytes, long newChain) {

@@ -48,6 +48,7 @@ public final class BackfillTable {
 
     public static void delete(Transaction tx, BackfillState backfill) {
         tx.deleteExisting(ColumnFamily.STATE, key(backfill.streamId(), backfill.id()));
+        BackfillSpanTable.delete(tx, backfill);
     }
 
     static byte[] encode(BackfillState backfill) {

@@ -55,6 +55,8 @@ final class RowKey {
     static final int LARGE_VALUES = 0x30;
     static final int SINK_RECORD = 0x31;
     static final int TRIMMED_TIME = 0x32;
+    static final int FILL = 0x33;
+    static final int BACKFILL_SPAN = 0x34;
 
     /** Value of a row whose key says everything. */
     static final byte[] NOTHING = new byte[0];

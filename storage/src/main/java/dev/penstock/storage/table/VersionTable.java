@@ -62,6 +62,10 @@ public final class VersionTable {
         return numbers;
     }
 
+    public static boolean has(KeyReader reader, int streamId, int number) {
+        return reader.get(ColumnFamily.STATE, key(streamId, number)) != null;
+    }
+
     public static StreamTables.Stored get(KeyReader reader, int streamId, int number) {
         byte[] value = reader.get(ColumnFamily.STATE, key(streamId, number));
         if (value == null) {

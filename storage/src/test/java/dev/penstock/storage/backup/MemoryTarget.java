@@ -1,6 +1,9 @@
 package dev.penstock.storage.backup;
 
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -35,6 +38,25 @@ public final class MemoryTarget implements BackupTarget {
     public Optional<byte[]> read(String name) {
         return Optional.ofNullable(files.get(name));
     }
+
+    @Override
+    public void upload(String name, FileChannel content) throws IOException {
+        write(name, Channels.newInputStream(content.position(0)).readAllBytes());
+    }
+
+    @Override
+    public boolean download(String name, OutputStream out) throws IOException {
+        out.write(files.getOrDefault(name, new byte[0]));
+        return has(name);
+    }
+
+    @Override
+    public boolean has(String name) {
+        return files.containsKey(name);
+    }
+
+    @Override
+    public void probe() {}
 
     @Override
     public Map<String, Long> list(String folder) throws IOException {

@@ -42,6 +42,7 @@ class CommandCodecTest {
                     GoldenCommands.ofOmissions(),
                     GoldenCommands.ofSinkRecords(),
                     GoldenCommands.ofGroupEnds(),
+                    GoldenCommands.ofFills(),
                     GoldenVersions.commands(),
                     GoldenDocuments.commands(),
                     GoldenCommands.ofWebhooks())

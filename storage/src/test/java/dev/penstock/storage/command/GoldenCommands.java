@@ -1,10 +1,16 @@
 package dev.penstock.storage.command;
 
+import dev.penstock.storage.codec.BatchCodec;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BlockedKey;
+import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.DelayPlan;
+import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.EventSubject;
+import dev.penstock.storage.model.Fill;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupParts;
@@ -13,6 +19,7 @@ import dev.penstock.storage.model.KeyPlan;
 import dev.penstock.storage.model.KnownBackup;
 import dev.penstock.storage.model.LeaseRef;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.ReceiveAttempt;
 import dev.penstock.storage.model.Retention;
@@ -21,6 +28,7 @@ import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.model.Webhook;
 import dev.penstock.storage.model.WebhookPart;
@@ -377,6 +385,21 @@ public final class GoldenCommands {
     }
 
     /** Commands of feature level 10 for the end of a group, which the entry 3 has created. The second comes too late. */
+    /** They fill the second stream with the offsets 7 and 8, of which the last one is still missing. */
+    public static List<Command> ofFills() {
+        EventBatch.Builder batch = new EventBatch.Builder("main", "shop", new SourcePosition(1, new Lsn(96), 0));
+        batch.add(new ChangeEvent.Builder(
+                        new SourcePosition(1, new Lsn(104), 0), Action.MESSAGE, EventSubject.message("p"))
+                .build());
+        Numbering numbering =
+                new Numbering(new Numbering.PositionIds(0, 0, 5), false, List.of(new Numbering.Jump(8, 1_000)));
+        Fill fill = new Fill("h_1", 7, 9, new StartPosition.Latest(), 300, TaggedFields.NONE.with(1, new byte[] {'t'}));
+        StreamTables.Stored version = new StreamTables.Stored(GoldenVersions.version(4), 3, 0, 17);
+        return List.of(
+                new FillCommand.BeginFill("main.replay", numbering, 0x4711, fill),
+                new FillCommand.AppendFilled(2, 7, List.of(version), new long[] {0}, BatchCodec.encode(batch.build())));
+    }
+
     public static List<Command> ofGroupEnds() {
         GroupCommand.SeekGroup seek = new GroupCommand.SeekGroup(1, 3, new StartPosition.Earliest());
         return List.of(

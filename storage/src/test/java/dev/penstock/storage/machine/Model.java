@@ -230,7 +230,9 @@ final class Model {
                     TRIM_VERSIONS,
                     PUT_DOCUMENTS,
                     REMOVE_DOCUMENTS,
-                    APPEND_DOCUMENTS -> new Reply.Done();
+                    APPEND_DOCUMENTS,
+                    BEGIN_FILL,
+                    APPEND_FILLED -> new Reply.Done();
             case RAISE_FEATURE_LEVEL -> raise(((Command.RaiseFeatureLevel) command).level());
         };
     }

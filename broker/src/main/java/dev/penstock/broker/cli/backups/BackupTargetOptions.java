@@ -24,15 +24,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The argument of the backup commands that names a directory or a bucket, and how to reach the bucket. */
-final class BackupTargetOptions {
+/** The argument of the commands for backups and archives that names a directory or a bucket, and how to reach the bucket. */
+public final class BackupTargetOptions {
 
-    private static final String KEY_ID = "PENSTOCK_S3_ACCESS_KEY_ID";
-    private static final String SECRET = "PENSTOCK_S3_SECRET_ACCESS_KEY";
+    public static final String KEY_ID = "PENSTOCK_S3_ACCESS_KEY_ID";
+    public static final String SECRET = "PENSTOCK_S3_SECRET_ACCESS_KEY";
     private static final String TOKEN = "PENSTOCK_S3_SESSION_TOKEN";
     private static final String PROXY = "PENSTOCK_S3_PROXY";
 
-    interface Work {
+    public interface Work {
         void in(BackupTarget target) throws IOException;
     }
 
@@ -76,7 +76,7 @@ final class BackupTargetOptions {
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec command;
 
-    void run(Work work) {
+    public void run(Work work) {
         run(config == null ? Optional.empty() : Optional.of(node()), work);
     }
 

@@ -33,6 +33,7 @@ public final class HelpPages {
                             "receive",
                             "wait",
                             "replay",
+                            "archive",
                             "webhooks",
                             "sinks",
                             "documents",

@@ -2,6 +2,7 @@ package dev.penstock.broker.cli.common;
 
 import dev.penstock.base.text.TimeText;
 import dev.penstock.client.StartAt;
+import java.io.PrintWriter;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -62,6 +63,10 @@ public final class StartPositionOption {
     }
 
     public static StartAt parse(String typed, Session session) {
+        return parse(typed, session.err());
+    }
+
+    public static StartAt parse(String typed, PrintWriter err) {
         // psql prints a space before each value.
         String text = typed.strip();
         if (text.equals("earliest")) {
@@ -77,7 +82,7 @@ public final class StartPositionOption {
         if (lsn.matches()) {
             return StartAt.lsn(Objects.requireNonNullElse(lsn.group(1), text));
         }
-        return StartAt.time(time(text, FORMS, session));
+        return StartAt.time(time(text, FORMS, err));
     }
 
     /**
@@ -85,7 +90,7 @@ public final class StartPositionOption {
      *
      * @param forms valid forms of the argument, for the error message
      */
-    public static Instant time(String text, String forms, Session session) {
+    public static Instant time(String text, String forms, PrintWriter err) {
         try {
             if (text.startsWith("-")) {
                 return Instant.now().minus(DurationOption.parse(text.substring(1)));
@@ -93,7 +98,7 @@ public final class StartPositionOption {
             ZoneId zone = ZoneId.systemDefault();
             Instant time = TimeText.parse(text, zone);
             if (TimeText.withZone(text).isEmpty()) {
-                session.err().println("'" + text + "' is taken in this machine's zone " + zone + ", as " + time);
+                err.println("'" + text + "' is taken in this machine's zone " + zone + ", as " + time);
             }
             return time;
         } catch (ZoneRulesException e) {

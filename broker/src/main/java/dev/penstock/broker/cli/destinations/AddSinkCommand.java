@@ -108,7 +108,7 @@ final class AddSinkCommand extends ParentCommand {
             GroupUpdate ordered = transform
                     .with(groupSettings, Transform::none)
                     .withSettings(ordering == null ? Map.of() : Map.of("ordering", ordering.name()));
-            GroupSpec group = newGroup.of(sink, session).with(ordered);
+            GroupSpec group = newGroup.of(sink, session, type.defaultStart()).with(ordered);
             // Standard input can be read only once.
             Map<String, Object> given = settings.given();
             Sinks sinks = session.client().sinks();

@@ -174,7 +174,7 @@ final class SharedCommands {
 
         @Override
         public void run() {
-            Instant time = StartPositionOption.time(since, TIMES, session);
+            Instant time = StartPositionOption.time(since, TIMES, session.err());
             long redriven = isWebhooks() ? webhooks().recover(name, time) : sinks().recover(name, time);
             session.out()
                     .println(

@@ -20,7 +20,10 @@ public final class NewGroupOptions {
     @Mixin
     private final StartPositionOption position = new StartPositionOption();
 
-    @Option(names = "--start", paramLabel = "POSITION", description = "Another name for --at. Default: latest.")
+    @Option(
+            names = "--start",
+            paramLabel = "POSITION",
+            description = "Another name for --at. Default: latest, but earliest for an archive.")
     private @Nullable String start;
 
     @Mixin
@@ -33,8 +36,12 @@ public final class NewGroupOptions {
     private @Nullable String where;
 
     public GroupSpec of(String name, Session session) {
+        return of(name, session, "latest");
+    }
+
+    public GroupSpec of(String name, Session session, String defaultStart) {
         GroupSpec group = GroupSpec.named(name)
-                .from(StartPositionOption.parse(position.or(start).orElse("latest"), session));
+                .from(StartPositionOption.parse(position.or(start).orElse(defaultStart), session));
         group = events.narrow(stream.isEmpty() ? group : group.on(stream));
         return where == null ? group : group.matching(where);
     }

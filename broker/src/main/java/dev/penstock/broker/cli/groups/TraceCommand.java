@@ -4,6 +4,7 @@ import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.TextTable;
+import dev.penstock.broker.cli.streams.TailCommand;
 import dev.penstock.client.EventTrace;
 import dev.penstock.client.GroupMessages;
 import dev.penstock.client.PenstockClient;
@@ -66,7 +67,9 @@ public final class TraceCommand extends ClientCommand implements Runnable {
         if (!stream.isEmpty()) {
             return trace(client, stream);
         }
-        List<String> streams = client.streams().stream().map(StreamInfo::name).toList();
+        List<String> streams = TailCommand.withoutFilled(client.streams()).stream()
+                .map(StreamInfo::name)
+                .toList();
         if (streams.size() > 1 && event.matches("[0-9]{1,19}")) {
             throw new CommandFailed(
                     ExitCode.USAGE,

@@ -113,7 +113,8 @@ public final class AuditCommand extends ClientCommand implements Runnable {
     private String time(String name, String text) {
         return text.isEmpty()
                 ? ""
-                : "&" + name + "=" + StartPositionOption.time(text, "a time (2026-11-21T10:00:00Z or -2h)", session);
+                : "&" + name + "="
+                        + StartPositionOption.time(text, "a time (2026-11-21T10:00:00Z or -2h)", session.err());
     }
 
     private static JsonNode parsed(String json) {

@@ -19,7 +19,8 @@ final class NamedDestinations {
     static final List<Kind> KINDS = List.of(Kind.WEBHOOK, Kind.SINK);
 
     /** The first of these that a type has takes the address. A queue comes before an endpoint, which would leave the queue that of the file. */
-    private static final List<String> ADDRESSES = List.of("queue_url", "url", "database", "brokers", "endpoint");
+    private static final List<String> ADDRESSES =
+            List.of("queue_url", "url", "database", "brokers", "target", "endpoint");
 
     private static final Pattern WITH_PASSWORD = Pattern.compile("://[^/?:]*:[^/?]*@");
 
@@ -64,6 +65,10 @@ final class NamedDestinations {
         members.remove(ADDRESSES).remove("proxy");
         if (WITH_PASSWORD.matcher(address).find()) {
             members.remove(List.of("user", "password"));
+        }
+        if (member.equals("target")) {
+            // Without an endpoint, the target of an archive can only be a directory.
+            members.remove(List.of("access_key_id", "secret_access_key"));
         }
         if (member.equals("brokers")) {
             Stream.of(address.split(",", -1)).forEach(members.putArray(member)::add);

@@ -155,7 +155,7 @@ public final class EventsCommand extends ClientCommand implements Runnable {
             query = query.startingAt(start instanceof StartAt.Word ? new StartAt.Named("at", from) : start);
         } else if (time != null) {
             query = query.startingAt(
-                    StartAt.time(StartPositionOption.time(time, "--time 2026-11-21T10:00:00Z or -15m", session)));
+                    StartAt.time(StartPositionOption.time(time, "--time 2026-11-21T10:00:00Z or -15m", session.err())));
         } else if (lsn != null) {
             query = query.startingAt(StartAt.lsn(lsn));
         }

@@ -17,6 +17,7 @@ import dev.penstock.client.PenstockException;
 import dev.penstock.client.StartAt;
 import dev.penstock.client.StreamInfo;
 import dev.penstock.client.Transform;
+import dev.penstock.storage.model.StreamState;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -184,7 +185,8 @@ public final class TailCommand extends ClientCommand implements Runnable {
     }
 
     /** @param argument the one that names a stream */
-    public static String onlyOne(List<StreamInfo> streams, String argument) {
+    public static String onlyOne(List<StreamInfo> all, String argument) {
+        List<StreamInfo> streams = withoutFilled(all);
         if (streams.size() != 1) {
             throw new CommandFailed(
                     ExitCode.USAGE,
@@ -197,6 +199,14 @@ public final class TailCommand extends ClientCommand implements Runnable {
                                     + streams.stream().map(StreamInfo::name).collect(Collectors.joining(", ")));
         }
         return streams.get(0).name();
+    }
+
+    /** A stream that is filled from an archive counts only where there is no other. */
+    public static List<StreamInfo> withoutFilled(List<StreamInfo> all) {
+        List<StreamInfo> ofSources = all.stream()
+                .filter(one -> !StreamState.isFilledName(one.name()))
+                .toList();
+        return ofSources.isEmpty() ? all : ofSources;
     }
 
     private String firstOffset(PenstockClient client) {

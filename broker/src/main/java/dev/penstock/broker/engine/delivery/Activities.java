@@ -79,6 +79,12 @@ public final class Activities {
                 .written(events, repeated, commitMicros, ChronoUnit.MICROS.between(Instant.EPOCH, wallClock.instant()));
     }
 
+    /** Counts the events of a file. Only the delay of its last one is measured. */
+    public void archived(String group, int events, long lastCommitMicros) {
+        counted(group)
+                .archived(events, lastCommitMicros, ChronoUnit.MICROS.between(Instant.EPOCH, wallClock.instant()));
+    }
+
     void limited(String group, GroupLimit limit) {
         counted(group).limited(limit, wallClock.millis());
     }

@@ -73,6 +73,11 @@ public final class GroupActivity {
         counts = null;
     }
 
+    synchronized void archived(int events, long lastCommitMicros, long wallMicros) {
+        acknowledged += events - 1;
+        written(events, 0, new long[] {lastCommitMicros}, wallMicros);
+    }
+
     synchronized void deadLettered(int messages) {
         dead += messages;
         counts = null;

@@ -25,6 +25,7 @@ import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.SourcePosition;
+import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TableVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -107,7 +108,7 @@ public final class EventRenderer {
     private @Nullable SubjectText lastSubject;
     private @Nullable CommitText lastCommit;
 
-    /** @param stream name of the group's stream, wherever the event stands */
+    /** @param stream name of the group's stream, wherever the event stands. The events of a filled stream name its origin. */
     public EventRenderer(String stream) {
         this(stream, List.of());
     }
@@ -124,7 +125,7 @@ public final class EventRenderer {
             Function<DeadLetter, List<BoundTransform>> ofEarlierGroups,
             UnaryOperator<GroupEvent> delivered) {
         List<Transform> all = written(bound);
-        this.stream = stream;
+        this.stream = StreamState.origin(stream);
         this.group = group;
         this.transforms = bound;
         this.rewriter = rewriterOf(List.of(), bound);
@@ -201,7 +202,11 @@ public final class EventRenderer {
         // SQS delivers a message to a queue as it was sent.
         boolean isSent = subject.kind() == EventSubject.Type.MESSAGE && QueueConfig.isPrefix(subject.name());
         byte[] message = isSent || !shaping.isShaped() ? json : shaping.message(json, context(event, version));
-        return rendered(event, json, hidesKey ? NOTHING : key, message, columns.rules(subject), version);
+        // An archive leaves a part of a hidden key in its events, but no columns of the key in their subject.
+        boolean lacksKey = hidesKey
+                || (subject.kind() == EventSubject.Type.TABLE
+                        && subject.keyColumns().isEmpty());
+        return rendered(event, json, lacksKey ? NOTHING : key, message, columns.rules(subject), version);
     }
 
     private RenderedEvent abbreviated(GroupEvent event, EventBody body, SharedMetadata.Known known) {

@@ -5,8 +5,12 @@ import dev.penstock.base.ports.Refused;
 import dev.penstock.base.text.Offsets;
 import dev.penstock.base.text.Timestamps;
 import dev.penstock.broker.engine.planning.BatchCache;
+import dev.penstock.storage.archive.ArchiveProgress;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.BatchTimes;
+import dev.penstock.storage.model.Fill;
 import dev.penstock.storage.model.Lsn;
+import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
@@ -16,6 +20,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
@@ -52,14 +57,47 @@ public final class Positions {
             return ofOffset(view, stream, at.offset());
         }
         if (position instanceof StartPosition.AtTime at) {
-            return ofTime(view, stream, at.micros());
+            return requireFilled(view, stream, position, ofTime(view, stream, at.micros()));
         }
         return position instanceof StartPosition.AtLsn at
-                ? ofLsn(view, stream, at.lsn())
+                ? requireFilled(view, stream, position, ofLsn(view, stream, at.lsn()))
                 : position.resolve(stream.earliest(), stream.end());
     }
 
-    /** Does the same, but refuses an offset beyond the end. */
+    /** After the last event of a filled stream, only the end that its fill was given is known to leave no event out. */
+    private static long requireFilled(MachineView view, StreamState stream, StartPosition position, long offset) {
+        Optional<Fill> fill = view.fill(stream);
+        if (fill.isEmpty() || offset < stream.end()) {
+            return offset;
+        }
+        boolean isWithin = position.isSameRequest(fill.get().until())
+                || (position instanceof StartPosition.AtTime at
+                        && fill.get().until() instanceof StartPosition.AtTime until
+                        && at.micros() <= until.micros());
+        if (fill.get().isDone(stream) && isWithin) {
+            return offset;
+        }
+        throw refused(
+                ErrorCode.OFFSET_OUT_OF_RANGE,
+                view,
+                stream,
+                "the position lies after the events of stream '" + stream.name() + "', "
+                        + (fill.get().isDone(stream)
+                                ? "which has only a range of an archive; its end is latest"
+                                : "which is still being filled; try again when that is done"));
+    }
+
+    /** Returns a commit time that no event before this offset has passed. The stream must have an event at the offset. */
+    public static long latestCommitBefore(MachineView view, StreamState stream, long offset) {
+        long trimmed = stream.earliest() == 0 ? 0 : trimmedMicros(view, stream).orElseThrow();
+        return Math.max(
+                trimmed,
+                view.batchTimesAt(stream.id(), offset - 1)
+                        .map(BatchTimes::maxCommitMicros)
+                        .orElse(0L));
+    }
+
+    /** Does the same as {@link #first}, but refuses an offset beyond the end. */
     public long inside(MachineView view, StreamState stream, StartPosition position) {
         long offset = first(view, stream, position);
         if (offset > stream.end()) {
@@ -148,7 +186,8 @@ public final class Positions {
                     view,
                     stream,
                     "expected an offset from " + shown(stream, stream.earliest()) + " on, but got "
-                            + Offsets.format(shown) + ": it was trimmed; begin at the earliest");
+                            + Offsets.format(shown) + ": it was trimmed; begin at the earliest"
+                            + inArchive(view, stream, new StartPosition.AtOffset(shown), Offsets.format(shown)));
         }
         return offset;
     }
@@ -167,7 +206,11 @@ public final class Positions {
         }
         OptionalLong trimmed = trimmedMicros(view, stream);
         if (stream.earliest() > 0 && !(trimmed.isPresent() ? trimmed.getAsLong() < micros : time.isAfter(now))) {
-            throw trimmed(view, stream, "the time " + time);
+            throw trimmed(
+                    view,
+                    stream,
+                    "the time " + time,
+                    inArchive(view, stream, new StartPosition.AtTime(micros, StartPosition.UNRESOLVED), time));
         }
         return offset;
     }
@@ -181,7 +224,11 @@ public final class Positions {
                 || (!deleted.equals(SourcePosition.ORIGIN)
                         && SourcePosition.firstOf(epoch, lowest).isAfter(deleted));
         if (!isWhole) {
-            throw trimmed(view, stream, "the LSN " + lsn);
+            throw trimmed(
+                    view,
+                    stream,
+                    "the LSN " + lsn,
+                    inArchive(view, stream, new StartPosition.AtLsn(lsn, StartPosition.UNRESOLVED), lsn));
         }
         return lookup.ofLsn(view, stream, epoch, lsn);
     }
@@ -203,7 +250,7 @@ public final class Positions {
                         .findFirst();
     }
 
-    private static Refused trimmed(MachineView view, StreamState stream, String position) {
+    private static Refused trimmed(MachineView view, StreamState stream, String position, String inArchive) {
         OptionalLong trimmed = trimmedMicros(view, stream);
         boolean isKnown = view.trims().trimmedMicros(stream.id()).isPresent();
         return refused(
@@ -215,7 +262,19 @@ public final class Positions {
                         + (trimmed.isPresent()
                                 ? ", or from the time " + Timestamps.format(trimmed.getAsLong() + 1)
                                 : "")
-                        + "; for all that is left, begin at the earliest");
+                        + "; for all that is left, begin at the earliest" + inArchive);
+    }
+
+    /** Returns the end of a refusal, which names the command that brings deleted events back, if an archive has them. */
+    private static String inArchive(MachineView view, StreamState stream, StartPosition position, Object text) {
+        return view.sinks().stream()
+                .filter(sink -> sink.streamId() == stream.id() && sink.config().isArchive())
+                .filter(sink -> ArchiveProgress.of(view.record(sink, SinkRecord.Kind.ARCHIVE))
+                        .reaches(position))
+                .findFirst()
+                .map(sink -> ", or fill a stream from the archive with: penstock archive fill --sink " + sink.name()
+                        + " --at " + text)
+                .orElse("");
     }
 
     private static Refused refused(ErrorCode code, MachineView view, StreamState stream, String detail) {

@@ -68,6 +68,9 @@ public final class GroupFilter {
 
     private final long endOffset;
 
+    /** True for an archive, which gets every event of the log. */
+    private final boolean selectsAll;
+
     private GroupFilter(
             FilterNames names,
             Set<Action> actions,
@@ -76,7 +79,9 @@ public final class GroupFilter {
             @Nullable Where where,
             String expression,
             @Nullable GroupState queue,
-            int groupId) {
+            int groupId,
+            boolean selectsAll) {
+        this.selectsAll = selectsAll;
         this.groupId = groupId;
         this.names = names;
         this.actions = actions;
@@ -92,6 +97,7 @@ public final class GroupFilter {
     private GroupFilter(
             GroupFilter plain, FilterNames names, String expression, @Nullable Removals removals, long endOffset) {
         this.endOffset = endOffset;
+        this.selectsAll = plain.selectsAll;
         this.groupId = plain.groupId;
         this.names = names;
         this.actions = plain.actions;
@@ -105,6 +111,18 @@ public final class GroupFilter {
 
     /** The filter of a group as it is. Throws as {@link #compile} does. */
     public static GroupFilter of(GroupState group) {
+        if (group.config().isArchive()) {
+            return new GroupFilter(
+                    new FilterNames(List.of()),
+                    EnumSet.allOf(Action.class),
+                    true,
+                    true,
+                    null,
+                    "",
+                    null,
+                    group.id(),
+                    true);
+        }
         return group.config().queue().isPresent()
                 ? new GroupFilter(
                         new FilterNames(List.of()),
@@ -114,7 +132,8 @@ public final class GroupFilter {
                         null,
                         "",
                         group,
-                        group.id())
+                        group.id(),
+                        false)
                 : compile(group.config().filter(), group.config().mode(), group.id(), followsMigrations(group.config()))
                         .followingTables(group.followsTables())
                         .withRemovalsAndEndOf(group);
@@ -196,7 +215,7 @@ public final class GroupFilter {
             actions.add(Action.SCHEMA);
         }
         Where where = filter.where().isEmpty() ? null : Where.compile(filter.where());
-        return new GroupFilter(names, actions, namesMessages, namesSchema, where, filter.where(), null, groupId);
+        return new GroupFilter(names, actions, namesMessages, namesSchema, where, filter.where(), null, groupId, false);
     }
 
     /** Returns this filter for choosing among the events that another one has selected. */
@@ -270,7 +289,8 @@ public final class GroupFilter {
         boolean[] wanted = new boolean[subjects.size()];
         boolean isOut = baseOffset >= endOffset || (header.groupId() != 0 && header.groupId() != groupId);
         for (int i = 0; i < wanted.length; i++) {
-            wanted[i] = !isOut && wants(subjects.get(i), stream, baseOffset, baseOffset + header.eventCount());
+            wanted[i] = selectsAll
+                    || (!isOut && wants(subjects.get(i), stream, baseOffset, baseOffset + header.eventCount()));
         }
         return wanted;
     }

@@ -9,7 +9,7 @@ import java.util.List;
  * A batch that was sent, and what came of it.
  *
  * @param wallMillis when it began
- * @param events the ids of its events
+ * @param events the ids of its events; none for the file of an archive
  * @param offsets the offsets of the same events
  * @param deliveries how often the first event has been delivered, including this time
  * @param accepted how many events the destination has confirmed
@@ -57,6 +57,8 @@ public record Attempt(
 
     /** Returns whether an event has left the group, by an acknowledgement or as a dead letter. */
     public boolean hasSettledAny() {
-        return failed < events.size() || outcome.fault() == Outcome.Fault.INVALID_EVENT;
+        return failed < events.size()
+                || (events.isEmpty() && accepted > 0)
+                || outcome.fault() == Outcome.Fault.INVALID_EVENT;
     }
 }

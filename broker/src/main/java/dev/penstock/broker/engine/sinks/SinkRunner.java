@@ -1,7 +1,7 @@
 package dev.penstock.broker.engine.sinks;
 
 /** Sends the events of one sink. Only the loop calls it. */
-sealed interface SinkRunner permits LogRunner, LeaseRunner {
+sealed interface SinkRunner permits LogRunner, LeaseRunner, ArchiveRunner {
 
     /** Follows a change of the settings or the term. It must be called every second. */
     void follow(SinkSpec spec, long leaderTerm);

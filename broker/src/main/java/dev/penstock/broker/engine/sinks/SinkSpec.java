@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.sinks;
 
+import dev.penstock.broker.engine.sinks.archive.Archiving;
 import dev.penstock.broker.engine.sinks.log.Writing;
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.types.settings.SinkLimits;
@@ -22,7 +23,21 @@ public record SinkSpec(
         long failingSinceWallMillis,
         SinkLimits limits,
         Supplier<Sink> sinks,
-        Optional<Writing> writing) {
+        Optional<Writing> writing,
+        Optional<Archiving> archiving) {
+
+    /** Makes that of a sink which gets batches. */
+    public SinkSpec(
+            String group,
+            long revision,
+            Object destination,
+            boolean ordered,
+            long failingSinceWallMillis,
+            SinkLimits limits,
+            Supplier<Sink> sinks,
+            Optional<Writing> writing) {
+        this(group, revision, destination, ordered, failingSinceWallMillis, limits, sinks, writing, Optional.empty());
+    }
 
     /** Returns whether this revision differs from an earlier one only in the runner's own record of failures. */
     boolean onlyRecordsHealth(SinkSpec earlier, boolean isPaused) {

@@ -3,6 +3,7 @@ package dev.penstock.broker.engine.sinks;
 import dev.penstock.base.ports.LeaderView;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.engine.events.ResponseMemory;
+import dev.penstock.broker.engine.planning.LargeEventTurn;
 import dev.penstock.storage.machine.ApplyResult;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -30,12 +31,17 @@ public final class SinkTask implements AutoCloseable {
     private static final long DRAIN_MILLIS = 50;
 
     /** A webhook may get the name of a deleted sink whose runner is still there. */
-    private record Key(String group, boolean followsLog) {}
+    private record Key(String group, boolean followsLog, boolean archives) {
+        Key(SinkSpec spec) {
+            this(spec.group(), spec.writing().isPresent(), spec.archiving().isPresent());
+        }
+    }
 
     private final SinkParts parts;
     private final LeaderView leader;
     private final SinkCatalog catalog;
     private final PushMemory memory;
+    private final LargeEventTurn turn;
     private final ConnectionLimit connections;
     private final Map<Key, SinkRunner> runners = new LinkedHashMap<>();
     private final AtomicBoolean waking = new AtomicBoolean();
@@ -61,6 +67,7 @@ public final class SinkTask implements AutoCloseable {
         this.leader = leader;
         this.catalog = catalog;
         this.memory = new PushMemory(memory);
+        this.turn = memory.turn();
         this.connections = new ConnectionLimit(maxBatches);
     }
 
@@ -123,6 +130,9 @@ public final class SinkTask implements AutoCloseable {
     }
 
     private SinkRunner newRunner(SinkSpec spec) {
+        if (spec.archiving().isPresent()) {
+            return new ArchiveRunner(parts, catalog, spec, turn);
+        }
         return spec.writing().isPresent()
                 ? new LogRunner(parts, catalog, spec, memory)
                 : new LeaseRunner(parts, catalog, spec, memory, connections);
@@ -141,9 +151,7 @@ public final class SinkTask implements AutoCloseable {
             LeaderView.Leadership leadership = leader.leadership();
             Map<Key, SinkSpec> active = new LinkedHashMap<>();
             boolean sends = leadership.leads() && !parts.state().takeover().paused();
-            catalog.active(sends)
-                    .forEach(spec ->
-                            active.put(new Key(spec.group(), spec.writing().isPresent()), spec));
+            catalog.active(sends).forEach(spec -> active.put(new Key(spec), spec));
             memory.shareAmong(active.size());
             connections.shareAmong(active.values().stream()
                     .filter(spec -> spec.writing().isEmpty())

@@ -1,7 +1,7 @@
 package dev.penstock.broker.features.backups;
 
-import dev.penstock.base.aws.S3Target;
 import dev.penstock.base.aws.AwsIdentity;
+import dev.penstock.base.aws.S3Target;
 import dev.penstock.base.config.S3Settings;
 import dev.penstock.storage.backup.BackupTarget;
 import dev.penstock.storage.backup.DirectoryTarget;

@@ -169,7 +169,8 @@ public record SinkDestinations(List<SinkType> types, SinkPorts ports, SettingCod
                 () -> new RedactingSink(made.sinks(), secrets),
                 made.copies(),
                 made.bookmarks(),
-                made.credentials());
+                made.credentials(),
+                made.archive());
     }
 
     private static void requireMirrorable(SinkType type, SinkConfig config) {

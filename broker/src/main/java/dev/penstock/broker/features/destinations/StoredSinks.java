@@ -9,6 +9,7 @@ import dev.penstock.broker.engine.delivery.HeldEvent;
 import dev.penstock.broker.engine.sinks.Attempt;
 import dev.penstock.broker.engine.sinks.SinkCatalog;
 import dev.penstock.broker.engine.sinks.SinkSpec;
+import dev.penstock.broker.engine.sinks.archive.Archiving;
 import dev.penstock.broker.engine.sinks.log.Writing;
 import dev.penstock.broker.features.groups.GroupWriter;
 import dev.penstock.sinks.Outcome;
@@ -17,6 +18,7 @@ import dev.penstock.sinks.types.spi.DestinationId;
 import dev.penstock.sinks.types.spi.SinkPorts;
 import dev.penstock.sinks.types.spi.SinkType;
 import dev.penstock.sinks.types.spi.StoredSink;
+import dev.penstock.storage.archive.Scratch;
 import dev.penstock.storage.model.ErrorText;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.GroupChange;
@@ -52,6 +54,7 @@ public final class StoredSinks implements SinkCatalog {
     private final SinkObserver sinkObserver;
     private final SinkObserver webhookObserver;
     private final Clock wallClock;
+    private final Scratch scratch;
     private final ReadWhenApplied<List<StoredSink>> stored;
     private final Map<String, Opened> opened = new ConcurrentHashMap<>();
     private final Map<String, SinkActivity> activities = new ConcurrentHashMap<>();
@@ -60,9 +63,10 @@ public final class StoredSinks implements SinkCatalog {
     private volatile Set<String> webhookNames = Set.of();
 
     /** Webhooks have metrics with names of their own, and so they have their own observer. */
-    public StoredSinks(SinkService service, SinkObserver sinkObserver, SinkObserver webhookObserver) {
+    public StoredSinks(SinkService service, SinkObserver sinkObserver, SinkObserver webhookObserver, Scratch scratch) {
         SinkPorts ports = service.destinations().ports();
         this.service = service;
+        this.scratch = scratch;
         this.positions = new SinkPositions(service);
         this.preparations = new SinkPreparations(service);
         this.revivals = new Revivals(service);
@@ -224,7 +228,8 @@ public final class StoredSinks implements SinkCatalog {
                 sink.failingSinceWallMillis(),
                 to.limits(),
                 sink.isWebhook() ? to.sinks() : () -> positions.around(to, sink.group()),
-                sink.isWebhook() ? Optional.empty() : Optional.of(writing(sink)));
+                sink.isWebhook() ? Optional.empty() : Optional.of(writing(sink)),
+                to.archive().map(files -> new Archiving(files, writing(sink).place(), scratch)));
     }
 
     private Writing writing(StoredSink sink) {

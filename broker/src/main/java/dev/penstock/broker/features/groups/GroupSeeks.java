@@ -79,6 +79,11 @@ public final class GroupSeeks {
 
     /** Returns the resolved position. The latest one may lie beyond the group's end, because that is how a queue is purged. */
     private StartPosition checked(MachineView view, GroupState group, StartPosition to, TaggedFields end) {
+        if (group.config().isArchive()) {
+            throw new Refused(
+                    ErrorCode.INVALID_REQUEST,
+                    "an archive has each event once, so it cannot be moved; create another one with an empty target");
+        }
         StreamState stream = view.stream(group.streamId()).orElseThrow();
         StartPosition resolved = positions.resolved(view, stream, to);
         if (!end.isEmpty() || !(to instanceof StartPosition.Latest)) {

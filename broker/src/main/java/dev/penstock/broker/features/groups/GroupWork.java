@@ -6,6 +6,7 @@ import dev.penstock.base.status.Worker;
 import dev.penstock.broker.engine.delivery.ConsumerWork;
 import dev.penstock.broker.engine.delivery.GroupLimit;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
+import dev.penstock.sinks.types.archive.ArchiveSinkType;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupState;
 import java.util.HashMap;
@@ -74,7 +75,7 @@ public final class GroupWork {
         boolean isOurs = isPushed && !awaitsRate(oldest, limit) && !awaitsPausedSource(view, group);
         DueWork unfinished = new DueWork(worker, mark, messages.ageMillis(oldest), turnOf(isOurs));
         if (isPushed) {
-            return new Found(List.of(unfinished), false);
+            return new Found(List.of(unfinished.withGrace(ArchiveSinkType.fileAgeMillis(group.config()))), false);
         }
         // Only consumers can finish a message, and Penstock's part is to hand it out.
         return messages.available(logMillis.getAsLong())

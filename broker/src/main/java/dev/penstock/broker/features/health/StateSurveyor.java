@@ -122,7 +122,7 @@ public final class StateSurveyor {
 
     private static List<String> unlimited(MachineView view) {
         return view.streams().stream()
-                .filter(view.trims()::keepsEverything)
+                .filter(stream -> !stream.isFilled() && view.trims().keepsEverything(stream))
                 .map(StreamState::name)
                 .toList();
     }

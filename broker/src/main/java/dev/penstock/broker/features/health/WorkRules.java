@@ -88,6 +88,11 @@ final class WorkRules {
                                 + " has come no nearer to its end for " + held + ".",
                         "Run `penstock backfill ls --source " + name
                                 + "`. If its count of rows still rises, it is repeating rows.");
+            case FILL ->
+                stalled(
+                        new Subject(Subject.Kind.STREAM, name),
+                        "The stream " + name + " has got no event from its archive for " + held + ".",
+                        "Run `penstock archive fills` to see the cause.");
             case GROUP ->
                 stalled(
                         new Subject(Subject.Kind.GROUP, name),

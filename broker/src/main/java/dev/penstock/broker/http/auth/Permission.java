@@ -1,12 +1,13 @@
 package dev.penstock.broker.http.auth;
 
 import dev.penstock.storage.model.GroupName;
+import dev.penstock.storage.model.StreamState;
 import java.util.Arrays;
 
 /**
  * A permission of a key: {@code admin}, {@code monitor}, {@code view}, {@code consume:<group pattern>}, {@code read:<stream
  * pattern>}, {@code send:<queue pattern>}; without a pattern the latter three apply to all. In a pattern {@code *}
- * matches any characters, also none. A queue is named without its {@code .fifo}.
+ * matches any characters, also none. A queue is named without its {@code .fifo}, and a filled stream by its origin.
  *
  * @param pattern {@code *} where the scope has no objects
  */
@@ -74,7 +75,7 @@ public record Permission(Scope scope, String pattern) {
 
     /** Takes time in proportion to the two lengths' product at most. */
     boolean covers(String groupOrStream) {
-        String name = GroupName.withoutSuffix(groupOrStream);
+        String name = scope == Scope.READ ? StreamState.origin(groupOrStream) : GroupName.withoutSuffix(groupOrStream);
         int p = 0;
         int star = -1;
         int resume = 0;

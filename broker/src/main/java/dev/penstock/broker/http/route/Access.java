@@ -143,6 +143,12 @@ public sealed interface Access {
             if (named.scopes().stream().noneMatch(identity::mayAll)) {
                 checkObject(identity, named, named.subject().names(exchange));
             }
+            // The rules of a token name the versions of tables that its own stream has.
+            if (exchange.token()
+                    .filter(token -> !named.subject().names(exchange).contains(token.stream()))
+                    .isPresent()) {
+                throw new HttpFailure(ErrorCode.FORBIDDEN, "the token is for another stream");
+            }
         }
     }
 

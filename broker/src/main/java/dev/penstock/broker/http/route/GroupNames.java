@@ -4,6 +4,7 @@ import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.bind.As;
 import dev.penstock.broker.http.bind.Codecs;
 import dev.penstock.storage.model.GroupName;
+import dev.penstock.storage.model.StreamState;
 import java.util.regex.Pattern;
 
 /** Names of groups and streams. Stateless. */
@@ -21,7 +22,7 @@ public final class GroupNames {
     /** The codec of the name of a stream. */
     public static final class OfStream extends Codecs.Text {
         OfStream() {
-            super(NAME.pattern(), name -> checked(name, "stream"));
+            super(NAME.pattern() + "([.]" + StreamState.LABEL + ")?", GroupNames::checkedStream);
         }
     }
 
@@ -50,6 +51,11 @@ public final class GroupNames {
         return name;
     }
 
+    /** Takes the name of a filled stream too. */
+    public static String checkedStream(String name) {
+        return StreamState.isFilledName(name) ? name : checked(name, "stream");
+    }
+
     /** The log checks the length: names of queues can be longer. */
     public static String checkedGroup(String name) {
         return checked(name, "group", GroupName.isValid(name));
@@ -60,6 +66,6 @@ public final class GroupNames {
     }
 
     public static String ofStream(Exchange exchange) {
-        return checked(exchange.parameter("stream"), "stream");
+        return checkedStream(exchange.parameter("stream"));
     }
 }

@@ -49,7 +49,7 @@ final class SinkMeters implements SinkObserver {
             meters.count(Metric.SINK_EVENTS, attempt.rejected(), "outcome", "rejected");
             meters.count(
                     Metric.SINK_EVENTS,
-                    attempt.events().size() - attempt.accepted() - attempt.rejected(),
+                    Math.max(0, attempt.events().size() - attempt.accepted() - attempt.rejected()),
                     "outcome",
                     "failed");
         });

@@ -61,6 +61,7 @@ public final class SqsForm implements ErrorForm {
                     BACKFILL_EXISTS,
                     BACKFILL_CHANGED,
                     DOCUMENTS_CONFLICT,
+                    FILL_REFUSED,
                     UNKNOWN_KEY,
                     KEY_EXISTS,
                     KEY_REVOKED,

@@ -1,11 +1,11 @@
 package dev.penstock.broker.features.backups;
 
-import dev.penstock.base.aws.S3Target;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.penstock.base.aws.S3Target;
 import dev.penstock.base.config.S3Settings;
 import dev.penstock.base.config.Secret;
 import dev.penstock.storage.backup.BackupId;
@@ -21,13 +21,19 @@ import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.table.SourceTable;
+import dev.penstock.testkit.SeaweedServer;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -36,6 +42,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Against a real server. */
 @Tag("slow")
@@ -131,5 +139,25 @@ class S3TargetIT extends TargetContract {
             assertThatThrownBy(() -> denied.read("data/ready")).hasMessageContaining("403 SignatureDoesNotMatch");
             assertThatThrownBy(() -> missing.list("data/")).hasMessageContaining("404 NoSuchBucket");
         }
+    }
+
+    /** The second size is that of two whole parts, so the last request asks for a range after the end. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 10 << 20, (10 << 20) + 1})
+    void shouldMoveAFileOfAnySizeInParts(int size, @TempDir Path local) throws IOException {
+        byte[] content = new byte[size];
+        new Random(size).nextBytes(content);
+        ByteArrayOutputStream read = new ByteArrayOutputStream();
+
+        try (S3Target target = open("s3://parts/" + size, SeaweedServer.SECRET);
+                FileChannel file = FileChannel.open(Files.write(local.resolve("file"), content))) {
+            target.probe();
+            target.upload("events/a", file);
+
+            assertThat(target.download("events/a", read)).isTrue();
+            assertThat(target.download("events/b", read)).isFalse();
+            assertThat(target.list("")).containsOnlyKeys("events/a");
+        }
+        assertThat(Arrays.equals(read.toByteArray(), content)).isTrue();
     }
 }

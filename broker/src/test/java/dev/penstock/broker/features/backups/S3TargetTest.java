@@ -1,10 +1,10 @@
 package dev.penstock.broker.features.backups;
 
-import dev.penstock.base.aws.S3Target;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.penstock.base.aws.AwsStandIn;
+import dev.penstock.base.aws.S3Target;
 import dev.penstock.base.config.NodeConfig;
 import dev.penstock.base.config.SettingsFile;
 import java.io.IOException;

@@ -50,7 +50,8 @@ class QuotedRowsIT {
     private static final String WORDS_OF_DESTINATION = "FATAL";
 
     private final HttpClient http = HttpClient.newHttpClient();
-    private final Logger logger = (Logger) LoggerFactory.getLogger("dev.penstock");
+    private final Logger logger = (Logger) await("the start of the logging, which another test may have begun")
+            .until(() -> LoggerFactory.getLogger("dev.penstock"), Logger.class::isInstance);
     private final Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
     private final List<String> sinks = new ArrayList<>();
     private final Map<String, QuotingServer> servers = new HashMap<>();
@@ -136,6 +137,7 @@ class QuotedRowsIT {
             case "sqs" ->
                 addQuoted(type, Protocol.JSON, aws + "'region':'eu-north-1','queue_url':'http://%1$s/123456789012/q'");
             case "sns" -> addQuoted(type, Protocol.XML, aws + "'topic_arn':'arn:aws:sns:eu-north-1:123456789012:t'");
+            case "archive" -> addQuoted(type, Protocol.XML, aws + "'target':'s3://lake'");
             case "redis" -> addQuoted(type, Protocol.REDIS, "'endpoint':'redis://%s'");
             case "rabbitmq" -> addQuoted(type, Protocol.AMQP, "'endpoint':'amqp://guest:guest@%s','queue':'q'");
             case "nats" -> addQuoted(type, Protocol.NATS, "'endpoint':'nats://%s'");

@@ -17,6 +17,7 @@ import dev.penstock.sinks.types.spi.SinkType;
 import dev.penstock.sinks.types.spi.TestPorts;
 import dev.penstock.sinks.types.webhook.EndpointSettings;
 import dev.penstock.sinks.types.webhook.SigningSecret;
+import dev.penstock.storage.archive.Scratch;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
 import java.security.SecureRandom;
@@ -68,7 +69,7 @@ public final class ServedSinks {
     private ServedSinks(GroupService groups, SinkPorts ports, Optional<MasterKey> masterKey, List<SinkType> types) {
         service = new SinkService(
                 groups, new SinkDestinations(types, ports, new SettingCodec(ports.state(), masterKey), "demo"));
-        stored = new StoredSinks(service, ofSinks, ofWebhooks);
+        stored = new StoredSinks(service, ofSinks, ofWebhooks, Scratch.ofThisMachine());
     }
 
     public static SettingValues ofWebhook(Map<String, ?> members) {

@@ -21,6 +21,7 @@ import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.types.settings.SinkFields;
 import dev.penstock.sinks.types.spi.TestPorts;
+import dev.penstock.storage.archive.Scratch;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.Feature;
@@ -51,7 +52,8 @@ class StoredSinksTest implements SinkObserver {
     private final Events events = Events.open(stepped.log);
     private final MemorySinkType type = new MemorySinkType();
     private final SinkService service = service(stepped, MASTER_KEY);
-    private final StoredSinks sinks = new StoredSinks(service, this, new ServedSinks.Observed());
+    private final StoredSinks sinks =
+            new StoredSinks(service, this, new ServedSinks.Observed(), Scratch.ofThisMachine());
     private final ExecutorService thread = SinkTask.newThread("hanging");
     private final List<String> counted = new ArrayList<>();
     private Set<String> disabled = Set.of();
@@ -73,7 +75,11 @@ class StoredSinksTest implements SinkObserver {
         stepped.pass(2_000);
         SinkDestinations old = service.destinations();
         SinkDestinations destinations = new SinkDestinations(old.types(), old.ports(), old.codec(), cluster);
-        run(new StoredSinks(new SinkService(stepped.groups.service(), destinations), this, new ServedSinks.Observed()));
+        run(new StoredSinks(
+                new SinkService(stepped.groups.service(), destinations),
+                this,
+                new ServedSinks.Observed(),
+                Scratch.ofThisMachine()));
     }
 
     @AfterEach
@@ -139,7 +145,7 @@ class StoredSinksTest implements SinkObserver {
         released.create(wanted("copy", "one", MemorySinkType.PASSWORD), new StartPosition.Earliest())
                 .join();
         old.newTask(
-                        new StoredSinks(released, this, new ServedSinks.Observed()),
+                        new StoredSinks(released, this, new ServedSinks.Observed(), Scratch.ofThisMachine()),
                         () -> 0.5,
                         100,
                         name -> old.newThread())

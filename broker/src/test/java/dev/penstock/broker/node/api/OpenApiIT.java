@@ -19,6 +19,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodySubscribers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Sends every request of {@code api-examples.txt} to a follower of three nodes, and compares the response with the OpenAPI document. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -78,6 +80,9 @@ class OpenApiIT {
     private int node;
     private int keys;
     private int sources;
+
+    @TempDir
+    static Path archive;
 
     @BeforeAll
     void start() throws Exception {
@@ -213,6 +218,20 @@ class OpenApiIT {
         if (path.startsWith("/v1/sinks")) {
             live.put(BROKER, URI.create(endpoint.url("/hook")).getAuthority());
             expect(201, send("POST", "/v1/sinks", ADMIN, living(SINK)));
+        }
+        if (path.equals("/v1/fills") && example.name().equals("begun")) {
+            String target = JSON.writeValueAsString(archive.toString());
+            expect(
+                    201,
+                    send(
+                            "POST",
+                            "/v1/sinks",
+                            ADMIN,
+                            "{\"name\":\"lake\",\"type\":\"archive\",\"file_age\":\"1s\",\"target\":" + target + "}"));
+            await().atMost(Duration.ofSeconds(60))
+                    .until(
+                            () -> cluster.get(node, "/v1/groups/lake"),
+                            group -> !group.contains("\"floor\":\"0000000000000000\""));
         }
         if (path.endsWith("/skip") && example.status() == 200) {
             holdTheSink();

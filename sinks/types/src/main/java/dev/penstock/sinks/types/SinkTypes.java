@@ -1,6 +1,7 @@
 package dev.penstock.sinks.types;
 
 import dev.penstock.expressions.ValueExpression;
+import dev.penstock.sinks.types.archive.ArchiveSinkType;
 import dev.penstock.sinks.types.kafka.KafkaSinkType;
 import dev.penstock.sinks.types.nats.NatsSinkType;
 import dev.penstock.sinks.types.postgres.PostgresSinkType;
@@ -34,6 +35,7 @@ public final class SinkTypes {
             new RedisSinkType(),
             new RabbitSinkType(),
             new NatsSinkType(),
+            new ArchiveSinkType(),
             WEBHOOK);
 
     private SinkTypes() {}

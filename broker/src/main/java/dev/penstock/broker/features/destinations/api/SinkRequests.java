@@ -52,6 +52,9 @@ record SinkRequests(SinkDestinations destinations, DefaultStream defaultStream) 
         if (type.isOrderedByDefault() && !body.hasNonNull("ordering")) {
             body.put("ordering", "key");
         }
+        if (!body.hasNonNull("start")) {
+            body.put("start", type.defaultStart());
+        }
         for (Setting<?> setting : type.groupSettings()) {
             if (!body.hasNonNull(setting.name())) {
                 setting.defaultJson().ifPresent(value -> body.set(setting.name(), value));

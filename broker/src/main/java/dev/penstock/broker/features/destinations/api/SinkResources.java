@@ -22,6 +22,7 @@ import dev.penstock.sinks.types.spi.SinkType;
 import dev.penstock.sinks.types.spi.StoredSink;
 import dev.penstock.storage.model.GroupConfig;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,9 +61,13 @@ public record SinkResources(Kind kind, SinkService sinks, DefaultStream defaultS
 
         @Override
         public Map<String, String> defaults(JsonNode sink, String defaultStream) {
-            return typeOf(sink).map(SinkType::isOrderedByDefault).orElse(true)
-                    ? Map.of("stream", defaultStream, "ordering", "key")
-                    : WEBHOOKS.defaults(sink, defaultStream);
+            Optional<SinkType> type = typeOf(sink);
+            Map<String, String> defaults = new HashMap<>(
+                    type.map(SinkType::isOrderedByDefault).orElse(true)
+                            ? Map.of("stream", defaultStream, "ordering", "key")
+                            : WEBHOOKS.defaults(sink, defaultStream));
+            type.ifPresent(known -> defaults.put("start", known.defaultStart()));
+            return defaults;
         }
 
         private Optional<SinkType> typeOf(JsonNode sink) {

@@ -3,7 +3,6 @@ package dev.penstock.broker.features.destinations.copies;
 import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.sinks.Migration;
 import dev.penstock.sinks.SourceTables;
-import dev.penstock.storage.model.ColumnType;
 import dev.penstock.storage.model.TableChange;
 import dev.penstock.storage.model.TableColumn;
 import java.util.EnumSet;
@@ -14,8 +13,6 @@ import java.util.stream.Collectors;
 
 /** Lists the changes after which a copy is known to be as right as before. All others make it stale. Pure. */
 final class HarmlessChanges {
-    private static final Set<String> TEXTS = Set.of("text", "varchar");
-
     /** After these, a row with a key is still where it was. */
     private static final Set<TableChange.Kind> KEEP_PLACES = EnumSet.of(
             TableChange.Kind.COLUMN_ADDED,
@@ -81,16 +78,9 @@ final class HarmlessChanges {
                 migration
                         .before()
                         .column(now.orElseThrow().id())
-                        .filter(was ->
-                                hasSameTexts(was.type(), now.orElseThrow().type()))
+                        .filter(was -> was.type().hasSameTexts(now.orElseThrow().type()))
                         .isPresent();
             default -> false;
         };
-    }
-
-    /** Postgres rewrites the table if another length or precision changes a value. */
-    private static boolean hasSameTexts(ColumnType was, ColumnType now) {
-        return was.array() == now.array()
-                && (was.name().equals(now.name()) || (TEXTS.contains(was.name()) && TEXTS.contains(now.name())));
     }
 }

@@ -165,9 +165,11 @@ final class GroupWait {
                         () -> at.at(Stage.DATABASE, 0));
             case DATABASE, SOURCE -> Optional.empty();
             case OFFSET ->
-                moveTo(at.at(
-                        Stage.DOCUMENTS,
-                        at.lsn().equals(Lsn.ZERO) ? stream.end() : lookup.afterLsn(view, stream, at.lsn())));
+                view.isFilling(stream)
+                        ? Optional.of("the stream is still being filled from its archive")
+                        : moveTo(at.at(
+                                Stage.DOCUMENTS,
+                                at.lsn().equals(Lsn.ZERO) ? stream.end() : lookup.afterLsn(view, stream, at.lsn())));
             case DOCUMENTS -> {
                 List<DocumentState> documents = AwaitedDocuments.of(view, group);
                 yield unless(

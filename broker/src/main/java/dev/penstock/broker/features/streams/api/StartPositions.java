@@ -109,7 +109,7 @@ public final class StartPositions implements Codec<StartPosition> {
     }
 
     /** Reads a position from the parameter of a query. */
-    static StartPosition parse(String text, String name) {
+    public static StartPosition parse(String text, String name) {
         try {
             if (text.equals("earliest") || text.equals("latest")) {
                 return text.equals("latest") ? new StartPosition.Latest() : new StartPosition.Earliest();

@@ -44,6 +44,7 @@ public record StreamResources(AppliedState state, StreamRetention retention, Sou
     public List<ObjectNode> read() {
         try (MachineView view = state.openView()) {
             return view.streams().stream()
+                    .filter(stream -> !stream.isFilled())
                     .<ObjectNode>map(stream -> Member.object()
                             .put("name", stream.name())
                             .set(

@@ -142,7 +142,7 @@ record TrialApi(
             JsonNode body = exchange.request().json();
             return List.of(
                     body.hasNonNull("stream")
-                            ? GroupNames.checked(Scalars.text(body.get("stream"), "stream"), "stream")
+                            ? GroupNames.checkedStream(Scalars.text(body.get("stream"), "stream"))
                             : defaultStream.required());
         } catch (HttpFailure | Refused notWellFormed) {
             return List.of();

@@ -5,6 +5,7 @@ import dev.penstock.base.aws.AwsKeys;
 import dev.penstock.base.httpclient.EndpointAddress;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.Setting.Role;
+import dev.penstock.base.settings.SettingValues;
 import dev.penstock.base.settings.ValueType;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.types.queues.QueueMessages;
@@ -31,7 +32,7 @@ import java.util.function.Supplier;
 public record AwsAccess(
         EndpointAddress target, String region, Optional<AwsKeys> ownKeys, SinkPorts ports, QueueOptions options) {
 
-    private static final Setting<String> REGION = Setting.tagged(
+    public static final Setting<String> REGION = Setting.tagged(
                     3,
                     Feature.QUEUE_SINKS,
                     "region",
@@ -48,7 +49,7 @@ public record AwsAccess(
                     ValueType.url("https", "http"),
                     "The server that gets the requests in place of the usual one, such as a VPC endpoint or an emulator.")
             .as(Role.SERVER);
-    private static final Setting<String> ACCESS_KEY_ID = Setting.tagged(
+    public static final Setting<String> ACCESS_KEY_ID = Setting.tagged(
                     5,
                     Feature.QUEUE_SINKS,
                     "access_key_id",
@@ -58,7 +59,7 @@ public record AwsAccess(
                                     text.matches("[!-~]{1,128}"), "the id of a key, without spaces,", name)),
                     "A key of the sink's own. Without this, it uses the node's credentials if aws.sinks allows that.")
             .as(Role.HARMLESS);
-    private static final Setting<String> SECRET_ACCESS_KEY = Setting.tagged(
+    public static final Setting<String> SECRET_ACCESS_KEY = Setting.tagged(
                     6, Feature.QUEUE_SINKS, "secret_access_key", ValueType.text("SECRET"), "The secret of that key.")
             .secret();
 
@@ -73,10 +74,7 @@ public record AwsAccess(
      */
     public static AwsAccess of(
             SinkConfig config, SinkPorts ports, EndpointAddress usual, Optional<String> usualRegion) {
-        if (config.find(ACCESS_KEY_ID).isPresent()
-                != config.find(SECRET_ACCESS_KEY).isPresent()) {
-            throw new IllegalArgumentException("expected both 'access_key_id' and 'secret_access_key', or neither");
-        }
+        Optional<AwsKeys> own = ownKeys(config.values());
         Optional<EndpointAddress> given = config.find(ENDPOINT).map(EndpointAddress::of);
         given.ifPresent(url -> ValueType.require(url.path().equals("/"), "a URL without a path", ENDPOINT.name()));
         EndpointAddress server = given.orElse(usual);
@@ -86,9 +84,18 @@ public record AwsAccess(
                         .or(() -> usualRegion)
                         .or(ports.aws()::region)
                         .orElse("us-east-1"),
-                config.find(ACCESS_KEY_ID).map(id -> new AwsKeys(id, config.get(SECRET_ACCESS_KEY), "", Instant.MAX)),
+                own,
                 ports,
                 QueueOptions.of(config));
+    }
+
+    /** Empty if the node's credentials are to be used. */
+    public static Optional<AwsKeys> ownKeys(SettingValues values) {
+        Optional<String> secret = values.get(SECRET_ACCESS_KEY);
+        if (values.get(ACCESS_KEY_ID).isPresent() != secret.isPresent()) {
+            throw new IllegalArgumentException("expected both 'access_key_id' and 'secret_access_key', or neither");
+        }
+        return values.get(ACCESS_KEY_ID).map(id -> new AwsKeys(id, secret.orElseThrow(), "", Instant.MAX));
     }
 
     /** @param service makes the client, on the sink's thread */

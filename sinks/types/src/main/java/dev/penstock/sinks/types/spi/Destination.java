@@ -13,6 +13,7 @@ import java.util.function.Supplier;
  * @param copies makes a reader of what the sink has written, if that can be compared with the source
  * @param credentials gets those credentials that the node lends to the sink, and throws with the reason if there are none. It may block,
  *     and does not contact the destination.
+ * @param archive present if the sink writes files instead of batches
  */
 public record Destination(
         String address,
@@ -20,21 +21,26 @@ public record Destination(
         Supplier<Sink> sinks,
         Optional<Supplier<Copy>> copies,
         Optional<Bookmarks> bookmarks,
-        Runnable credentials) {
+        Runnable credentials,
+        Optional<ArchiveFiles> archive) {
 
     public Destination(String address, SinkLimits limits, Supplier<Sink> sinks) {
-        this(address, limits, sinks, Optional.empty(), Optional.empty(), () -> {});
+        this(address, limits, sinks, Optional.empty(), Optional.empty(), () -> {}, Optional.empty());
     }
 
     public Destination withCopy(Supplier<Copy> copy) {
-        return new Destination(address, limits, sinks, Optional.of(copy), bookmarks, credentials);
+        return new Destination(address, limits, sinks, Optional.of(copy), bookmarks, credentials, archive);
     }
 
     public Destination with(Bookmarks stored) {
-        return new Destination(address, limits, sinks, copies, Optional.of(stored), credentials);
+        return new Destination(address, limits, sinks, copies, Optional.of(stored), credentials, archive);
     }
 
     public Destination borrowing(Runnable lent) {
-        return new Destination(address, limits, sinks, copies, bookmarks, lent);
+        return new Destination(address, limits, sinks, copies, bookmarks, lent, archive);
+    }
+
+    public Destination with(ArchiveFiles files) {
+        return new Destination(address, limits, sinks, copies, bookmarks, credentials, Optional.of(files));
     }
 }

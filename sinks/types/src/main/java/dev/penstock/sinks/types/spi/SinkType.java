@@ -45,6 +45,11 @@ public interface SinkType {
         return true;
     }
 
+    /** Returns where a new sink begins unless its request says otherwise: {@code latest} or {@code earliest}. */
+    default String defaultStart() {
+        return "latest";
+    }
+
     /**
      * Returns the destination of a sink with these settings. It does no IO and loads no class of a client library, because
      * it is called on threads that must not wait.

@@ -1,6 +1,5 @@
-package dev.penstock.broker.features.backups;
+package dev.penstock.testkit;
 
-import dev.penstock.testkit.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -10,20 +9,20 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** SeaweedFS on the loopback address, without telemetry. It checks signatures, and creates a bucket at the first write. */
-final class SeaweedServer {
+public final class SeaweedServer {
 
-    static final String KEY_ID = "backups";
-    static final String SECRET = "secret/of+the-test";
+    public static final String KEY_ID = "backups";
+    public static final String SECRET = "secret/of+the-test";
 
-    final URI endpoint = URI.create("http://127.0.0.1:" + FreePorts.one());
+    public final URI endpoint = URI.create("http://127.0.0.1:" + FreePorts.one());
     private final Process process;
 
-    static boolean isInstalled() {
+    public static boolean isInstalled() {
         return Stream.of(System.getenv("PATH").split(":", -1))
                 .anyMatch(place -> Files.isExecutable(Path.of(place, "weed")));
     }
 
-    SeaweedServer(Path directory) throws IOException {
+    public SeaweedServer(Path directory) throws IOException {
         Path identities = Files.writeString(directory.resolve("s3.json"), """
                 {"identities": [{"name": "test", "actions": ["Admin", "Read", "Write", "List"],
                     "credentials": [{"accessKey": "%s", "secretKey": "%s"}]}]}
@@ -57,7 +56,7 @@ final class SeaweedServer {
                 .start();
     }
 
-    void stop() throws InterruptedException {
+    public void stop() throws InterruptedException {
         process.destroyForcibly().waitFor();
     }
 }

@@ -1,0 +1,144 @@
+package dev.penstock.sinks.types.archive;
+
+import dev.penstock.base.config.Sizes;
+import dev.penstock.base.settings.Setting;
+import dev.penstock.base.settings.ValueType;
+import dev.penstock.expressions.settings.GroupSettings;
+import dev.penstock.expressions.transforms.Transform;
+import dev.penstock.sinks.types.settings.SinkFields;
+import dev.penstock.sinks.types.settings.SinkSettings;
+import dev.penstock.sinks.types.spi.ArchiveFiles;
+import dev.penstock.sinks.types.spi.Destination;
+import dev.penstock.sinks.types.spi.SinkConfig;
+import dev.penstock.sinks.types.spi.SinkPorts;
+import dev.penstock.sinks.types.spi.SinkType;
+import dev.penstock.storage.backup.BackupTarget;
+import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.Feature;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.TaggedFields;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** The sink that writes a whole stream to files in a bucket or a directory. */
+public final class ArchiveSinkType implements SinkType {
+
+    private static final long MIN_FILE_BYTES = 16 << 10;
+
+    /** BigQuery loads compressed files of up to 4 GB. */
+    private static final long MAX_FILE_BYTES = 1 << 30;
+
+    private static final Setting<String> FILE_SIZE = Setting.tagged(
+                    7,
+                    Feature.ARCHIVES,
+                    "file_size",
+                    ValueType.text("SIZE", ArchiveSinkType::checkSize),
+                    "Compressed size at which a file is closed, from 16KiB to 1GiB.")
+            .byDefault("64MiB")
+            .safe()
+            .as(Setting.Role.HARMLESS);
+
+    private static final Setting<Long> FILE_AGE = Setting.tagged(
+                    8,
+                    Feature.ARCHIVES,
+                    "file_age",
+                    ValueType.duration(1_000, TimeUnit.DAYS.toMillis(1)),
+                    "Age of its first event at which a file is closed, from 1s to 24h.")
+            .byDefault(TimeUnit.MINUTES.toMillis(5))
+            .safe()
+            .as(Setting.Role.HARMLESS);
+
+    private static final Setting<String> RETENTION = Setting.released(
+                    "retention", ValueType.words("hold"), "Retention keeps the events that are not archived yet.")
+            .byDefault("hold")
+            .safe();
+
+    /** Returns how long an event may wait for its file. That is 0 for a group that is no archive. */
+    public static long fileAgeMillis(GroupConfig group) {
+        return group.isArchive() ? FILE_AGE.in(SinkFields.of(group).settings()).orElseThrow() : 0;
+    }
+
+    @Override
+    public String name() {
+        return GroupConfig.ARCHIVE_TYPE;
+    }
+
+    @Override
+    public String description() {
+        return "Writes the whole stream to a bucket or a directory, as compressed JSON lines.";
+    }
+
+    @Override
+    public List<Setting<?>> settings() {
+        return Setting.joined(ArchiveAccess.SETTINGS, List.of(FILE_SIZE, FILE_AGE));
+    }
+
+    @Override
+    public List<Setting<?>> allSettings() {
+        return Setting.joined(settings(), List.of(SinkSettings.TIMEOUT));
+    }
+
+    @Override
+    public List<Setting<?>> groupSettings() {
+        return List.of(RETENTION, GroupSettings.TRANSFORM);
+    }
+
+    @Override
+    public boolean isOrderedByDefault() {
+        return false;
+    }
+
+    @Override
+    public String defaultStart() {
+        return "earliest";
+    }
+
+    @Override
+    public boolean keepsEveryEvent(TaggedFields settings) {
+        return true;
+    }
+
+    @Override
+    public Destination destination(SinkConfig config, SinkPorts ports) {
+        requireWholeStream(config.group());
+        Supplier<BackupTarget> target = ArchiveAccess.opener(config.values(), ports, config.timeoutMillis());
+        return new Destination(
+                        config.get(ArchiveAccess.TARGET),
+                        config.limits(0, 1, true),
+                        () -> new TargetCheck(target, ports.state(), config.name()))
+                .borrowing(() -> ArchiveAccess.requireKeys(config.values(), ports))
+                .with(new ArchiveFiles(target, Sizes.parseBytes(config.get(FILE_SIZE)), config.get(FILE_AGE)));
+    }
+
+    /** The routes of groups can change what the routes of sinks do not offer. */
+    private static void requireWholeStream(GroupConfig group) {
+        if (!group.filter().equals(EventFilter.ALL)) {
+            throw new IllegalArgumentException("an archive has no filter, so that nothing is missing in it");
+        }
+        Transform transform = GroupSettings.transformOf(group);
+        if (!transform.equals(transform.onlyHiding())) {
+            throw new IllegalArgumentException(
+                    "the transform of an archive can only hide columns and the context, because its events must stay as they are");
+        }
+        boolean isPlain = group.hold()
+                && group.mode() == GroupConfig.Mode.CHANGES
+                && group.delayMillis() == 0
+                && group.maxDeliveries() == 0
+                && group.deadLetterGroup().isEmpty();
+        if (!isPlain) {
+            throw new IllegalArgumentException(
+                    "an archive has the retention hold, and no mode, delay, max_deliveries or dead_letter_group");
+        }
+    }
+
+    private static void checkSize(String text, String name) {
+        long bytes;
+        try {
+            bytes = Sizes.parseBytes(text);
+        } catch (IllegalArgumentException noSize) {
+            bytes = 0;
+        }
+        ValueType.require(bytes >= MIN_FILE_BYTES && bytes <= MAX_FILE_BYTES, "a size from 16KiB to 1GiB", name);
+    }
+}
