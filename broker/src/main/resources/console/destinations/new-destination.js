@@ -1,20 +1,25 @@
 // A new sink or webhook, beginning with what it is for.
 import * as actions from '../api/actions.js';
 import {useForm, useQuery} from '../api/hooks.js';
+import {send} from '../api/http.js';
 import * as queries from '../api/queries.js';
 import {maxDeliveriesField, removalField} from '../consumers/dialogs.js';
 import {WithStream} from '../events/parts.js';
+import {href} from '../logic/address.js';
 import {endpointFieldsOf, endpointOf} from '../logic/endpoint.js';
 import {applies, purposeOf, PURPOSES, typesOf} from '../logic/purposes.js';
 import {changesOf, titleOf} from '../logic/sinks.js';
-import {amend} from '../shell/router.js';
+import {amend, go} from '../shell/router.js';
+import {adminButton, announce} from '../ui/action.js';
 import {button} from '../ui/button.js';
-import {Choice, Select} from '../ui/form.js';
+import {equivalent} from '../ui/code.js';
+import {Choice, Field, fieldRow, form, NAME_PATTERN, Select} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
-import {card, loaded, PageHead} from '../ui/layout.js';
+import {card, loaded, PageHead, problem} from '../ui/layout.js';
+import {useRunner} from '../ui/runner.js';
 import {helpLink} from '../ui/text.js';
 import {behaviour, consumerOf, firstFields, GroupForm, OldValues, shape, startChoice} from '../walk/group-form.js';
-import {definitionsOf, sinkFields, sinkTest} from './sink.js';
+import {definitionsOf, isAlwaysShown, sinkFields, sinkTest} from './sink.js';
 import {endpointFields, testRequest} from './webhook.js';
 
 /** @typedef {{stream: string, choice: Child, table?: string, all: Api.SinkTypes, purpose: import('../logic/purposes.js').Purpose}} Props */
@@ -65,10 +70,33 @@ const NewSink = component(({stream, choice, table, all, purpose}) => {
     shape(stream, fields, set, purpose.formats));
 });
 
+/** An archive has no filter, and begins with the oldest event. @type {Component<Props>} */
+const NewArchive = component(({stream, choice, all}) => {
+    /** @type {import('../logic/sinks.js').SinkFields} */
+    const untouched = {};
+    const [fields, set] = useForm({...firstFields(undefined), sink: untouched});
+    const definitions = definitionsOf(all, 'archive');
+    const action = actions.createSink(consumerOf(stream, fields), 'archive', changesOf(definitions, fields.sink), definitions);
+    const {busy, error, run} = useRunner();
+    async function create() {
+        await send(action);
+        announce(action, `${fields.name} is created.`);
+        go(href(['destinations', fields.name]));
+    }
+    return form(() => run(create),
+        card({title: 'Where the stream goes', actions: helpLink('sinks')},
+            fieldRow(Field({label: 'Name', value: fields.name, onInput: (name) => set({name}), required: true, pattern: NAME_PATTERN,
+                placeholder: 'lake', hint: 'Letters, digits, - and _.'}), choice),
+            sinkFields(definitions, fields.sink, (sink) => set({sink}), {}, (one) => isAlwaysShown(one) || one.name === 'endpoint'),
+            sinkTest(actions.testDestination(action))),
+        shape(stream, fields, set, []),
+        card({}, equivalent(action), problem(error), h('div.actions', adminButton({label: LABEL, look: 'primary', icon: 'arrow', busy}))));
+});
+
 /** @type {Page} */
 export const page = component(({route}) => {
     const purpose = purposeOf(route.query.purpose);
-    const Form = purpose.name === 'endpoint' ? NewWebhook : NewSink;
+    const Form = purpose.name === 'endpoint' ? NewWebhook : purpose.name === 'archive' ? NewArchive : NewSink;
     return h('div.walk.broad',
         PageHead({title: 'Add a destination', parent: ['Destinations', '#/destinations'], help: 'sinks',
             lead: 'Penstock writes the changes there by itself, and tries again until they have arrived.'}),

@@ -17,7 +17,8 @@ import {HINTS} from './hints.js';
 
 /** @param {Api.SinkTypes} all @param {string} type */
 export const definitionsOf = ({types, settings}, type) => [...types.find(({name}) => name === type)?.settings ?? [], ...settings]
-    .filter((setting, index, all) => all.findIndex(({name}) => name === setting.name) === index);
+    .filter((setting, index, all) => all.findIndex(({name}) => name === setting.name) === index)
+    .filter(({name}) => type !== 'archive' || name !== 'batch_size');
 
 /** @param {Api.SinkSetting} setting @param {string} value @param {(text: string) => void} onInput @param {boolean} isStored */
 function field(setting, value, onInput, isStored) {
@@ -46,7 +47,7 @@ const same = (word) => [word, word];
 const USUAL = ['mirror', 'create_tables', 'create_topics', 'skip_triggers', 'tls', 'sasl', 'user', 'access_key_id', 'exchange', 'queue'];
 
 /** Where to connect and as whom, and what most sinks need. @param {Api.SinkSetting} setting */
-const isAlwaysShown = ({name, kind, required, secret}) => required || USUAL.includes(name) || (secret && kind !== 'pem');
+export const isAlwaysShown = ({name, kind, required, secret}) => required || USUAL.includes(name) || (secret && kind !== 'pem');
 
 /**
  * @param {Api.SinkSetting[]} definitions @param {Fields} fields @param {(fields: Fields) => void} onChange

@@ -25,6 +25,8 @@ export const PURPOSES = [
     {name: 'endpoint', title: 'Call an endpoint', meaning: 'A webhook sends signed requests to your URL.', types: {webhook: {}}},
     {name: 'audit', title: 'Keep an audit table', meaning: 'Each change becomes a row in Postgres.',
         types: {postgres: {write_mode: 'audit'}}, formats: []},
+    {name: 'archive', title: 'Keep an archive', meaning: 'A bucket gets the whole stream, for replays and for queries.',
+        types: {archive: {}}, formats: []},
 ];
 
 /** @param {string | undefined} name */
