@@ -18,7 +18,7 @@ class GuaranteesTest {
     private static final Path PAGE = Path.of("../docs/internals/promises.md");
     private static final Pattern SENTENCE = Pattern.compile("^([0-9]+)\\. \\*\\*(.+)\\*\\*$");
     private static final Pattern TEST = Pattern.compile("^ {3,4}- \\[`(\\w+)\\.(\\w+)`]\\((.+)\\)$");
-    private static final int PROMISES = 11;
+    private static final int PROMISES = 12;
 
     private record Link(String type, String method, Path file) {}
 

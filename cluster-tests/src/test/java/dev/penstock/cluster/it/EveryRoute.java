@@ -35,7 +35,7 @@ final class EveryRoute {
             "|",
             "(DELETE|PATCH) .*",
             "(GET|POST) /v1/(documents|timers).*",
-            "POST /v1/(keys|sources|databases|backfills|cluster|resources|backup)(/.*)?",
+            "POST /v1/(keys|sources|databases|backfills|fills|cluster|resources|backup)(/.*)?",
             "POST /v1/(groups|(sinks|webhooks)(/test|/\\{\\w+}/test)?)",
             "POST .*/(pause|resume|ack|nack|release|extend|discard|wait|retry-now|skip|accept-loss|accept-gap|rotate-secret|recover|tokens)",
             "GET /v1/streams/\\{stream}/(tables.*|row-types)",

@@ -52,7 +52,7 @@ final class EverySink implements AutoCloseable {
             for (SinkDestination.Sink sink : sinksOf(type.required("name").asText())) {
                 Map<String, Object> settings = new HashMap<>(sink.settings());
                 settings.put("timeout", "2m");
-                if (!sink.type().equals("webhook")) {
+                if (!List.of("webhook", "archive").contains(sink.type())) {
                     // An event beyond the limits of a destination would otherwise hold its sink.
                     settings.putIfAbsent("max_deliveries", 10);
                 }
@@ -73,6 +73,12 @@ final class EverySink implements AutoCloseable {
             case "elasticsearch", "opensearch", "meilisearch", "typesense" ->
                 List.of(new SinkDestination.Sink(type, type, Map.of("endpoint", server.url(), "api_key", "any-key")));
             case "sqs", "sns", "redis", "rabbitmq", "nats" -> queueSinks(type);
+            case "archive" -> {
+                Path directory = Files.createTempDirectory("penstock-archive-");
+                destinations.add(() -> FileTrees.delete(directory));
+                yield List.of(
+                        new SinkDestination.Sink(type, type, Map.of("target", directory.toString(), "file_age", "1s")));
+            }
             case "webhook" ->
                 List.of(new SinkDestination.Sink(
                         type, type, Map.of("url", server.url() + "/hook", "format", "cloudevents", "batch_size", 10)));

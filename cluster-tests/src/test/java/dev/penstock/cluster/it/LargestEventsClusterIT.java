@@ -136,6 +136,14 @@ class LargestEventsClusterIT {
         assertThat(pulseAboveLimit.get()).as("all but the long list").isEqualTo(ROWS.size() - 1);
         sinks.awaitSettled(ROWS.size(), PatientCalls.TIMEOUT);
         assertThat(sinks.deadLetters()).allMatch(letter -> letter.matches(".*(limit|deeper than \\d+ levels).*"));
+        admin.ok("POST", "/v1/fills", "{\"sink\":\"every-archive\"}");
+        await().atMost(PatientCalls.TIMEOUT)
+                .until(
+                        () -> admin.ok("GET", "/v1/fills", "")
+                                .json()
+                                .at("/fills/0/state")
+                                .asText(),
+                        "done"::equals);
     }
 
     private Future<?> start(Client client) {

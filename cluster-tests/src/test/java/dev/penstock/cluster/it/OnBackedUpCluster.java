@@ -69,12 +69,21 @@ abstract class OnBackedUpCluster {
 
     /** Runs a command that must succeed, and returns all that it has printed. */
     String penstock(String... arguments) {
+        return run(true, arguments);
+    }
+
+    /** Does the same for a command that must fail. */
+    String refused(String... arguments) {
+        return run(false, arguments);
+    }
+
+    private String run(boolean succeeds, String... arguments) {
         Map<String, String> variables =
                 Map.of("PENSTOCK_URL", cluster.urls().get(0).toString(), "PENSTOCK_TOKEN", cluster.token());
         StringWriter printed = new StringWriter();
         PrintWriter output = new PrintWriter(printed, true);
         int exitCode = PenstockCommand.execute(new CliEnvironment(variables, directory), output, output, arguments);
-        assertThat(exitCode).as(printed.toString()).isZero();
+        assertThat(exitCode == 0).as(printed.toString()).isEqualTo(succeeds);
         return printed.toString();
     }
 
