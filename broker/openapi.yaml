@@ -6438,6 +6438,71 @@ paths:
           $ref: "#/components/responses/Problem.GROUP_CHANGED.MASTER_KEY"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+  /v1/fills:
+    post:
+      operationId: fillStream
+      tags:
+      - streams
+      summary: "Create a stream, and fill it with a range of an archive."
+      security:
+      - bearer:
+        - admin
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewFill"
+      responses:
+        "202":
+          description: "The fill has begun, or a stream of this name has the same range."
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StreamFill"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST.OFFSET_OUT_OF_RANGE"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "404":
+          $ref: "#/components/responses/Problem.UNKNOWN_GROUP"
+        "409":
+          $ref: "#/components/responses/Problem.SOURCE_CONFLICT.FILL_REFUSED.MASTER_KEY.UPGRADE_UNFINISHED"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
+    get:
+      operationId: listFills
+      tags:
+      - streams
+      summary: "List the streams that are filled from archives, with their progress."
+      security:
+      - bearer:
+        - monitor
+      - bearer:
+        - view
+      responses:
+        "200":
+          description: "The fills, finished ones included."
+          headers:
+            penstock-log-index:
+              $ref: "#/components/headers/LogIndex"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Fills"
+        "400":
+          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+        "401":
+          $ref: "#/components/responses/Problem.UNAUTHENTICATED"
+        "403":
+          $ref: "#/components/responses/Problem.FORBIDDEN"
+        "503":
+          $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
   /api/http_pull_consumers/{group}/receive:
     post:
       operationId: sequinConsumerReceive
@@ -7203,6 +7268,12 @@ components:
             $ref: "#/components/schemas/Problem"
     Problem.MASTER_KEY:
       description: The master key is missing or not the same on all nodes (`MASTER_KEY`).
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem.SOURCE_CONFLICT.FILL_REFUSED.MASTER_KEY.UPGRADE_UNFINISHED:
+      description: The state of the source does not allow this (`SOURCE_CONFLICT`). A stream cannot be filled with this range of the archive (`FILL_REFUSED`). The master key is missing or not the same on all nodes (`MASTER_KEY`). The cluster's upgrade is not finished (`UPGRADE_UNFINISHED`).
       content:
         application/problem+json:
           schema:
@@ -9409,6 +9480,15 @@ components:
       - receipts
       - visibility_timeout
       additionalProperties: false
+    Fills:
+      type: object
+      properties:
+        fills:
+          type: array
+          items:
+            $ref: "#/components/schemas/StreamFill"
+      required:
+      - fills
     Filter:
       type: object
       description: Selects events. A member that is missing does not narrow the selection.
@@ -10513,6 +10593,52 @@ components:
         type:
         - endpoint
       description: Keeps indexes of Elasticsearch equal to tables.
+    NewFill:
+      type: object
+      properties:
+        name:
+          type: string
+          pattern: "^[A-Za-z0-9_-]{1,40}$"
+          description: "The new stream has the name of the archived one, a dot, and this name. The default is `replay`."
+        sink:
+          type: string
+          pattern: "^([A-Za-z0-9_-]{1,80}|[A-Za-z0-9_-]{1,75}[.](fifo|standard))$"
+          description: The sink of this cluster that writes the archive.
+        archive:
+          type: object
+          required:
+          - target
+          properties:
+            target:
+              type: string
+              description: "s3://BUCKET/PREFIX, or the absolute path of a directory that all nodes share."
+            endpoint:
+              type: string
+              description: "The server of the bucket, such as https://s3.eu-west-1.amazonaws.com."
+            access_key_id:
+              type: string
+              description: "A key of the sink's own. Without this, it uses the node's credentials if aws.sinks allows that."
+            secret_access_key:
+              type: string
+              description: The secret of that key.
+            region:
+              type: string
+              description: "The region for signatures. Without this, it is that of the destination, else aws.region, else us-east-1."
+            virtual_host:
+              type: boolean
+              description: "Requests have the bucket in the host name instead of the path. Default: false."
+          description: "Where the archive is, instead of `sink`."
+        history:
+          type: string
+          maxLength: 64
+          description: "The beginning of a history's name, if the archive has several."
+        start:
+          $ref: "#/components/schemas/Start"
+          description: The first event. The default is `earliest`.
+        until:
+          $ref: "#/components/schemas/Start"
+          description: The stream gets only the events before this position. The default is `latest`.
+      additionalProperties: false
     NewGroup:
       type: object
       properties:
@@ -14412,6 +14538,45 @@ components:
       - name
       - end_offset
       - digest
+    StreamFill:
+      type: object
+      properties:
+        stream:
+          type: string
+        state:
+          type: string
+          enum:
+          - filling
+          - done
+        start:
+          type: string
+          pattern: "^[0-9]{16,19}$"
+          description: The first offset.
+        until:
+          type: string
+          pattern: "^[0-9]{16,19}$"
+          description: "The offset after the last event, at which a reader returns to the live stream."
+        events:
+          type: integer
+          format: int64
+          description: The number of events that the stream has got.
+        total_events:
+          type: integer
+          format: int64
+          description: The number of events in the range.
+        failure:
+          type:
+          - string
+          - "null"
+          description: Why the fill gets no further. It is tried again.
+      required:
+      - stream
+      - state
+      - start
+      - until
+      - events
+      - total_events
+      - failure
     StreamLimits:
       type: object
       properties:
