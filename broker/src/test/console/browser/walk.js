@@ -1,10 +1,12 @@
 // From a node without a source to an acknowledged event, by keyboard.
 import assert from 'node:assert/strict';
 import {execFile} from 'node:child_process';
+import {existsSync} from 'node:fs';
+import {join} from 'node:path';
 import {text} from 'node:stream/consumers';
 import {promisify} from 'node:util';
 import {operate} from './operate.js';
-import {serve, sql, until} from './programs.js';
+import {DIRECTORY, serve, sql, until} from './programs.js';
 import {assertAccessible, confirm, generateKey, press, pressAndConfirm, sees, tick, type, unfold, visit} from './tab.js';
 
 /** @param {Target} node */
@@ -174,6 +176,20 @@ export const walk = {
         await press(alert, 'Skip the event of copy');
         await confirm(tab, 'Skip the event');
         await until('the later row', async () => (await sql(copy, 'select from people where id = 14')).length === 1);
+    },
+
+    async 'should create an archive, which has no filter'(tab) {
+        const target = join(DIRECTORY, 'lake');
+        await visit(tab, '#/new-destination?purpose=archive');
+        await type(tab, 'Name', 'lake');
+        await type(tab, 'Target', target);
+        await press(tab, 'Test the connection');
+        await sees(tab, 'accepts the settings');
+        assert.doesNotMatch(await tab.locator('main').textContent() ?? '', /Expression|Batch size/);
+        await assertAccessible(tab);
+        await press(tab, 'Add the destination');
+        await sees(tab, 'lake is created.');
+        await until('the folder of the archive', () => existsSync(target));
     },
 
     async 'should show only the settings that apply to the purpose'(tab) {

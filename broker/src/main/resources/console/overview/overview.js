@@ -49,7 +49,7 @@ const sourcesCard = ({sources}, stats) => card({title: 'Sources', flush: true, a
 
 /** @param {Api.Cluster['workers'][number]} worker */
 function workerLink({kind, name}) {
-    const address = kind === 'backfill' ? pageOf('source', name.replace(/\/\d+$/, '')) : pageOf(kind, name);
+    const address = kind === 'backfill' ? pageOf('source', name.replace(/\/\d+$/, '')) : pageOf(kind === 'fill' ? 'stream' : kind, name);
     return address && nameLink(address, `${kind} ${name}`);
 }
 
