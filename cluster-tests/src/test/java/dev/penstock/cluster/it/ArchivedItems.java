@@ -12,20 +12,12 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /** A table with all that makes its past hard to tell: large values, keys that change, a secret, and json with line breaks. */
 final class ArchivedItems implements Schema {
-
-    private static final String ROWS = """
-            insert into items
-            select n, 'secret-' || n, case when n %% 3 = 0 then repeat(md5(n::text), 100) end,
-                (array[E'{"a":\\r\\n 1}', 'null', null])[1 + n %% 5]::json, n / 7.0,
-                timestamptz '2020-01-01' - n %% 2 * interval '3000 years' + n * interval '1.000001 s', decode(md5(n::text), 'hex'), array['it''s', n::text]
-            from generate_series(%d, %d) n""";
 
     /** The rows of Postgres as lines. The argument has the columns that a migration has changed. */
     private static final String IN_POSTGRES = """
@@ -61,7 +53,12 @@ final class ArchivedItems implements Schema {
     }
 
     void insert(int rows) throws SQLException {
-        postgres.execute(String.format(Locale.ROOT, ROWS, nextId, nextId + rows - 1));
+        postgres.execute("""
+            insert into items
+            select n, 'secret-' || n, case when n %% 3 = 0 then repeat(md5(n::text), 100) end,
+                (array[E'{"a":\\r\\n 1}', 'null', null])[1 + n %% 5]::json, n / 7.0,
+                timestamptz '2020-01-01' - n %% 2 * interval '3000 years' + n * interval '1.000001 s', decode(md5(n::text), 'hex'), array['it''s', n::text]
+            from generate_series(%s, %s) n""".formatted(nextId, nextId + rows - 1));
         nextId += rows;
     }
 
