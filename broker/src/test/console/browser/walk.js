@@ -1,12 +1,11 @@
 // From a node without a source to an acknowledged event, by keyboard.
 import assert from 'node:assert/strict';
 import {execFile} from 'node:child_process';
-import {existsSync} from 'node:fs';
 import {join} from 'node:path';
 import {text} from 'node:stream/consumers';
 import {promisify} from 'node:util';
 import {operate} from './operate.js';
-import {DIRECTORY, serve, sql, until} from './programs.js';
+import {api, DIRECTORY, serve, sql, until} from './programs.js';
 import {assertAccessible, confirm, generateKey, press, pressAndConfirm, sees, tick, type, unfold, visit} from './tab.js';
 
 /** @param {Target} node */
@@ -178,7 +177,7 @@ export const walk = {
         await until('the later row', async () => (await sql(copy, 'select from people where id = 14')).length === 1);
     },
 
-    async 'should create an archive, which has no filter'(tab) {
+    async 'should create an archive, which has no filter'(tab, node) {
         const target = join(DIRECTORY, 'lake');
         await visit(tab, '#/new-destination?purpose=archive');
         await type(tab, 'Name', 'lake');
@@ -189,7 +188,8 @@ export const walk = {
         await assertAccessible(tab);
         await press(tab, 'Add the destination');
         await sees(tab, 'lake is created.');
-        await until('the folder of the archive', () => existsSync(target));
+        const sink = await api(node, 'GET', 'sinks/lake');
+        assert.deepEqual([sink.type, sink.destination], ['archive', target]);
     },
 
     async 'should show only the settings that apply to the purpose'(tab) {
