@@ -45,7 +45,8 @@ class SabotagedWorkersTest {
             Kind.WEBHOOK, "work_stalled webhook",
             Kind.SINK, "work_stalled sink",
             Kind.DOCUMENTS, "documents_stalled order_docs",
-            Kind.TIMER, "timer_late unpaid");
+            Kind.TIMER, "timer_late unpaid",
+            Kind.FILL, "work_stalled main.replay");
 
     /** What a worker does in each second instead of its work. */
     private final Map<Kind, Runnable> sabotage = new HashMap<>();

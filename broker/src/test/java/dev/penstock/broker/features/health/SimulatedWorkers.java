@@ -19,6 +19,7 @@ import dev.penstock.sinks.types.spi.TestPorts;
 import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.DocumentCommand;
+import dev.penstock.storage.command.FillCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
@@ -27,10 +28,13 @@ import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.DocumentProgress;
 import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.Failure;
+import dev.penstock.storage.model.Feature;
+import dev.penstock.storage.model.Fill;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.model.TimerProgress;
 import java.nio.charset.StandardCharsets;
@@ -53,10 +57,16 @@ import java.util.function.Function;
  */
 final class SimulatedWorkers implements AutoCloseable {
 
+    private static final String FILLED = "main.replay";
+
     final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
     final Clock clock = ((InstantSource) () -> Instant.ofEpochMilli(log.logTimeMillis())).withZone(ZoneOffset.UTC);
     final GroupService groups = ServedGroups.over(log, clock, 100_000);
     private final Events events = Events.open(log);
+
+    private final byte[] archived = Events.open(new LocalLog(new Machine(new InMemoryStore())))
+            .next(Events.ORDERS, "{}")
+            .batch();
 
     private record Commit(Command.Append append, long wallMillis) {}
 
@@ -70,7 +80,7 @@ final class SimulatedWorkers implements AutoCloseable {
 
     /** @param config of the group and the webhook */
     SimulatedWorkers(GroupConfig config) {
-        apply(new Command.RaiseFeatureLevel(9));
+        apply(new Command.RaiseFeatureLevel(Feature.ARCHIVES.level()));
         StartPosition start = new StartPosition.Latest();
         groups.create("group", "main", start, config).join();
         new ServedSinks(groups, TestPorts.of(TestPorts.OFFLINE.http(), clock, log), ServedSinks.MASTER_KEY)
@@ -86,6 +96,8 @@ final class SimulatedWorkers implements AutoCloseable {
         apply(new DocumentCommand.PutDocuments(
                 1, Scenes.documents(Optional.empty(), List.of()).stored().definition(), false));
         apply(new DocumentCommand.PutDocuments(1, Scenes.timer(false).stored().definition(), false));
+        Fill range = new Fill("history", 0, 1_000_000, start, 0, TaggedFields.NONE);
+        apply(new FillCommand.BeginFill(FILLED, read(view -> view.numbering(1)), 0, range));
     }
 
     void apply(Command command) {
@@ -118,6 +130,7 @@ final class SimulatedWorkers implements AutoCloseable {
             case SINK -> write();
             case DOCUMENTS -> build("order_docs", true);
             case TIMER -> build("unpaid", true);
+            case FILL -> fill(archived);
         }
     }
 
@@ -134,6 +147,7 @@ final class SimulatedWorkers implements AutoCloseable {
             case SINK -> groups.activities().written("sink", 1, 0, new long[] {1});
             case DOCUMENTS -> build("order_docs", false);
             case TIMER -> build("unpaid", false);
+            case FILL -> fill(new byte[0]);
         }
     }
 
@@ -183,6 +197,11 @@ final class SimulatedWorkers implements AutoCloseable {
         long chunks = read(view -> view.backfill(1, 1).orElseThrow().chunks());
         byte[] cursor = ("#1 0 " + ++scanned + "\nrow").getBytes(StandardCharsets.UTF_8);
         apply(new BackfillCommand.BackfillChunk(1, 1, chunks, cursor, 1, 0, false, new byte[0]));
+    }
+
+    private void fill(byte[] batch) {
+        StreamState stream = read(view -> view.stream(FILLED).orElseThrow());
+        apply(new FillCommand.AppendFilled(stream.id(), stream.end(), List.of(), new long[0], batch));
     }
 
     private void write() {
