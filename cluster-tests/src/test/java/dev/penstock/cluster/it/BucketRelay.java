@@ -47,7 +47,7 @@ final class BucketRelay implements AutoCloseable {
         var unused = threads.submit(() -> {
             while (true) {
                 Socket client = server.accept();
-                var alsoUnused = threads.submit(() -> serve(client));
+                var unusedToo = threads.submit(() -> serve(client));
             }
         });
     }
