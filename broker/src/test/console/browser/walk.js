@@ -190,6 +190,8 @@ export const walk = {
         await sees(tab, 'lake is created.');
         const sink = await api(node, 'GET', 'sinks/lake');
         assert.deepEqual([sink.type, sink.destination], ['archive', target]);
+        // It would hold the events that a later scene loses.
+        await api(node, 'DELETE', 'sinks/lake');
     },
 
     async 'should show only the settings that apply to the purpose'(tab) {
