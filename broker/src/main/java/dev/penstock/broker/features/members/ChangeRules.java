@@ -62,7 +62,7 @@ record ChangeRules(String clusterId, List<Member> members, Set<String> inStep) {
                 "'" + HttpFailure.shown(id) + "' is not a member; the members are " + String.join(", ", ids())));
     }
 
-    private Optional<Member> find(String id) {
+    Optional<Member> find(String id) {
         return members.stream().filter(member -> member.nodeId().equals(id)).findFirst();
     }
 

@@ -87,9 +87,14 @@ public record ChangeSteps(
         return members(false, leader());
     }
 
+    /** A member that has just come back, or that is slow to answer once, gets a few seconds to be in step. */
     private void transferTo(String id) {
         ChangeRules rules = rules();
         if (!isThisNode(id)) {
+            if (rules.find(id).isPresent() && !rules.inStep().contains(id)) {
+                await(SETTLE_MILLIS, () -> inStep().contains(id));
+                rules = rules();
+            }
             rules.checkTransfer(id);
             handOverTo(Set.of(id));
             await(SETTLE_MILLIS, () -> leader().equals(Optional.of(id)));
