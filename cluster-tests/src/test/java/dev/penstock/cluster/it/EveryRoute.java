@@ -129,6 +129,9 @@ final class EveryRoute {
         Map<String, String> values =
                 Map.of("offset", from, "events", "true", "table", "orders", "key", "" + (offset + 1), "family", "log");
         StringJoiner always = new StringJoiner("&", "?", "").setEmptyValue("");
+        if (path.equals("/v1/streams/{stream}/end")) {
+            always.add("until=latest");
+        }
         List<String> variants = new ArrayList<>();
         for (JsonNode parameter : document.path("paths").path(path).path("get").path("parameters")) {
             String name = (parameter.has("$ref")
