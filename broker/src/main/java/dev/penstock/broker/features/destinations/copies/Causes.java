@@ -147,9 +147,16 @@ record Causes(
         if (!table.replaces().isEmpty() || (plan.isPart(table) && !joinsItsTable && hasNameOfAnother(table))) {
             return after(state, new Cause.Doubted("it has taken the name of another table", Surplus.POSSIBLE));
         }
+        // The cluster that a backup came from may have written the table since.
+        boolean mayHaveRows = isRestored() && !joinsItsTable;
         return (wantsRows || plan.isPart(table)) && plan.isReconcilable()
-                ? after(state, new Cause.Doubted(reason, Surplus.NONE))
+                ? after(state, new Cause.Doubted(reason, mayHaveRows ? Surplus.POSSIBLE : Surplus.NONE))
                 : state;
+    }
+
+    @SuppressWarnings("EnumOrdinal") // The order of the marks is stored.
+    private boolean isRestored() {
+        return marks.get(Mark.RESTORE.ordinal()) != 0;
     }
 
     private boolean hasNameOfAnother(TableVersion partition) {

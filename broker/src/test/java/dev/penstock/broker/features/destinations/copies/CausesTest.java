@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.broker.engine.sinks.log.Written;
 import dev.penstock.broker.features.destinations.copies.TableState.Phase;
 import dev.penstock.expressions.transforms.Migrations;
+import dev.penstock.sinks.SourceTables;
 import dev.penstock.sinks.types.spi.CopyTraits;
 import dev.penstock.sinks.types.spi.StoredSink;
 import dev.penstock.storage.model.GroupConfig;
@@ -67,6 +68,23 @@ class CausesTest {
 
         assertThat(phases(Copies.causes(history, true, Copies.MARKS, Map.of(2, 1L))))
                 .containsExactly(Phase.CURRENT, Phase.STALE, Phase.FILLING);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, NONE", "1, POSSIBLE"})
+    void shouldLookForSurplusRowsOfANewTableOnlyInARestoredCluster(long restore, SourceTables.Surplus surplus) {
+        history.run("create w id state");
+        CopyPlan plain =
+                Copies.status(history, false, 0, Optional.empty(), Copies.NOW).plan();
+        List<Long> marks = Stream.of(Mark.values())
+                .map(mark -> mark == Mark.RESTORE ? restore : 0)
+                .toList();
+
+        CopyRecord next = new Causes(
+                        plain, marks, Optional.of(1L), new Written(0, 0, 0, Map.of()), Map.of(), Copies.NOW)
+                .advance(current);
+
+        assertThat(next.tables().get(3).surplus()).isEqualTo(surplus);
     }
 
     @Test
