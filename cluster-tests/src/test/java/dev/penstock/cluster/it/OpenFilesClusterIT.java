@@ -54,9 +54,13 @@ class OpenFilesClusterIT {
                 connect(spec);
             }
 
-            assertThat(ask(connect(spec), "/v1/groups"))
-                    .startsWith("HTTP/1.1 503")
-                    .contains("may not open more files");
+            // The place of an earlier request becomes free only after its answer, so another client takes it.
+            await().atMost(TestCluster.TIMEOUT).pollInSameThread().untilAsserted(() -> {
+                connect(spec);
+                assertThat(ask(connect(spec), "/v1/groups"))
+                        .startsWith("HTTP/1.1 503")
+                        .contains("may not open more files");
+            });
             assertThat(ask(connect(spec), "/health/ready")).startsWith("HTTP/1.1 200");
             assertThat(Files.readString(spec.log()))
                     .contains("may open only " + FILES + " files")
