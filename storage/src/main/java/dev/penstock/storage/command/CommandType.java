@@ -6,7 +6,6 @@ import dev.penstock.storage.codec.ModelCodec;
 import dev.penstock.storage.codec.UnknownFormatException;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.Feature;
-import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.ReceiveAttempt;
 import java.util.Arrays;
 import java.util.function.BiConsumer;
@@ -19,60 +18,17 @@ import org.jspecify.annotations.Nullable;
  * invalid values, so numbers that may be invalid are coded signed.
  */
 public enum CommandType {
-    SOURCE_INTENT(
-            1,
-            Command.SourceIntent.class,
-            (out, c) -> out.text(c.source()).text(c.database()).text(c.slot()).text(c.publication()),
-            in -> new Command.SourceIntent(in.text(), in.text(), in.text(), in.text())),
-    SOURCE_READY(
-            2,
-            Command.SourceReady.class,
-            (out, c) -> out.zigzag(c.streamId())
-                    .text(c.systemId())
-                    .zigzag(c.timeline())
-                    .i64(c.consistentPoint().value()),
-            in -> new Command.SourceReady(in.integer(), in.text(), in.integer(), new Lsn(in.i64()))),
+    SOURCE_INTENT(1, Command.SourceIntent.class, SourceCodec::writeIntent, SourceCodec::readIntent),
+    SOURCE_READY(2, Command.SourceReady.class, SourceCodec::writeReady, SourceCodec::readReady),
     APPEND(
             3,
             Command.Append.class,
             (out, c) -> out.zigzag(c.streamId()).raw(c.batch()),
             in -> new Command.Append(in.integer(), in.rest())),
-    SOURCE_BOUND(
-            4,
-            Command.SourceBound.class,
-            (out, c) -> ModelCodec.writePosition(out.zigzag(c.streamId()), c.previous())
-                    .i64(c.bound().value()),
-            in -> new Command.SourceBound(in.integer(), ModelCodec.readPosition(in), new Lsn(in.i64()))),
-    STOP_SOURCE(
-            5,
-            Command.StopSource.class,
-            (out, c) -> ModelCodec.writePosition(out.zigzag(c.streamId()), c.previous())
-                    .text(c.reason())
-                    .raw(c.gapBatch()),
-            in -> new Command.StopSource(in.integer(), ModelCodec.readPosition(in), in.text(), in.rest())),
-    RESUME_SOURCE(
-            6,
-            Command.ResumeSource.class,
-            (out, c) -> ModelCodec.writePosition(out.zigzag(c.streamId()), c.previous())
-                    .zigzag(c.epoch())
-                    .text(c.slot())
-                    .text(c.systemId())
-                    .zigzag(c.timeline())
-                    .i64(c.consistentPoint().value()),
-            in -> new Command.ResumeSource(
-                    in.integer(),
-                    ModelCodec.readPosition(in),
-                    in.integer(),
-                    in.text(),
-                    in.text(),
-                    in.integer(),
-                    new Lsn(in.i64()))),
-    SOURCE_TIMELINE(
-            7,
-            Command.SourceTimeline.class,
-            (out, c) -> ModelCodec.writePosition(out.zigzag(c.streamId()), c.previous())
-                    .zigzag(c.timeline()),
-            in -> new Command.SourceTimeline(in.integer(), ModelCodec.readPosition(in), in.integer())),
+    SOURCE_BOUND(4, Command.SourceBound.class, SourceCodec::writeBound, SourceCodec::readBound),
+    STOP_SOURCE(5, Command.StopSource.class, SourceCodec::writeStop, SourceCodec::readStop),
+    RESUME_SOURCE(6, Command.ResumeSource.class, SourceCodec::writeResume, SourceCodec::readResume),
+    SOURCE_TIMELINE(7, Command.SourceTimeline.class, SourceCodec::writeTimeline, SourceCodec::readTimeline),
     START_BACKFILL(
             8,
             BackfillCommand.StartBackfill.class,
@@ -90,16 +46,8 @@ public enum CommandType {
             in -> new BackfillCommand.ChangeBackfill(
                     in.integer(), in.zigzag(), in.coded("backfill phase", BackfillState.Phase.values()), in.text())),
     BACKFILL_CHUNK(10, BackfillCommand.BackfillChunk.class, BackfillCodec::writeChunk, BackfillCodec::readChunk),
-    PUT_SOURCE(
-            11,
-            Command.PutSource.class,
-            (out, c) -> ModelCodec.writeSetup(out.text(c.source()), c.setup()),
-            in -> new Command.PutSource(in.text(), ModelCodec.readSetup(in))),
-    PAUSE_SOURCE(
-            12,
-            Command.PauseSource.class,
-            (out, c) -> out.text(c.source()).flag(c.paused()),
-            in -> new Command.PauseSource(in.text(), in.flag("pause of a source"))),
+    PUT_SOURCE(11, Command.PutSource.class, SourceCodec::writePut, SourceCodec::readPut),
+    PAUSE_SOURCE(12, Command.PauseSource.class, SourceCodec::writePause, SourceCodec::readPause),
     REMOVE_SOURCE(
             13,
             Command.RemoveSource.class,
@@ -110,11 +58,7 @@ public enum CommandType {
             Command.DeleteStream.class,
             (out, c) -> out.zigzag(c.streamId()),
             in -> new Command.DeleteStream(in.integer())),
-    SOURCE_TABLES(
-            15,
-            Command.SourceTables.class,
-            (out, c) -> ModelCodec.writeTexts(out.zigzag(c.streamId()), c.tables()),
-            in -> new Command.SourceTables(in.integer(), ModelCodec.readTexts(in))),
+    SOURCE_TABLES(15, Command.SourceTables.class, SourceCodec::writeTables, SourceCodec::readTables),
     CREATE_GROUP(16, GroupCommand.CreateGroup.class, GroupCodec::writeCreate, GroupCodec::readCreate),
     DELETE_GROUP(
             17,
