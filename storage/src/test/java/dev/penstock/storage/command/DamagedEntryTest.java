@@ -32,7 +32,7 @@ class DamagedEntryTest {
 
     private static List<Command> commands() {
         List<Command> commands = new ArrayList<>(GoldenCommands.all());
-        commands.addAll(GoldenCommands.extremes());
+        commands.addAll(ExtremeCommands.all());
         return commands;
     }
 

@@ -73,6 +73,6 @@ class GoldenCommandTest {
 
     @Test
     void shouldWriteAndReadNumbersAtTheirEndsByteForByte() {
-        check("commands-extremes-v1.txt", GoldenCommands.extremes(), GoldenCommands.extremes());
+        check("commands-extremes-v1.txt", ExtremeCommands.all(), ExtremeCommands.all());
     }
 }

@@ -176,101 +176,6 @@ public final class GoldenCommands {
                 .build();
     }
 
-    /** Extreme numbers, empty lists and texts, the other value of each flag. */
-    static List<Command> extremes() {
-        LeaseRef first = new LeaseRef(Long.MAX_VALUE, Long.MAX_VALUE, Integer.MAX_VALUE);
-        LeaseRef second = new LeaseRef(Long.MIN_VALUE, -1, Integer.MIN_VALUE);
-        GroupConfig plain = new GroupConfig.Builder()
-                .visibilityMillis(Long.MIN_VALUE)
-                .maxDeliveries(Integer.MAX_VALUE)
-                .mode(GroupConfig.Mode.ROWS)
-                .build();
-        GroupConfig keyed = new GroupConfig.Builder()
-                .visibilityMillis(Long.MAX_VALUE)
-                .maxDeliveries(-1)
-                .ordering(GroupConfig.Ordering.KEY)
-                .tables(List.of(""))
-                .actions(List.of("ä"))
-                .where("日本")
-                .build();
-        SourcePosition last = new SourcePosition(Integer.MAX_VALUE, new Lsn(-1), Long.MAX_VALUE);
-        return List.of(
-                new Command.SourceIntent("", "", "", ""),
-                new Command.SourceReady(Integer.MIN_VALUE, "", Integer.MAX_VALUE, Lsn.ZERO),
-                new Command.Append(-1, new byte[0]),
-                new Command.SourceBound(0, SourcePosition.ORIGIN, new Lsn(-1)),
-                new Command.StopSource(Integer.MAX_VALUE, last, "", new byte[0]),
-                new Command.ResumeSource(0, last, -1, "", "", -1, Lsn.ZERO),
-                new GroupCommand.CreateGroup("", -1, new StartPosition.AtOffset(Long.MIN_VALUE), plain),
-                new GroupCommand.CreateGroup("Zeilen ä", 128, new StartPosition.AtOffset(Long.MAX_VALUE), keyed),
-                new GroupCommand.DeleteGroup(-1, Long.MIN_VALUE),
-                new GroupCommand.SeekGroup(63, 64, new StartPosition.Earliest()),
-                new GroupCommand.SeekGroup(-64, -65, new StartPosition.Latest()),
-                new Command.Grant(0, 0, 0, 0, 0, new long[0], new long[0], KeyPlan.NONE, 0),
-                new Command.Grant(
-                        -1,
-                        Long.MAX_VALUE,
-                        Long.MIN_VALUE,
-                        Long.MAX_VALUE,
-                        Long.MIN_VALUE,
-                        new long[] {Long.MIN_VALUE, 0},
-                        new long[] {5, 4, -4},
-                        new KeyPlan(
-                                List.of(new KeyOrder(Long.MIN_VALUE, Long.MAX_VALUE, -1)),
-                                new long[] {Long.MAX_VALUE, -1},
-                                List.of(),
-                                List.of(new BlockedKey(-1, Long.MIN_VALUE, 0))),
-                        Long.MAX_VALUE),
-                new Command.Ack(0, 0, List.of()),
-                new Command.Ack(Integer.MAX_VALUE, Long.MIN_VALUE, List.of(first, second, first)),
-                new Command.Nack(0, 0, List.of(second), Long.MIN_VALUE),
-                new Command.Extend(0, 0, List.of(), Long.MAX_VALUE, false),
-                new Command.Release(0, 0, List.of(first)),
-                new Command.Expire(Integer.MIN_VALUE),
-                new Command.Sweep(Integer.MAX_VALUE),
-                new Command.RaiseFeatureLevel(65_535),
-                new DeadLetterCommand.DeadLetter(-1, Long.MIN_VALUE, List.of()),
-                new DeadLetterCommand.DeadLetter(
-                        Integer.MAX_VALUE,
-                        Long.MAX_VALUE,
-                        List.of(new DeadLetterCommand.Dead(Long.MIN_VALUE, "日本", new byte[] {0}))),
-                new DeadLetterCommand.Redrive(-1, Integer.MIN_VALUE, new long[] {Long.MAX_VALUE, -1, Long.MIN_VALUE}),
-                new DeadLetterCommand.DropDeadLetters(Integer.MIN_VALUE, new long[0]),
-                new GroupCommand.UpdateGroup(-1, Long.MIN_VALUE, Long.MAX_VALUE, new GroupChange.Builder().build()),
-                new GroupCommand.UpdateGroup(
-                        Integer.MAX_VALUE,
-                        -1,
-                        -1,
-                        new GroupChange.Builder()
-                                .visibilityMillis(Long.MIN_VALUE)
-                                .maxDeliveries(Integer.MIN_VALUE)
-                                .mode(GroupConfig.Mode.CHANGES)
-                                .filter(new EventFilter(List.of(), List.of(), ""))
-                                .delayMillis(Long.MAX_VALUE)
-                                .receiveWaitMillis(-1)
-                                .deadLetterGroup("")
-                                .tags(Map.of("", "日本"))
-                                .removedTags(List.of(""))
-                                .build()),
-                new GroupCommand.CreateGroup(
-                        "waits",
-                        1,
-                        new StartPosition.Earliest(),
-                        new GroupConfig.Builder()
-                                .visibilityMillis(0)
-                                .delayMillis(Long.MIN_VALUE)
-                                .receiveWaitMillis(Long.MAX_VALUE)
-                                .hold(true)
-                                .deadLetterGroup("日本")
-                                .build()),
-                new BackfillCommand.StartBackfill(-1, "", "", "日本", -1),
-                new BackfillCommand.ChangeBackfill(Integer.MAX_VALUE, Long.MIN_VALUE, BackfillState.Phase.RUNNING, ""),
-                new BackfillCommand.BackfillChunk(
-                        -1, Long.MIN_VALUE, Long.MAX_VALUE, new byte[0], -1, Long.MIN_VALUE, false, new byte[0]),
-                new RetentionCommand.Trim(Integer.MIN_VALUE, Integer.MAX_VALUE),
-                new RetentionCommand.SetRetention(-1, new Retention(Long.MIN_VALUE, Long.MAX_VALUE, -1)));
-    }
-
     public static List<Command> added() {
         return List.of(
                 new DeadLetterCommand.StartMove(4, "orders", 500),
@@ -384,8 +289,7 @@ public final class GoldenCommands {
                 new GroupCommand.RecordSink(1, SinkRecord.Kind.WRITTEN, 0, new byte[] {4}));
     }
 
-    /** Commands of feature level 10 for the end of a group, which the entry 3 has created. The second comes too late. */
-    /** They fill the second stream with the offsets 7 and 8, of which the last one is still missing. */
+    /** Commands of feature level 10. They fill the second stream with the offsets 7 and 8, of which the last one is still missing. */
     public static List<Command> ofFills() {
         EventBatch.Builder batch = new EventBatch.Builder("main", "shop", new SourcePosition(1, new Lsn(96), 0));
         batch.add(new ChangeEvent.Builder(
@@ -400,6 +304,7 @@ public final class GoldenCommands {
                 new FillCommand.AppendFilled(2, 7, List.of(version), new long[] {0}, BatchCodec.encode(batch.build())));
     }
 
+    /** Commands of feature level 10 for the end of a group, which the entry 3 has created. The second comes too late. */
     public static List<Command> ofGroupEnds() {
         GroupCommand.SeekGroup seek = new GroupCommand.SeekGroup(1, 3, new StartPosition.Earliest());
         return List.of(
