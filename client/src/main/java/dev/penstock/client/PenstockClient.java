@@ -26,6 +26,7 @@ public final class PenstockClient {
 
     private final Transport transport;
     private final Requests requests;
+    private final StreamRequests streams;
 
     /** @param token {@code <key id>.<secret>} */
     public PenstockClient(URI url, String token) {
@@ -35,6 +36,7 @@ public final class PenstockClient {
     public PenstockClient(List<URI> urls, String token, ClientOptions options) {
         this.transport = new Transport(urls, token, options);
         this.requests = new Requests(transport);
+        this.streams = new StreamRequests(requests);
     }
 
     /** Client with the URLs in PENSTOCK_URL and the key in PENSTOCK_TOKEN. If PENSTOCK_CA_FILE is set, it trusts the certificates in that file. */
@@ -299,22 +301,7 @@ public final class PenstockClient {
             @Nullable Long bytes,
             @Nullable Long holdBytes,
             @Nullable Integer diskShare) {
-        Map<String, Object> retention = new LinkedHashMap<>();
-        if (diskShare != null) {
-            retention.put("disk_share", diskShare);
-        }
-        if (time != null) {
-            retention.put("time", Json.duration(time));
-        }
-        if (bytes != null) {
-            retention.put("bytes", bytes);
-        }
-        if (holdBytes != null) {
-            retention.put("hold_bytes", holdBytes);
-        }
-        Map<String, Object> body = new LinkedHashMap<>();
-        body.put("retention", time == null && bytes == null && diskShare == null ? null : retention);
-        return requests.call("PATCH", "/v1/streams/" + encoded(stream), Json.write(body), true, StreamInfo.class);
+        return streams.retain(stream, time, bytes, holdBytes, diskShare);
     }
 
     /** Deletes a stream with its events. Refused while it has groups, or a source writes to it. */
@@ -334,17 +321,7 @@ public final class PenstockClient {
     }
 
     public CompletableFuture<EventPage> eventsAsync(String stream, @Nullable String offset, int limit, Duration wait) {
-        StringBuilder path = new StringBuilder("/v1/streams/")
-                .append(encoded(stream))
-                .append("/events?limit=")
-                .append(limit);
-        if (offset != null) {
-            path.append("&offset=").append(encoded(offset));
-        }
-        if (!wait.isZero()) {
-            path.append("&wait=").append(encoded(Json.duration(wait)));
-        }
-        return derived(requests.send("GET", path.toString(), null, wait, true), Answers.of(EventPage.class));
+        return streams.events(stream, offset, limit, wait);
     }
 
     /**
@@ -406,13 +383,7 @@ public final class PenstockClient {
      * @param last number of events, 1 to 10,000
      */
     public FilterTest testFilter(GroupSpec filter, int last) {
-        Map<String, Object> body = new LinkedHashMap<>();
-        if (filter.stream() != null) {
-            body.put("stream", filter.stream());
-        }
-        body.put("filter", filter.filter());
-        body.put("last", last);
-        return requests.call("POST", "/v1/filters/test", Json.write(body), true, FilterTest.class);
+        return streams.testFilter(filter, last);
     }
 
     // ---- Cluster
