@@ -8,14 +8,10 @@ import dev.penstock.base.ports.InMemoryCommits;
 import dev.penstock.base.ports.LocalLog;
 import dev.penstock.base.ports.SourceView;
 import dev.penstock.base.secrets.MasterKey;
-import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.engine.events.EventReader;
 import dev.penstock.broker.engine.events.EventSearch;
 import dev.penstock.broker.engine.events.EventSelector;
 import dev.penstock.broker.engine.planning.BatchCache;
-import dev.penstock.broker.features.archives.FillPorts;
-import dev.penstock.broker.features.archives.FillService;
-import dev.penstock.broker.features.archives.api.FillApi;
 import dev.penstock.broker.features.backups.SnapshotExports;
 import dev.penstock.broker.features.backups.api.BackupRoutes;
 import dev.penstock.broker.features.console.ConsoleRoutes;
@@ -43,7 +39,6 @@ import dev.penstock.broker.features.keys.api.ClusterKeyUses;
 import dev.penstock.broker.features.keys.api.KeyApi;
 import dev.penstock.broker.features.members.api.MemberRoutes;
 import dev.penstock.broker.features.sources.BackfillService;
-import dev.penstock.broker.features.sources.ClusterSources;
 import dev.penstock.broker.features.sources.FakeDatabases;
 import dev.penstock.broker.features.sources.SourceService;
 import dev.penstock.broker.features.sources.api.SourceRoutes;
@@ -51,11 +46,6 @@ import dev.penstock.broker.features.streams.FilterTrial;
 import dev.penstock.broker.features.streams.StreamRetention;
 import dev.penstock.broker.features.streams.api.LeaderWarnings;
 import dev.penstock.broker.features.tables.api.TableApi;
-import dev.penstock.broker.features.verification.Verifications;
-import dev.penstock.broker.features.verification.Verifier;
-import dev.penstock.broker.features.verification.api.VerificationApi;
-import dev.penstock.broker.features.verification.compare.Comparison;
-import dev.penstock.broker.features.verification.compare.LargeRowTurn;
 import dev.penstock.broker.http.audit.AuditTrail;
 import dev.penstock.broker.http.auth.ApiKey;
 import dev.penstock.broker.http.auth.Authenticator;
@@ -96,10 +86,8 @@ import dev.penstock.broker.protocols.sqs.operations.QueueRefusals;
 import dev.penstock.broker.protocols.sqs.operations.SqsRoutes;
 import dev.penstock.broker.protocols.sqs.query.QueryProtocol;
 import dev.penstock.expressions.settings.SettingCodec;
-import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.flow.AcceptedGap;
 import dev.penstock.sinks.types.SinkTypes;
-import dev.penstock.storage.archive.Scratch;
 import dev.penstock.storage.backup.StoreSnapshot;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
@@ -330,7 +318,7 @@ public final class TestNode implements AutoCloseable {
                 counters.responseMemory().turn(),
                 CopyRecords::awaited);
         routes.add(new WaitApi(waits, service.delivery().holds()).route());
-        SourceService sources = sourceService(masterKey);
+        SourceService sources = databases.service(stored, masterKey);
         DocumentService documents = new DocumentService(
                 stored, new CommandExecutor(stored, stored), name -> Optional.empty(), groups.clock);
         routes.addAll(new DocumentApi(documents, main, readers).routes());
@@ -362,7 +350,7 @@ public final class TestNode implements AutoCloseable {
         ServedSinks sinks = new ServedSinks(service, stored, masterKey, groups.sinkTypes);
         routes.addAll(new ResourceSections(
                         stored,
-                        sourceService(masterKey),
+                        databases.service(stored, masterKey),
                         ports.retention(),
                         documents,
                         service,
@@ -378,23 +366,7 @@ public final class TestNode implements AutoCloseable {
                                 ? running
                                 : new SinkApi(service, backfills, sinks.service, sinks.stored, readers, main))
                 .routes());
-        Comparison.Ports compared = new Comparison.Ports(
-                sinks.service,
-                sinks.stored,
-                source -> SourceView.Published.UNKNOWN,
-                waits,
-                counters.responseMemory().turn(),
-                new LargeRowTurn(),
-                Path.of("target"));
-        routes.addAll(
-                new VerificationApi(new Verifier(new Verifications(service, compared), stored), readers).routes());
-        FillPorts fills = new FillPorts(
-                stored,
-                stored,
-                sinks.service.destinations(),
-                counters.responseMemory().turn(),
-                Scratch.ofThisMachine());
-        routes.addAll(new FillApi(new FillService(fills), readers).routes());
+        routes.addAll(sinks.readingRoutes(service, stored, waits, counters, readers));
         WrongNames wrongNames = new WrongNames(service.appliedState(), readers);
         routes.addAll(SqsRoutes.of(
                 service,
@@ -468,37 +440,6 @@ public final class TestNode implements AutoCloseable {
         return !readsStored && selector.asked().isEmpty() && selector.granted().isEmpty()
                 ? log.read(stream, offset, selector, limit, maxBytes)
                 : storedEvents.read(stream, offset, selector, limit, maxBytes);
-    }
-
-    /** Beside the configured 'main'. */
-    private SourceService sourceService(Optional<MasterKey> masterKey) {
-        ClusterSources sources = new ClusterSources(
-                List.of(source("main", "penstock_main")),
-                stored,
-                added -> source(added.name(), added.setup().slot())
-                        .withAccount("jdbc:" + added.setup().url(), "", () -> ""));
-        return new SourceService(
-                sources,
-                new CommandExecutor(stored, stored),
-                masterKey,
-                databases,
-                () -> CompletableFuture.completedFuture(null));
-    }
-
-    private static SourceConfig source(String name, String slot) {
-        return new SourceConfig(
-                name,
-                "",
-                "",
-                () -> "",
-                slot,
-                "penstock",
-                List.of(),
-                "c",
-                "n1",
-                SourceConfig.Limits.defaults(),
-                false,
-                SettingValues.NONE);
     }
 
     public int port() {

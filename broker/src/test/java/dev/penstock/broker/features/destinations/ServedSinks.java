@@ -3,12 +3,25 @@ package dev.penstock.broker.features.destinations;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.base.ports.AppliedState;
+import dev.penstock.base.ports.LocalLog;
 import dev.penstock.base.ports.SourceView;
 import dev.penstock.base.secrets.MasterKey;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.engine.sinks.Attempt;
 import dev.penstock.broker.engine.sinks.SinkSpec;
+import dev.penstock.broker.features.archives.FillPorts;
+import dev.penstock.broker.features.archives.FillService;
+import dev.penstock.broker.features.archives.api.FillApi;
 import dev.penstock.broker.features.groups.GroupService;
+import dev.penstock.broker.features.groups.waits.GroupWaits;
+import dev.penstock.broker.features.verification.Verifications;
+import dev.penstock.broker.features.verification.Verifier;
+import dev.penstock.broker.features.verification.api.VerificationApi;
+import dev.penstock.broker.features.verification.compare.Comparison;
+import dev.penstock.broker.features.verification.compare.LargeRowTurn;
+import dev.penstock.broker.http.HttpCounters;
+import dev.penstock.broker.http.route.ReaderPool;
+import dev.penstock.broker.http.route.Route;
 import dev.penstock.expressions.settings.SettingCodec;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.types.SinkTypes;
@@ -20,8 +33,10 @@ import dev.penstock.sinks.types.webhook.SigningSecret;
 import dev.penstock.storage.archive.Scratch;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -126,5 +141,24 @@ public final class ServedSinks {
                 .filter(spec -> spec.group().equals(name))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** Returns the routes that read what sinks have written: verifications of copies, and fills from archives. */
+    public List<Route> readingRoutes(
+            GroupService groups, LocalLog log, GroupWaits waits, HttpCounters counters, ReaderPool readers) {
+        List<Route> routes = new ArrayList<>();
+        Comparison.Ports compared = new Comparison.Ports(
+                service,
+                stored,
+                source -> SourceView.Published.UNKNOWN,
+                waits,
+                counters.responseMemory().turn(),
+                new LargeRowTurn(),
+                Path.of("target"));
+        routes.addAll(new VerificationApi(new Verifier(new Verifications(groups, compared), log), readers).routes());
+        FillPorts fills = new FillPorts(
+                log, log, service.destinations(), counters.responseMemory().turn(), Scratch.ofThisMachine());
+        routes.addAll(new FillApi(new FillService(fills), readers).routes());
+        return routes;
     }
 }

@@ -1,5 +1,9 @@
 package dev.penstock.broker.features.sources;
 
+import dev.penstock.base.ports.CommandExecutor;
+import dev.penstock.base.ports.LocalLog;
+import dev.penstock.base.secrets.MasterKey;
+import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Report;
 import dev.penstock.replicator.postgres.connection.ServerIdentity;
@@ -18,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
@@ -97,5 +102,36 @@ public final class FakeDatabases implements Databases {
     public List<String> leaveOut(
             SourceConfig source, List<String> publishing, Map<String, List<String>> columns, boolean rollsBack) {
         return List.of();
+    }
+
+    /** Returns the service of the sources in these databases, beside the configured 'main'. */
+    public SourceService service(LocalLog stored, Optional<MasterKey> masterKey) {
+        ClusterSources sources = new ClusterSources(
+                List.of(source("main", "penstock_main")),
+                stored,
+                added -> source(added.name(), added.setup().slot())
+                        .withAccount("jdbc:" + added.setup().url(), "", () -> ""));
+        return new SourceService(
+                sources,
+                new CommandExecutor(stored, stored),
+                masterKey,
+                this,
+                () -> CompletableFuture.completedFuture(null));
+    }
+
+    private static SourceConfig source(String name, String slot) {
+        return new SourceConfig(
+                name,
+                "",
+                "",
+                () -> "",
+                slot,
+                "penstock",
+                List.of(),
+                "c",
+                "n1",
+                SourceConfig.Limits.defaults(),
+                false,
+                SettingValues.NONE);
     }
 }
