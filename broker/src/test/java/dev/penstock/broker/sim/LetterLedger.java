@@ -38,7 +38,7 @@ final class LetterLedger {
             return found;
         }
         TreeSet<Long> seen = new TreeSet<>();
-        for (DeadLetter deadLetter : view.deadLetters(group, 0, Integer.MAX_VALUE)) {
+        for (DeadLetter deadLetter : view.deadLetters().kept(group, 0, Integer.MAX_VALUE)) {
             seen.add(deadLetter.number());
             offsets.put(deadLetter.number(), deadLetter.offset());
             diedAt.putIfAbsent(deadLetter.number(), index);

@@ -10,7 +10,6 @@ import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BatchTimes;
 import dev.penstock.storage.model.BlockedKey;
 import dev.penstock.storage.model.ClusterHistory;
-import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.FeatureSupport;
@@ -20,7 +19,6 @@ import dev.penstock.storage.model.GroupPast;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KnownBackup;
 import dev.penstock.storage.model.LargeValues;
-import dev.penstock.storage.model.MoveTask;
 import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.ReceiveAttempt;
 import dev.penstock.storage.model.RedrivenOffset;
@@ -41,10 +39,8 @@ import dev.penstock.storage.table.BackfillSpanTable;
 import dev.penstock.storage.table.BackfillTable;
 import dev.penstock.storage.table.BatchMetadata;
 import dev.penstock.storage.table.BlockedKeyTable;
-import dev.penstock.storage.table.DeadLetterTable;
 import dev.penstock.storage.table.DocumentTable;
 import dev.penstock.storage.table.ErrorTable;
-import dev.penstock.storage.table.ExhaustedTable;
 import dev.penstock.storage.table.FillTable;
 import dev.penstock.storage.table.GroupPastTable;
 import dev.penstock.storage.table.GroupTable;
@@ -54,8 +50,6 @@ import dev.penstock.storage.table.LargeValueTable;
 import dev.penstock.storage.table.LeasedRangeTable;
 import dev.penstock.storage.table.LinkTable;
 import dev.penstock.storage.table.MetaTable;
-import dev.penstock.storage.table.MoveTable;
-import dev.penstock.storage.table.PassedGroupsTable;
 import dev.penstock.storage.table.PausedSourceTable;
 import dev.penstock.storage.table.PublishedTable;
 import dev.penstock.storage.table.ReadyTable;
@@ -352,17 +346,10 @@ public final class MachineView implements AutoCloseable, FeatureSupport {
     /** Returns the last error that was reported for the unsettled message. */
     public Optional<String> lastError(GroupState group, UnsettledMessage message) {
         return RedrivenOffset.isRedriven(message.offset())
-                ? deadLetter(group, RedrivenOffset.deadLetter(message.offset())).flatMap(this::lastError)
+                ? deadLetters()
+                        .find(group, RedrivenOffset.deadLetter(message.offset()))
+                        .flatMap(deadLetters()::lastError)
                 : ErrorTable.get(view, ErrorTable.key(group.id(), group.generation(), message.offset()));
-    }
-
-    public Optional<String> lastError(DeadLetter deadLetter) {
-        return ErrorTable.get(view, ErrorTable.key(deadLetter));
-    }
-
-    /** Returns the stored transforms of the groups that held the dead letter before this group. */
-    public List<byte[]> earlierTransforms(DeadLetter deadLetter, GroupState holder) {
-        return PassedGroupsTable.transforms(view, deadLetter, holder.id());
     }
 
     /** True if a receive of the last minutes had this attempt id, and messages. */
@@ -418,50 +405,8 @@ public final class MachineView implements AutoCloseable, FeatureSupport {
         return unsettledOf(group).list(Math.max(fromOffset, lowWatermark(group)), limit, test);
     }
 
-    /** Kept dead letters, by rising number; at most {@code limit}. */
-    public List<DeadLetter> deadLetters(GroupState group, long fromDeadLetter, int limit) {
-        return group.deadLetters() > 0 ? deadLetters(group, DeadLetter.Place.KEPT, fromDeadLetter, limit) : List.of();
-    }
-
-    /** Dead letters of redriven messages, by rising number; at most {@code limit}. */
-    public List<DeadLetter> redriven(GroupState group, long fromDeadLetter, int limit) {
-        return group.redriven() > 0 ? deadLetters(group, DeadLetter.Place.REDRIVEN, fromDeadLetter, limit) : List.of();
-    }
-
-    private List<DeadLetter> deadLetters(GroupState group, DeadLetter.Place place, long fromDeadLetter, int limit) {
-        return view.first(
-                limit,
-                DeadLetterTable.range(group.id(), place, fromDeadLetter),
-                cursor -> DeadLetterTable.at(cursor).deadLetter());
-    }
-
-    /** Dead letter that is kept, or whose message was redriven. */
-    public Optional<DeadLetter> deadLetter(GroupState group, long deadLetter) {
-        DeadLetterTable.Stored stored = DeadLetterTable.get(view, group.id(), DeadLetter.Place.REDRIVEN, deadLetter);
-        if (stored == null) {
-            stored = DeadLetterTable.get(view, group.id(), DeadLetter.Place.KEPT, deadLetter);
-        }
-        return Optional.ofNullable(stored).map(DeadLetterTable.Stored::deadLetter);
-    }
-
-    /** Move tasks of the group, newest first; only some of the finished ones. */
-    public List<MoveTask> moves(GroupState group) {
-        return MoveTable.of(view, group.id());
-    }
-
-    /** Running move tasks of all groups. */
-    public List<MoveTask> runningMoves() {
-        return MoveTable.running(view);
-    }
-
-    /** Exhausted messages of all groups, ended generations included; at most {@code limit}. */
-    public List<ExhaustedTable.Exhausted> exhausted(int limit) {
-        return view.first(limit, ExhaustedTable.range(), ExhaustedTable::at);
-    }
-
-    /** Exhausted messages behind the given one; at most {@code limit}. */
-    public List<ExhaustedTable.Exhausted> exhaustedAfter(ExhaustedTable.Exhausted last, int limit) {
-        return view.first(limit, ExhaustedTable.after(last), ExhaustedTable::at);
+    public DeadLetterView deadLetters() {
+        return new DeadLetterView(view);
     }
 
     /** Log time at which the next lease or delay ends; {@link Long#MAX_VALUE} if there is none. */

@@ -205,8 +205,10 @@ class DeadLettersTest {
         try (MachineView view = f.machine.openView()) {
             assertThat(view.trims().lowestExhausted(1)).hasValue(2);
             assertThat(view.trims().lowestExhausted(2)).isEmpty();
-            assertThat(view.exhausted(10)).hasSize(2);
-            assertThat(view.exhaustedAfter(view.exhausted(1).get(0), 10)).hasSize(1);
+            assertThat(view.deadLetters().exhausted(10)).hasSize(2);
+            assertThat(view.deadLetters()
+                            .exhaustedAfter(view.deadLetters().exhausted(1).get(0), 10))
+                    .hasSize(1);
         }
         f.moveToDeadLetters("other", 2);
         try (MachineView view = f.machine.openView()) {
@@ -349,7 +351,7 @@ class DeadLettersTest {
         List<LeaseRef> again = f.retry("target", 1000, MachineFixture.redriven(0));
         f.ack("target", again);
         try (MachineView view = f.machine.openView()) {
-            assertThat(view.redriven(f.group("target"), 0, 10))
+            assertThat(view.deadLetters().redriven(f.group("target"), 0, 10))
                     .singleElement()
                     .satisfies(deadLetter -> assertThat(deadLetter.origin())
                             .isEqualTo(f.group("g").id()));

@@ -287,7 +287,7 @@ final class MachineFixture {
     List<DeadLetter> deadLetters(String name) {
         GroupState g = group(name);
         try (MachineView view = machine.openView()) {
-            return view.deadLetters(g, 0, 1000);
+            return view.deadLetters().kept(g, 0, 1000);
         }
     }
 

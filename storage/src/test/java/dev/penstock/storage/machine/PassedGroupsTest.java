@@ -71,7 +71,7 @@ class PassedGroupsTest {
         DeadLetter letter = DeadLetterTable.get(f.store, holder.id(), DeadLetter.Place.REDRIVEN, 0)
                 .deadLetter();
         try (MachineView view = f.machine.openView()) {
-            return view.earlierTransforms(letter, holder).stream()
+            return view.deadLetters().earlierTransforms(letter, holder).stream()
                     .map(rule -> new String(rule, UTF_8))
                     .toList();
         }

@@ -288,16 +288,17 @@ final class Simulation {
         assertThat(seen.ready()).isEqualTo(expected.count(State.READY));
         assertThat(seen.exhausted()).isEqualTo(expected.count(State.EXHAUSTED));
         assertThat(seen.deadLetters()).isEqualTo(expected.deadLetters.kept.size());
-        assertThat(view.deadLetters(seen, 0, Integer.MAX_VALUE))
+        assertThat(view.deadLetters().kept(seen, 0, Integer.MAX_VALUE))
                 .containsExactlyElementsOf(expected.deadLetters.kept.values());
-        assertThat(view.redriven(seen, 0, Integer.MAX_VALUE))
+        assertThat(view.deadLetters().redriven(seen, 0, Integer.MAX_VALUE))
                 .allSatisfy(deadLetter ->
                         assertThat(deadLetter).isEqualTo(expected.deadLetters.redriven.get(deadLetter.number())));
         Map<Long, String> errors = model.payloads.getOrDefault(expected.stream, new ModelPayloads(0)).errors;
         for (DeadLetter deadLetter : expected.deadLetters.kept.values()) {
-            assertThat(view.lastError(deadLetter).orElse(null)).isEqualTo(errors.get(deadLetter.number()));
+            assertThat(view.deadLetters().lastError(deadLetter).orElse(null))
+                    .isEqualTo(errors.get(deadLetter.number()));
         }
-        assertThat(view.moves(seen)).isEqualTo(expected.moves);
+        assertThat(view.deadLetters().moves(seen)).isEqualTo(expected.moves);
         assertThat(view.lowWatermark(seen)).isEqualTo(expected.lowWatermark());
         assertThat(seen.blocked()).isEqualTo(expected.blocked.size());
         assertThat(view.blocked(seen)).containsExactlyInAnyOrderElementsOf(expected.blocked.values());

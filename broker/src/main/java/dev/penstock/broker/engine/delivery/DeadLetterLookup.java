@@ -49,12 +49,13 @@ final class DeadLetterLookup {
                 kept.put(lease, RedrivenOffset.deadLetter(lease.offset()));
             }
         }
-        kept.putAll(among((deadLetter, limit) -> view.deadLetters(group, deadLetter, limit), byOffset));
-        return new Found(kept, among((deadLetter, limit) -> view.redriven(group, deadLetter, limit), byOffset));
+        kept.putAll(among((deadLetter, limit) -> view.deadLetters().kept(group, deadLetter, limit), byOffset));
+        return new Found(
+                kept, among((deadLetter, limit) -> view.deadLetters().redriven(group, deadLetter, limit), byOffset));
     }
 
     private boolean isKept(long deadLetter) {
-        return view.deadLetters(group, deadLetter, 1).stream().anyMatch(found -> found.number() == deadLetter);
+        return view.deadLetters().kept(group, deadLetter, 1).stream().anyMatch(found -> found.number() == deadLetter);
     }
 
     private Map<LeaseRef, Long> among(DeadLetterRows deadLetters, Map<Long, List<LeaseRef>> byOffset) {

@@ -118,7 +118,7 @@ public final class RetryService {
         if (!RedrivenOffset.isRedriven(message.offset())) {
             return message.offset() == eventOffset;
         }
-        return view.redriven(group, RedrivenOffset.deadLetter(message.offset()), 1).stream()
+        return view.deadLetters().redriven(group, RedrivenOffset.deadLetter(message.offset()), 1).stream()
                 .anyMatch(deadLetter -> deadLetter.offset() == eventOffset);
     }
 }

@@ -51,7 +51,7 @@ public final class StoredTransforms {
 
     /** Returns what the earlier groups of a dead letter hide. Rules of unknown age count as older than all migrations. */
     List<BoundTransform> ofEarlierGroups(MachineView view, GroupState holder, DeadLetter deadLetter) {
-        return view.earlierTransforms(deadLetter, holder).stream()
+        return view.deadLetters().earlierTransforms(deadLetter, holder).stream()
                 .map(this::of)
                 .map(earlier -> {
                     int since = view.group(deadLetter.origin())

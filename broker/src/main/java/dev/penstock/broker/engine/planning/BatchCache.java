@@ -71,7 +71,8 @@ public final class BatchCache {
             return at(view, group.streamId(), offset)
                     .map(batch -> new GroupEvent(batch, Math.toIntExact(offset - batch.baseOffset()), offset));
         }
-        return view.deadLetter(group, RedrivenOffset.deadLetter(offset))
+        return view.deadLetters()
+                .find(group, RedrivenOffset.deadLetter(offset))
                 .flatMap(deadLetter -> at(view, deadLetter.streamId(), deadLetter.number())
                         .map(batch -> new GroupEvent(batch, 0, deadLetter.offset(), Optional.of(deadLetter))));
     }

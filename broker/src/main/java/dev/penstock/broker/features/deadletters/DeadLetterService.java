@@ -142,7 +142,7 @@ public final class DeadLetterService {
             int looked = 0;
             List<DeadLetter> found = query.newestFirst()
                     ? NewestDeadLetters.read(view, group, query.from(), maxLooked + 1)
-                    : view.deadLetters(group, query.from(), maxLooked + 1);
+                    : view.deadLetters().kept(group, query.from(), maxLooked + 1);
             for (DeadLetter deadLetter : found) {
                 boolean full = listed.size() == query.limit() || looked == maxLooked;
                 if (full || (looked > 0 && (bytes > ResponseMemory.MAX_EVENT_BYTES || isOver(until)))) {
@@ -151,7 +151,7 @@ public final class DeadLetterService {
                 GroupEvent event = event(view, deadLetter);
                 RenderedEvent rendered =
                         query.events() ? renderer.renderOrMetadata(event) : EventRenderer.metadata(event);
-                Listed one = new Listed(deadLetter, rendered, view.lastError(deadLetter));
+                Listed one = new Listed(deadLetter, rendered, view.deadLetters().lastError(deadLetter));
                 looked++;
                 if (!wanted.test(one)) {
                     continue;
@@ -196,7 +196,7 @@ public final class DeadLetterService {
     /** The running task and some finished ones, the newest first. Blocks on the store. */
     public List<MoveTask> moves(String group) {
         try (MachineView view = openView()) {
-            return view.moves(GroupCommandExecutor.named(view, group));
+            return view.deadLetters().moves(GroupCommandExecutor.named(view, group));
         }
     }
 
@@ -283,7 +283,7 @@ public final class DeadLetterService {
         OptionalLong from(long first) {
             long at = first;
             while (true) {
-                List<DeadLetter> rows = view.deadLetters(group, at, ROWS_AT_ONCE);
+                List<DeadLetter> rows = view.deadLetters().kept(group, at, ROWS_AT_ONCE);
                 for (DeadLetter deadLetter : rows) {
                     if (isEnough()) {
                         return OptionalLong.of(deadLetter.number());
@@ -303,7 +303,7 @@ public final class DeadLetterService {
                     if (isEnough()) {
                         return OptionalLong.of(number);
                     }
-                    view.deadLetters(group, number, 1).stream()
+                    view.deadLetters().kept(group, number, 1).stream()
                             .filter(deadLetter -> deadLetter.number() == number)
                             .forEach(this::look);
                 }

@@ -130,11 +130,12 @@ public final class DeadLetterTask implements LeaderTask {
     private DeadLetterCommand.@Nullable DeadLetter next() {
         try (MachineView view = state.openView()) {
             Exhausted from = last;
-            List<Exhausted> rows =
-                    from == null ? view.exhausted(MAX_MESSAGES) : view.exhaustedAfter(from, MAX_MESSAGES);
+            List<Exhausted> rows = from == null
+                    ? view.deadLetters().exhausted(MAX_MESSAGES)
+                    : view.deadLetters().exhaustedAfter(from, MAX_MESSAGES);
             if (rows.isEmpty() && from != null) {
                 last = null;
-                rows = view.exhausted(MAX_MESSAGES);
+                rows = view.deadLetters().exhausted(MAX_MESSAGES);
             }
             for (int i = 0; i < rows.size(); i++) {
                 Exhausted first = rows.get(i);

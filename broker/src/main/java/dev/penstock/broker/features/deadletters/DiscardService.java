@@ -71,7 +71,7 @@ public final class DiscardService {
 
     /** Users know a redriven message by the offset of its event, which is not the offset under which it is stored. */
     private static long redriven(MachineView view, GroupState group, long offset) {
-        List<DeadLetter> page = view.redriven(group, 0, ROWS_AT_ONCE);
+        List<DeadLetter> page = view.deadLetters().redriven(group, 0, ROWS_AT_ONCE);
         while (!page.isEmpty()) {
             for (DeadLetter deadLetter : page) {
                 // A seek leaves such rows without their messages until they are swept.
@@ -81,7 +81,7 @@ public final class DiscardService {
                     return RedrivenOffset.of(deadLetter.number());
                 }
             }
-            page = view.redriven(group, page.get(page.size() - 1).number() + 1, ROWS_AT_ONCE);
+            page = view.deadLetters().redriven(group, page.get(page.size() - 1).number() + 1, ROWS_AT_ONCE);
         }
         String why = offset >= group.readPosition()
                 ? "the group has not read that far yet"

@@ -37,7 +37,7 @@ public final class MoveTaskRunner implements RepeatedProposal.Task {
 
     @Override
     public List<Command> due(MachineView view, long logTimeMillis) {
-        return view.runningMoves().stream()
+        return view.deadLetters().runningMoves().stream()
                 .filter(task -> task.perSecond() == 0 || logTimeMillis - task.steppedMillis() >= SECOND_MILLIS)
                 .min(Comparator.comparingLong(MoveTask::steppedMillis))
                 .map(task ->
@@ -48,7 +48,7 @@ public final class MoveTaskRunner implements RepeatedProposal.Task {
     /** One with a rate waits for its next second. */
     @Override
     public long nextMillis(MachineView view) {
-        return view.runningMoves().isEmpty() ? Long.MAX_VALUE : 0;
+        return view.deadLetters().runningMoves().isEmpty() ? Long.MAX_VALUE : 0;
     }
 
     /** After a refusal the next look at the state shows why. */
@@ -61,8 +61,10 @@ public final class MoveTaskRunner implements RepeatedProposal.Task {
     private static Command step(MachineView view, GroupState group, MoveTask task) {
         int max = task.perSecond() == 0 ? MAX_STEP : Math.min(MAX_STEP, task.perSecond());
         TreeSet<Long> deadLetters = new TreeSet<>();
-        view.deadLetters(group, task.next(), max + 1).forEach(deadLetter -> deadLetters.add(deadLetter.number()));
-        List<DeadLetter> among = view.redriven(group, task.next(), MAX_STEP);
+        view.deadLetters()
+                .kept(group, task.next(), max + 1)
+                .forEach(deadLetter -> deadLetters.add(deadLetter.number()));
+        List<DeadLetter> among = view.deadLetters().redriven(group, task.next(), MAX_STEP);
         among.stream()
                 .filter(deadLetter -> deadLetter.origin() != group.id())
                 .forEach(deadLetter -> deadLetters.add(deadLetter.number()));

@@ -18,7 +18,8 @@ public final class NewestDeadLetters {
     /** Returns at most {@code limit} dead letters, by falling number from {@code highest} on. */
     public static List<DeadLetter> read(MachineView view, GroupState group, long highest, int limit) {
         List<DeadLetter> found = new ArrayList<>();
-        DeadLetter oldest = view.deadLetters(group, 0, 1).stream().findFirst().orElse(null);
+        DeadLetter oldest =
+                view.deadLetters().kept(group, 0, 1).stream().findFirst().orElse(null);
         if (oldest == null) {
             return found;
         }
@@ -27,7 +28,7 @@ public final class NewestDeadLetters {
         while (to >= oldest.number() && found.size() < limit) {
             long from = Math.max(oldest.number(), to - width + 1);
             long last = to;
-            List<DeadLetter> range = view.deadLetters(group, from, limit + 1).stream()
+            List<DeadLetter> range = view.deadLetters().kept(group, from, limit + 1).stream()
                     .filter(one -> one.number() <= last)
                     .toList();
             if (range.size() > limit) {

@@ -70,7 +70,7 @@ public final class ReplayedLetterTask implements RepeatedProposal.Task {
     /** Returns true if the group is finished. */
     private boolean step(MachineView view, GroupState group, long untilNanos, List<Command> drops) {
         for (int looked = 0; looked < MAX_STEP; looked++) {
-            List<DeadLetter> next = view.deadLetters(group, nextLetter, 1);
+            List<DeadLetter> next = view.deadLetters().kept(group, nextLetter, 1);
             // Their numbers follow the order of the log.
             if (next.isEmpty() || !Replays.precedesSeek(view, group, next.get(0))) {
                 return true;

@@ -140,7 +140,7 @@ final class GroupDescriptions {
                 filterFailures.of(group.id()),
                 group.deadLetters() == 0
                         ? OptionalLong.empty()
-                        : view.deadLetters(group, 0, 1).stream()
+                        : view.deadLetters().kept(group, 0, 1).stream()
                                 .mapToLong(DeadLetter::deadLetteredWallMillis)
                                 .findFirst());
     }

@@ -74,8 +74,8 @@ public final class VersionRetentionTask implements RepeatedProposal.Task {
         }
         return groups.stream()
                 .flatMap(group -> Stream.concat(
-                        view.deadLetters(group, 0, MAX_DEAD_LETTERS).stream(),
-                        view.redriven(group, 0, MAX_DEAD_LETTERS).stream()))
+                        view.deadLetters().kept(group, 0, MAX_DEAD_LETTERS).stream(),
+                        view.deadLetters().redriven(group, 0, MAX_DEAD_LETTERS).stream()))
                 .mapToLong(DeadLetter::offset)
                 .reduce(stream.earliest(), Math::min);
     }

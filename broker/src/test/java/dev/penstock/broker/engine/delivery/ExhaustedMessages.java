@@ -23,7 +23,8 @@ final class ExhaustedMessages {
         GroupState group;
         try (MachineView view = machine.openView()) {
             group = view.group("g").orElseThrow();
-            view.exhausted(1_000)
+            view.deadLetters()
+                    .exhausted(1_000)
                     .forEach(one -> exhausted.add(new DeadLetterCommand.Dead(
                             one.offset(), DeadLetter.MAX_DELIVERIES, payload(view, group.streamId(), one.offset()))));
         }

@@ -224,7 +224,7 @@ class KeyOrderSimulation {
 
     private void noteDeadLetters() {
         try (MachineView view = machine.openView()) {
-            for (DeadLetter deadLetter : view.deadLetters(view.group("g").orElseThrow(), 0, Integer.MAX_VALUE)) {
+            for (DeadLetter deadLetter : view.deadLetters().kept(view.group("g").orElseThrow(), 0, Integer.MAX_VALUE)) {
                 int offset = Math.toIntExact(deadLetter.offset());
                 if (dead.put(deadLetter.number(), offset) == null) {
                     deaths++;

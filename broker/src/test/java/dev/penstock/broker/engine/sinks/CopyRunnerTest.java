@@ -69,9 +69,9 @@ class CopyRunnerTest {
 
     private List<String> deadLetters() {
         try (MachineView view = stepped.log.openView()) {
-            return view.deadLetters(stepped.group("copy"), 0, 100).stream()
+            return view.deadLetters().kept(stepped.group("copy"), 0, 100).stream()
                     .map(one -> one.offset() + " " + one.deliveries() + " " + one.reason() + ": "
-                            + view.lastError(one).orElseThrow())
+                            + view.deadLetters().lastError(one).orElseThrow())
                     .toList();
         }
     }

@@ -244,7 +244,7 @@ class SinkSimulationTest {
             String of = name + " with seed " + seed;
             List<Long> dead;
             try (MachineView view = stepped.log.openView()) {
-                dead = view.deadLetters(stepped.group(name), 0, 10_000).stream()
+                dead = view.deadLetters().kept(stepped.group(name), 0, 10_000).stream()
                         .map(DeadLetter::offset)
                         .toList();
             }

@@ -25,7 +25,7 @@ public final class LeaderSteps {
             scheduler.execute(task::tick);
             await().until(() -> {
                 try (MachineView view = log.openView()) {
-                    return view.exhausted(1).isEmpty();
+                    return view.deadLetters().exhausted(1).isEmpty();
                 }
             });
         } finally {

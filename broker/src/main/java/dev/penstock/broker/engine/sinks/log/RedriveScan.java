@@ -39,7 +39,7 @@ final class RedriveScan {
         this.batches = batches;
         this.filter = filter;
         long bytes = 0;
-        for (DeadLetter letter : view.redriven(group, 0, PAGE)) {
+        for (DeadLetter letter : view.deadLetters().redriven(group, 0, PAGE)) {
             numbersByOffset.put(letter.offset(), letter.number());
             if (bytes < LogScan.BUDGET_BYTES) {
                 page.add(new RedrivenLetter(
@@ -74,8 +74,8 @@ final class RedriveScan {
 
     /** Returns the first dead letters of the page that are still redriven. One that has failed and come back needs a new search. */
     List<RedrivenLetter> open(MachineView view, GroupState group, int max) {
-        Predicate<RedrivenLetter> isOpen =
-                one -> view.redriven(group, one.letter.number(), 1).contains(one.letter);
+        Predicate<RedrivenLetter> isOpen = one ->
+                view.deadLetters().redriven(group, one.letter.number(), 1).contains(one.letter);
         while (!page.isEmpty() && !isOpen.test(page.element())) {
             page.remove();
         }

@@ -217,7 +217,7 @@ public final class EventTrace {
                     verdict.flatMap(GroupVerdicts.Verdict::filterError),
                     found.deadLetter()
                             .filter(dead -> found.standing() == Standing.DEAD)
-                            .flatMap(view::lastError),
+                            .flatMap(view.deadLetters()::lastError),
                     doubt));
         }
 
@@ -300,13 +300,14 @@ public final class EventTrace {
 
         private Optional<InGroup> deadLetter() {
             Optional<DeadLetter> kept = deadLetter(
-                    from -> view.deadLetters(group, from, LETTERS_AT_ONCE),
+                    from -> view.deadLetters().kept(group, from, LETTERS_AT_ONCE),
                     letter -> !Replays.haveSettled(view, group, letter));
             if (kept.isPresent()) {
                 return Optional.of(new InGroup(
                         group.name(), Standing.DEAD, Optional.empty(), Optional.empty(), Optional.empty(), kept));
             }
-            Optional<DeadLetter> back = deadLetter(from -> view.redriven(group, from, LETTERS_AT_ONCE), letter -> true);
+            Optional<DeadLetter> back =
+                    deadLetter(from -> view.deadLetters().redriven(group, from, LETTERS_AT_ONCE), letter -> true);
             Optional<InGroup> unsettled = back.flatMap(
                             deadLetter -> view.unsettled(group, RedrivenOffset.of(deadLetter.number())))
                     .map(row -> unsettled(row, back));

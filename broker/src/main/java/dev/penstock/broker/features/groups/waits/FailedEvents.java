@@ -25,7 +25,7 @@ final class FailedEvents {
                     group,
                     "has lost messages to retention; penstock groups accept-loss " + group.name() + " accepts that");
         }
-        List<DeadLetter> kept = view.deadLetters(group, 0, MAX_READ);
+        List<DeadLetter> kept = view.deadLetters().kept(group, 0, MAX_READ);
         for (DeadLetter dead : kept) {
             if (dead.offset() < cursor.end() || kept.size() == MAX_READ) {
                 throw failed(
@@ -47,7 +47,7 @@ final class FailedEvents {
         GroupPast past = view.past(group);
         return (past.failedEnd() > cursor.failedEnd() && past.failedEnd() <= cursor.end())
                 || view.group(group.config().deadLetterGroup()).stream()
-                        .flatMap(holder -> view.redriven(holder, 0, MAX_READ).stream())
+                        .flatMap(holder -> view.deadLetters().redriven(holder, 0, MAX_READ).stream())
                         .anyMatch(dead -> dead.origin() == group.id() && dead.offset() < cursor.end());
     }
 

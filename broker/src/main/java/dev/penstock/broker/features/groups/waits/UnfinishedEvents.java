@@ -56,7 +56,7 @@ final class UnfinishedEvents {
                     lowest,
                     view.unsettled(group, lowest).map(UnfinishedEvents::state).orElse("waits for its delivery"));
         }
-        List<DeadLetter> redriven = view.redriven(group, 0, FailedEvents.MAX_READ);
+        List<DeadLetter> redriven = view.deadLetters().redriven(group, 0, FailedEvents.MAX_READ);
         return redriven.stream()
                 .filter(dead -> dead.offset() < end || redriven.size() == FailedEvents.MAX_READ)
                 .findFirst()

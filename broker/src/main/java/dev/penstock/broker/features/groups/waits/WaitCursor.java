@@ -103,8 +103,9 @@ public record WaitCursor(
                                 .map(state -> state.bound().value())
                                 .toList();
                     case GROUP, NEWER_VERSIONS ->
-                        List.of(view.lowWatermark(group), (long)
-                                view.redriven(group, 0, FailedEvents.MAX_READ).size());
+                        List.of(view.lowWatermark(group), (long) view.deadLetters()
+                                .redriven(group, 0, FailedEvents.MAX_READ)
+                                .size());
                     case DATABASE, OFFSET, DOCUMENTS -> List.of();
                 })
                 .orElse(List.of());

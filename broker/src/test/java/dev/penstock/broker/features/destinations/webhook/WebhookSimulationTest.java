@@ -185,7 +185,7 @@ class WebhookSimulationTest {
 
     private static List<Integer> deadLetters(LocalLog log) {
         try (MachineView view = log.openView()) {
-            return view.deadLetters(view.group("hook").orElseThrow(), 0, Integer.MAX_VALUE).stream()
+            return view.deadLetters().kept(view.group("hook").orElseThrow(), 0, Integer.MAX_VALUE).stream()
                     .map(deadLetter -> (int) deadLetter.offset())
                     .toList();
         }
