@@ -2,6 +2,7 @@ package dev.penstock.broker.cli.archives;
 
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.broker.cli.backups.BackupTargetOptions;
+import dev.penstock.broker.cli.backups.BucketOptions;
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
@@ -71,20 +72,8 @@ final class FillCommands {
                 description = "The sink that writes the archive, instead of TARGET.")
         private @Nullable String sink;
 
-        @Option(
-                names = "--s3-endpoint",
-                paramLabel = "URL",
-                description = "Server of the bucket. Default: PENSTOCK_S3_ENDPOINT.")
-        private String endpoint = "";
-
-        @Option(
-                names = "--s3-region",
-                paramLabel = "NAME",
-                description = "Default: PENSTOCK_S3_REGION, else the region in the endpoint's name.")
-        private String region = "";
-
-        @Option(names = "--s3-virtual-host", description = "Put the bucket in the host name instead of the path.")
-        private boolean virtualHost;
+        @Mixin
+        private final BucketOptions bucket = new BucketOptions();
 
         @Option(names = "--history", paramLabel = "ID", description = StoredArchiveCommands.HISTORY)
         private @Nullable String history;
@@ -137,9 +126,10 @@ final class FillCommands {
                 return Map.of(
                         "target", Path.of(named).toAbsolutePath().normalize().toString());
             }
-            Map<String, Object> access = new LinkedHashMap<>(Map.of("target", named, "virtual_host", virtualHost));
-            access.put("endpoint", endpoint.isEmpty() ? variable("PENSTOCK_S3_ENDPOINT") : endpoint);
-            access.put("region", region.isEmpty() ? variable("PENSTOCK_S3_REGION") : region);
+            Map<String, Object> access =
+                    new LinkedHashMap<>(Map.of("target", named, "virtual_host", bucket.virtualHost()));
+            access.put("endpoint", bucket.endpoint(this::variable));
+            access.put("region", bucket.region().isEmpty() ? variable(BucketOptions.REGION) : bucket.region());
             access.put("access_key_id", variable(BackupTargetOptions.KEY_ID));
             access.put("secret_access_key", variable(BackupTargetOptions.SECRET));
             access.values().removeIf(""::equals);

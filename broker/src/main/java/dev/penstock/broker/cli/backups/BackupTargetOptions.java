@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -29,7 +30,7 @@ public final class BackupTargetOptions {
 
     public static final String KEY_ID = "PENSTOCK_S3_ACCESS_KEY_ID";
     public static final String SECRET = "PENSTOCK_S3_SECRET_ACCESS_KEY";
-    private static final String TOKEN = "PENSTOCK_S3_SESSION_TOKEN";
+    public static final String TOKEN = "PENSTOCK_S3_SESSION_TOKEN";
     private static final String PROXY = "PENSTOCK_S3_PROXY";
 
     public interface Work {
@@ -41,30 +42,18 @@ public final class BackupTargetOptions {
             paramLabel = "TARGET",
             description =
                     "A directory of this machine, or s3://BUCKET/PREFIX. A bucket needs --config, or the variables "
-                            + KEY_ID + " and " + SECRET + ", with " + TOKEN + " for a temporary key.")
+                            + KEY_ID + " and " + SECRET + ", with " + TOKEN + " for a temporary key. " + PROXY
+                            + " can name a proxy.")
     private String target = "";
 
-    @Option(
-            names = "--s3-endpoint",
-            paramLabel = "URL",
-            description = "Server of the bucket. Default: PENSTOCK_S3_ENDPOINT. " + PROXY + " can name a proxy.")
-    private String endpoint = "";
-
-    @Option(
-            names = "--s3-region",
-            paramLabel = "NAME",
-            description = "Default: PENSTOCK_S3_REGION, else the region in the endpoint's name, else "
-                    + S3Settings.DEFAULT_REGION + ".")
-    private String region = "";
+    @Mixin
+    private final BucketOptions bucket = new BucketOptions();
 
     @Option(
             names = "--s3-ca-file",
             paramLabel = "FILE",
             description = "Further trusted certificates for that server, in PEM.")
     private @Nullable Path authorities;
-
-    @Option(names = "--s3-virtual-host", description = "Put the bucket in the host name instead of the path.")
-    private boolean virtualHost;
 
     @Option(
             names = "--config",
@@ -92,7 +81,7 @@ public final class BackupTargetOptions {
                     "expected a directory or s3://BUCKET/PREFIX as the target",
                     "a prefix may have letters, digits and the characters _ . = - /");
         }
-        String url = endpoint.isEmpty() ? variable("PENSTOCK_S3_ENDPOINT") : endpoint;
+        String url = bucket.endpoint(this::variable);
         Optional<S3Settings> configured =
                 node.flatMap(NodeConfig::backup).flatMap(BackupSettings::s3).filter(any -> url.isEmpty());
         Optional<AwsIdentity> aws = node.flatMap(NodeSettings::aws);
@@ -128,7 +117,7 @@ public final class BackupTargetOptions {
         }
         return new S3Settings(
                 url,
-                given(variable("PENSTOCK_S3_REGION")),
+                given(variable(BucketOptions.REGION)),
                 keyId,
                 secret(SECRET),
                 secret(TOKEN),
@@ -140,11 +129,11 @@ public final class BackupTargetOptions {
     private S3Settings withOptions(S3Settings s3) {
         return new S3Settings(
                 s3.endpoint(),
-                given(region).or(s3::region),
+                given(bucket.region()).or(s3::region),
                 s3.accessKeyId(),
                 s3.secretAccessKey(),
                 s3.sessionToken(),
-                virtualHost || s3.virtualHost(),
+                bucket.virtualHost() || s3.virtualHost(),
                 secret(PROXY).or(s3::proxy),
                 Optional.ofNullable(authorities).or(s3::authoritiesFile));
     }
