@@ -126,6 +126,13 @@ final class FillCommands {
                 return Map.of(
                         "target", Path.of(named).toAbsolutePath().normalize().toString());
             }
+            if (!variable(BackupTargetOptions.TOKEN).isEmpty()) {
+                throw new CommandFailed(
+                        ExitCode.USAGE,
+                        "a fill cannot use the temporary key of " + BackupTargetOptions.TOKEN
+                                + ", because the cluster keeps the key until it is done",
+                        "give a key that does not expire, or copy the archive to a directory and name that");
+            }
             Map<String, Object> access =
                     new LinkedHashMap<>(Map.of("target", named, "virtual_host", bucket.virtualHost()));
             access.put("endpoint", bucket.endpoint(this::variable));
