@@ -190,6 +190,9 @@ export const walk = {
         await sees(tab, 'lake is created.');
         const sink = await api(node, 'GET', 'sinks/lake');
         assert.deepEqual([sink.type, sink.destination], ['archive', target]);
+        await visit(tab, '#/destinations/lake');
+        await sees(tab, target);
+        assert.equal(await tab.getByRole('button', {name: 'Seek'}).count(), 0);
         // It would hold the events that a later scene loses.
         await api(node, 'DELETE', 'sinks/lake');
     },

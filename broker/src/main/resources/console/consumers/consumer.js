@@ -32,6 +32,7 @@ import {endpointCard} from '../destinations/webhook.js';
 function buttons(group, destination) {
     const {name} = group;
     const unfinished = (waiting(group) ?? 0) + (group.in_flight ?? 0) + (group.delayed ?? 0);
+    const isArchive = destination && 'type' in destination && destination.type === 'archive';
     return [
         button({label: 'Try it', href: href(['try', name])}),
         group.state === 'paused' || destination?.state === 'disabled'
@@ -39,7 +40,7 @@ function buttons(group, destination) {
                 () => `${name} runs again.`)
             : actionButton({label: 'Pause', icon: 'pause'}, actions.controlGroup(group, 'pause'),
                 () => `${name} is paused. Its events wait.`),
-        dialogButton({label: 'Seek', icon: 'history'}, `Seek ${name}`, Seek({group})),
+        !isArchive && dialogButton({label: 'Seek', icon: 'history'}, `Seek ${name}`, Seek({group})),
         confirmButton({label: 'Delete', look: 'danger'}, {
             question: `Delete the ${isDestination(group) ? 'destination' : 'group'} ${name}?`,
             consequence: `This deletes its position, ${counted(unfinished, 'unacknowledged message')} and `
