@@ -55,13 +55,13 @@ public record AwsSettings(
 
         @ConfigKey(
                 key = "proxy",
-                doc = "URL of an HTTP proxy for STS and buckets. It may have a user and a password.",
+                doc = "URL of an HTTP proxy for STS and the bucket of backups. It may have a user and a password.",
                 inlineSecret = true)
         Optional<Secret> proxy,
 
         @ConfigKey(
                 key = "ca_file",
-                doc = "Further authorities for the provider and for buckets, PEM, besides those of Java.")
+                doc = "Further authorities for the provider and the bucket of backups, PEM, besides those of Java.")
         Optional<Path> authoritiesFile,
 
         @ConfigKey(
