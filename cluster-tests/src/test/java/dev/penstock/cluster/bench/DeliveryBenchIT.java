@@ -15,8 +15,6 @@ import org.junit.jupiter.api.Test;
 @Tag("benchmarks")
 @Weight(Weight.Kind.PROCESSES)
 class DeliveryBenchIT {
-    /** Each cluster takes six ports in two rows of three. */
-    private static final int HTTP_PORT = 17_831;
 
     private static String json(Benchmark benchmark) throws Exception {
         Report report = benchmark.run();
@@ -26,7 +24,7 @@ class DeliveryBenchIT {
 
     @Test
     void shouldMeasureReceivesAndAcknowledgements() throws Exception {
-        var options = new DeliveryBench.Options(2_000, List.of(2), 1, 2, HTTP_PORT, FreePorts.one());
+        var options = new DeliveryBench.Options(2_000, List.of(2), 1, 2, FreePorts.row(3), FreePorts.one());
 
         assertThat(json(new DeliveryBench(options, System.err)))
                 .containsPattern("\"sqs_messages_per_s_2\":[1-9]")
@@ -35,14 +33,14 @@ class DeliveryBenchIT {
 
     @Test
     void shouldMeasureFromCommitToConsumer() throws Exception {
-        var options = new LatencyBench.Options(List.of(20), 1, 2, HTTP_PORT, FreePorts.one());
+        var options = new LatencyBench.Options(List.of(20), 1, 2, FreePorts.row(3), FreePorts.one());
 
         assertThat(json(new LatencyBench(options, System.err))).containsPattern("\"median_us_20\":[1-9]");
     }
 
     @Test
     void shouldMeasureIngestionInEachRound() throws Exception {
-        var options = new IngestBench.Options(2_000, 100, 2, HTTP_PORT, FreePorts.one(), false);
+        var options = new IngestBench.Options(2_000, 100, 2, FreePorts.row(3), FreePorts.one(), false);
 
         assertThat(json(new IngestBench(options, System.err)))
                 .containsPattern("\"events_per_s\":[1-9]")
@@ -51,7 +49,8 @@ class DeliveryBenchIT {
 
     @Test
     void shouldMeasureBesideALargeClusterAndDuringIngestion() throws Exception {
-        var options = new BacklogBench.Options(4_000, 3, 2_000, 1, 2, HTTP_PORT, HTTP_PORT + 20);
+        // The second cluster and its Postgres are three ports above the first.
+        var options = new BacklogBench.Options(4_000, 3, 2_000, 1, 2, FreePorts.row(6), FreePorts.row(4));
 
         assertThat(json(new BacklogBench(options, System.err)))
                 .containsPattern("\"large_per_s\":\\[[1-9]\\d*,[1-9]")

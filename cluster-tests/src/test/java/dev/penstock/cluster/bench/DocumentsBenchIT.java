@@ -12,13 +12,10 @@ import org.junit.jupiter.api.Test;
 @Weight(Weight.Kind.PROCESSES)
 class DocumentsBenchIT {
 
-    /** The bench takes six ports in two rows of three. */
-    private static final int HTTP_PORT = 17_861;
-
     @Test
     void shouldBuildAndDeliverEachChange() throws Exception {
         Report report = new DocumentsBench(
-                        new DocumentsBench.Options(2_000, 1, 10, HTTP_PORT, FreePorts.one()), System.err)
+                        new DocumentsBench.Options(2_000, 1, 10, FreePorts.row(3), FreePorts.one()), System.err)
                 .run();
 
         assertThat(report.members()).containsKeys("ratio_to_copy", "child_median_ms");

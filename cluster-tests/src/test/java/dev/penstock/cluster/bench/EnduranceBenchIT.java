@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.penstock.testkit.FreePorts;
 import dev.penstock.testkit.Weight;
 import java.util.List;
 import org.junit.jupiter.api.Order;
@@ -15,13 +16,11 @@ import org.junit.jupiter.api.Test;
 @Tag("benchmarks")
 @Weight(Weight.Kind.PROCESSES)
 class EnduranceBenchIT {
-    /** The Raft port is 100 above. */
-    private static final int HTTP_PORT = 17_831;
 
     @Test
     void shouldNotGrowWithTheAgeOfANode() throws Exception {
 
-        EnduranceBench.Options options = new EnduranceBench.Options(60_000, 6, 5_000, HTTP_PORT);
+        EnduranceBench.Options options = new EnduranceBench.Options(60_000, 6, 5_000, FreePorts.one());
         Report report = new EnduranceBench(options, System.err).run();
 
         JsonNode result = new ObjectMapper().valueToTree(report.members());

@@ -16,8 +16,6 @@ import org.junit.jupiter.api.Test;
 @Tag("benchmarks")
 @Weight(Weight.Kind.PROCESSES)
 class GroupsBenchIT {
-    /** The bench takes six ports in two rows of three. */
-    private static final int HTTP_PORT = 17_821;
 
     @Test
     void shouldFindEveryLeaseAgainAndEveryMatch() throws Exception {
@@ -31,7 +29,7 @@ class GroupsBenchIT {
                 2,
                 1_000,
                 new BesideGroups.Options(1, 1, 1, 1, 1),
-                HTTP_PORT,
+                FreePorts.row(3),
                 FreePorts.one());
 
         Report report = new GroupsBench(options, System.err).run();
