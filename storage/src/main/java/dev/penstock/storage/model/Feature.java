@@ -102,6 +102,12 @@ public enum Feature {
     public static final int LATEST_LEVEL =
             Arrays.stream(values()).mapToInt(Feature::level).max().orElseThrow();
 
+    /**
+     * The level of the newest release. This program serves no cluster below it, so only the state machine and the readers of stored data
+     * know lower levels. A leader that finds a lower one raises it first.
+     */
+    public static final int LOWEST_SERVED_LEVEL = 10;
+
     private final int level;
     private final String description;
 
