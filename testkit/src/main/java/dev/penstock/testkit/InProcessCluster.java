@@ -46,13 +46,20 @@ public final class InProcessCluster extends TestCluster implements AutoCloseable
      */
     public static InProcessCluster own(int nodes, TestPostgres postgres, Schema schema, String... settings)
             throws IOException, SQLException {
+        InProcessCluster cluster = stopped(nodes, postgres, schema, settings);
+        cluster.startStopped();
+        cluster.leader();
+        return cluster;
+    }
+
+    /** The same, but no node is started, so that a test can fill each {@link #dataDirectory} first. */
+    public static InProcessCluster stopped(int nodes, TestPostgres postgres, Schema schema, String... settings)
+            throws IOException, SQLException {
         schema.create(postgres);
         List<String> lines = new ArrayList<>(List.of(settings));
         lines.add("source: { url: '%s', password: { file: source.password }, slot: %s, publication: %s }"
                 .formatted(postgres.url(ROLE, TestPostgres.DATABASE), schema.slot(), PUBLICATION));
-        InProcessCluster cluster = new InProcessCluster(new InProcessNodes(nodes, lines), postgres, false);
-        cluster.leader();
-        return cluster;
+        return new InProcessCluster(new InProcessNodes(nodes, lines), postgres, false);
     }
 
     /** Gives nodes that have no source a new Postgres, which they do not read yet. Closing the result leaves them without a source again. */
@@ -109,6 +116,14 @@ public final class InProcessCluster extends TestCluster implements AutoCloseable
     /** Returns the file that the node reads at its next start. The nodes share its directory. */
     public Path configuration(int node) {
         return nodes.configuration(node);
+    }
+
+    public Path dataDirectory(int node) {
+        return nodes.dataDirectory(node);
+    }
+
+    public void start(int node) throws IOException, ReflectiveOperationException {
+        nodes.start(node, false);
     }
 
     public boolean isRunning(int node) {

@@ -34,12 +34,15 @@ final class InProcessNodes implements AutoCloseable {
         void take(int node) throws Exception;
     }
 
-    /** @param settings further lines of each configuration. One that begins with {@code http.} goes into that section. */
+    /**
+     * Starts no node.
+     *
+     * @param settings further lines of each configuration. One that begins with {@code http.} goes into that section.
+     */
     InProcessNodes(int founders, List<String> settings) throws IOException {
         this.settings = List.copyOf(settings);
         writeSecret(directory.resolve("source.password"), TestCluster.PASSWORD);
         place(FreePorts.several(founders));
-        startStopped();
     }
 
     List<URI> urls() {
@@ -143,7 +146,11 @@ final class InProcessNodes implements AutoCloseable {
     }
 
     void deleteData(int node) throws IOException {
-        FileTrees.delete(directory.resolve("n" + (node + 1)));
+        FileTrees.delete(dataDirectory(node));
+    }
+
+    Path dataDirectory(int node) {
+        return directory.resolve("n" + (node + 1));
     }
 
     /** The tests of the broker use this module, so it can reach the broker only by name. */

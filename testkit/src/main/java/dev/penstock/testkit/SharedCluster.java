@@ -22,6 +22,7 @@ final class SharedCluster implements ParameterResolver {
             try {
                 InProcessNodes returned = idle.poll();
                 InProcessNodes nodes = returned == null ? new InProcessNodes(3, List.of()) : returned;
+                nodes.startStopped();
                 InProcessCluster cluster = InProcessCluster.borrowing(
                         nodes, terms.value().getConstructor().newInstance());
                 if (!terms.perTest()) {

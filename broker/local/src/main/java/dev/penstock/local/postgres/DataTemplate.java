@@ -64,7 +64,8 @@ public final class DataTemplate {
             Path unfinished = data.resolveSibling(data.getFileName() + ".new");
             FileTrees.delete(unfinished);
             FileTrees.copy(template, unfinished);
-            changeIdentifier(unfinished);
+            // A source tells servers apart by their system identifiers, so each copy needs its own.
+            changeIdentifier(unfinished, ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE));
             Files.move(unfinished, data);
             return;
         }
@@ -92,9 +93,8 @@ public final class DataTemplate {
         }
     }
 
-    /** A source tells servers apart by their system identifiers, so each copy needs its own. */
-    private static void changeIdentifier(Path data) throws IOException {
-        long identifier = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+    /** Gives the data directory of a stopped server this system identifier. */
+    public static void changeIdentifier(Path data, long identifier) throws IOException {
         Path control = data.resolve("global/pg_control");
         Files.write(control, withIdentifier(Files.readAllBytes(control), identifier));
         try (Stream<Path> files = Files.list(data.resolve("pg_wal"))) {
