@@ -20,15 +20,22 @@ final class AdapterEvents implements RatisStateMachine.Events {
     private final String nodeId;
     private final Proposer proposer;
     private final LeaderWatch leaderWatch;
+    private final LeaderStart leaderStart;
     private final StateDigests marks;
     private final Runnable onLeaderChange;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
     AdapterEvents(
-            String nodeId, Proposer proposer, LeaderWatch leaderWatch, StateDigests marks, Runnable onLeaderChange) {
+            String nodeId,
+            Proposer proposer,
+            LeaderWatch leaderWatch,
+            LeaderStart leaderStart,
+            StateDigests marks,
+            Runnable onLeaderChange) {
         this.nodeId = nodeId;
         this.proposer = proposer;
         this.leaderWatch = leaderWatch;
+        this.leaderStart = leaderStart;
         this.marks = marks;
         this.onLeaderChange = onLeaderChange;
     }
@@ -41,12 +48,13 @@ final class AdapterEvents implements RatisStateMachine.Events {
     public void leaderReady(long term, long machineClockMillis) {
         LOG.info("Node {} leads in term {}", nodeId, term);
         proposer.lead(term, ClusterClock.startingAt(machineClockMillis, System::nanoTime));
-        leaderWatch.ready(term, nodeId);
+        leaderStart.elected(term);
     }
 
     @Override
     public void notLeader() {
         proposer.follow();
+        leaderStart.deposed();
         leaderWatch.lost();
     }
 

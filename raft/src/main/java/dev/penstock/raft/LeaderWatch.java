@@ -7,8 +7,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 
 /**
- * The leadership as this node knows it. Ready is set only by {@link #ready}, when the leader's start-up entry of that
- * term is applied, and lasts only while this node leads in that same term. Thread-safe; listeners run on the executor
+ * The leadership as this node knows it. Ready is set only by {@link #ready}, when {@link LeaderStart} lets the leader of that
+ * term serve, and lasts only while this node leads in that same term. Thread-safe; listeners run on the executor
  * given, because some callers hold Ratis' server lock.
  */
 final class LeaderWatch implements LeaderView {
@@ -45,7 +45,7 @@ final class LeaderWatch implements LeaderView {
         }
     }
 
-    /** This node leads in that term and its start-up entry is applied. */
+    /** This node leads in that term and may serve. */
     synchronized void ready(long term, String self) {
         if (term != resignedTerm) {
             readyTerm = term;

@@ -37,6 +37,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -61,6 +62,7 @@ public final class RaftNode implements AutoCloseable, AppliedState {
     private final LeaderWatch leaderWatch;
     private final FeatureGate features = new FeatureGate(this::featureLevel);
     private final Proposer proposer;
+    private final LeaderStart leaderStart;
     private final StateDigests marks;
     private final AdapterEvents adapterEvents;
     private final LeaderRequests leaderRequests = new LeaderRequests();
@@ -74,12 +76,14 @@ public final class RaftNode implements AutoCloseable, AppliedState {
     private volatile @Nullable RaftWatch watch;
     private volatile @Nullable WatchdogRounds watchdog;
 
+    /** @param membersAgree asks whether the other members can apply the lowest feature level that this program serves */
     public RaftNode(
             RaftConfig config,
             NodeIdentity identity,
             DataDirectory directory,
             MachineFactory machines,
             StatePeers peers,
+            Supplier<CompletableFuture<Boolean>> membersAgree,
             DiskGuard disk,
             FailStop failStop) {
         this.config = config;
@@ -101,8 +105,10 @@ public final class RaftNode implements AutoCloseable, AppliedState {
                 threads::onEvents,
                 disk,
                 failStop);
-        this.adapterEvents =
-                new AdapterEvents(identity.nodeId(), proposer, leaderWatch, marks, () -> threads.onEvents(this::look));
+        this.leaderStart = new LeaderStart(
+                this::featureLevel, membersAgree, proposer, term -> leaderWatch.ready(term, identity.nodeId()));
+        this.adapterEvents = new AdapterEvents(
+                identity.nodeId(), proposer, leaderWatch, leaderStart, marks, () -> threads.onEvents(this::look));
     }
 
     // ---- start ----
@@ -163,6 +169,7 @@ public final class RaftNode implements AutoCloseable, AppliedState {
                 started,
                 machine,
                 leaderWatch,
+                leaderStart,
                 proposer,
                 LogWatermark.open(directory.watermark()),
                 () -> condition().isStalled() ? leaderRequests.newest() : Optional.empty(),

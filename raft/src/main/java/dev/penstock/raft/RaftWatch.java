@@ -38,6 +38,7 @@ final class RaftWatch {
     private final RaftAdmin admin;
     private final RatisStateMachine adapter;
     private final LeaderWatch leaderWatch;
+    private final LeaderStart leaderStart;
     private final Proposer proposer;
     private final LogWatermark watermark;
     private final Supplier<Optional<Sender>> leaderWhileStalled;
@@ -55,6 +56,7 @@ final class RaftWatch {
             RaftAdmin admin,
             RatisStateMachine adapter,
             LeaderWatch leaderWatch,
+            LeaderStart leaderStart,
             Proposer proposer,
             LogWatermark watermark,
             Supplier<Optional<Sender>> leaderWhileStalled,
@@ -62,6 +64,7 @@ final class RaftWatch {
         this.admin = admin;
         this.adapter = adapter;
         this.leaderWatch = leaderWatch;
+        this.leaderStart = leaderStart;
         this.proposer = proposer;
         this.watermark = watermark;
         this.leaderWhileStalled = leaderWhileStalled;
@@ -142,6 +145,9 @@ final class RaftWatch {
             proposer.follow(known.term());
         }
         leaderWatch.observe(known, role, term, leader);
+        if (role == Role.LEADER) {
+            leaderStart.leading(term);
+        }
     }
 
     void haltUnlessStopped(String reason, @Nullable Throwable cause) {

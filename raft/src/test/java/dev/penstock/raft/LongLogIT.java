@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,7 @@ class LongLogIT {
                 directory,
                 new MachineFactory(new CountingMachine.Disk(), CountingMachine.CODEC),
                 new MemberPeers(List.of()),
+                () -> CompletableFuture.completedFuture(true),
                 new DiskGuard(() -> Long.MAX_VALUE, 0),
                 (reason, cause) -> halts.add(reason + " " + cause));
         node.start();

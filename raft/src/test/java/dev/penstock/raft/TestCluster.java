@@ -123,8 +123,15 @@ final class TestCluster implements AutoCloseable {
                     rocks
                             ? MachineFactory.rocks(RocksTuning.small(), failStop)
                             : new MachineFactory(disk, CountingMachine.CODEC));
-            this.node =
-                    new RaftNode(config, identity, directory, machines, new MemberPeers(List.of()), roomy(), failStop);
+            this.node = new RaftNode(
+                    config,
+                    identity,
+                    directory,
+                    machines,
+                    new MemberPeers(List.of()),
+                    () -> CompletableFuture.completedFuture(true),
+                    roomy(),
+                    failStop);
         }
 
         static DiskGuard roomy() {

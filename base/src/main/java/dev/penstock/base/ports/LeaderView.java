@@ -17,8 +17,8 @@ public interface LeaderView {
     }
 
     /**
-     * @param ready true on a leader whose start-up entry of this term is applied: only then leader tasks run and
-     *     messages are granted
+     * @param ready true on a leader that has applied its start-up entry of this term, and the lowest feature level that it serves.
+     *     Only then do leader tasks run, and are messages granted.
      * @param leader node id (such as {@code n1}) of the known leader
      */
     record Leadership(Role role, long term, boolean ready, Optional<String> leader) {

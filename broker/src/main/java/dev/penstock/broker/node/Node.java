@@ -84,7 +84,7 @@ public final class Node implements AutoCloseable {
     private final AtomicBoolean closing = new AtomicBoolean();
     private final UnaryOperator<RaftConfig> raftChange;
     private final Function<Path, DiskGuard.Probe> freeSpace;
-    private final CompletableFuture<StartRefused> removal = new CompletableFuture<>();
+    private final CompletableFuture<StartRefused> end = new CompletableFuture<>();
     private @Nullable RaftNode raft;
     private @Nullable NodeHttp http;
 
@@ -100,8 +100,8 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Runs a node until SIGTERM or SIGINT, then stops it in order. Returns only by {@link StartRefused}, which a node that
-     * is removed from its cluster throws too.
+     * Runs a node until SIGTERM or SIGINT, then stops it in order. Returns only by {@link StartRefused}, which a running node
+     * throws too if it is removed from its cluster, or meets a member that is too old.
      *
      * @param join an empty data directory joins the cluster that the peers already form
      */
@@ -111,10 +111,10 @@ public final class Node implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(new Thread(node::stop, "penstock-shutdown"));
         node.openOrClose(join);
         whenOpen.accept(Objects.requireNonNull(node.http).own);
-        StartRefused removed = node.removal.join();
-        LOG.warn("{} It stops.", removed.getMessage());
+        StartRefused reason = node.end.join();
+        LOG.warn("{} It stops.", reason.getMessage());
         node.close();
-        throw removed;
+        throw reason;
     }
 
     /** Opens a node beside others in this process, for a {@code rehearsal}; the caller closes it. */
@@ -199,7 +199,7 @@ public final class Node implements AutoCloseable {
         volume.write(directory.files());
         RestoredState.install(directory, identity, NodeSettings.peers(config), NodeSettings.rocks(config));
         OwnMembership membership = openMembership(identity, directory, network);
-        RaftNode started = openRaft(directory, disk, identity, failedEntries, network);
+        RaftNode started = openRaft(directory, disk, identity, failedEntries, network, membership);
         raft = started;
         services.attach(started, directory.formedAtLevel());
         ClusterPeers.serve(network.handlers(), started, services.report::statusLines);
@@ -223,7 +223,8 @@ public final class Node implements AutoCloseable {
             DiskGuard disk,
             NodeIdentity identity,
             FailedEntries failedEntries,
-            NodeNetwork network)
+            NodeNetwork network,
+            OwnMembership membership)
             throws StartRefused {
         FailStop marking = directory.markingDamage(failStop);
         SkipDecisions skips = new SkipDecisions(
@@ -235,7 +236,8 @@ public final class Node implements AutoCloseable {
         RepairPeers repairPeers = new RepairPeers(network.client(), network.peers());
         new Repair(directory, config.cluster().id(), machines, repairPeers, disk, REPAIR_PATIENCE).run();
         RaftConfig raftConfig = raftChange.apply(NodeSettings.raft(config));
-        RaftNode opened = new RaftNode(raftConfig, identity, directory, machines, repairPeers, disk, marking);
+        RaftNode opened = new RaftNode(
+                raftConfig, identity, directory, machines, repairPeers, membership::askToRaise, disk, marking);
         opened.start(network.members());
         open.add("Raft", opened);
         ScheduledExecutorService repairs =
@@ -378,8 +380,8 @@ public final class Node implements AutoCloseable {
             throws StartRefused {
         network.members().identify(identity);
         OwnMembership membership = new OwnMembership(identity, directory, network.urls(), network.introductions());
-        membership.requireNotRemoved();
-        var unused = membership.removal().thenAccept(removal::complete);
+        membership.requireWelcome();
+        var unused = membership.end().thenAccept(end::complete);
         return membership;
     }
 

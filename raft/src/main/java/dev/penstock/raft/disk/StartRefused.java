@@ -22,6 +22,8 @@ public final class StartRefused extends Exception {
         KEYS,
         /** Certificate or key of a port cannot be used. */
         TLS,
+        /** Another node runs a version beside which this one cannot work. */
+        OLD_PEER,
         /** The node is no member of its cluster any more. */
         REMOVED
     }

@@ -9,6 +9,7 @@ import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.kv.KeyValueStore;
 import dev.penstock.storage.machine.ApplyResult;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.table.MetaTable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -101,7 +102,7 @@ public final class CountingMachine implements ReplicatedState {
 
     @Override
     public int featureLevel() {
-        return 1;
+        return Feature.LATEST_LEVEL;
     }
 
     @Override

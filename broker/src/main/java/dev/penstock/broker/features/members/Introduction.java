@@ -11,6 +11,7 @@ import java.util.Optional;
  * What a node says when it is asked who it is. Version 0.1.0 sends and reads only the lines of {@code report}.
  *
  * @param level the highest feature level of its program
+ * @param appliedLevel the feature level of its state; 1 until it has started Raft
  * @param address from its own configuration
  * @param takesPart false until it has started Raft
  * @param joining its directory is new, and it has not been a member yet
@@ -22,6 +23,7 @@ import java.util.Optional;
 record Introduction(
         PeerReport report,
         int level,
+        int appliedLevel,
         Optional<NodeAddress> address,
         boolean takesPart,
         boolean joining,
@@ -49,6 +51,7 @@ record Introduction(
     byte[] encode() {
         Map<String, String> lines = KeyValueLines.decode(KeyValueLines.encode(report));
         lines.put("level", Integer.toString(level));
+        lines.put("applied_level", Integer.toString(appliedLevel));
         address.ifPresent(own -> {
             lines.put("http", own.http());
             lines.put("raft", own.raft());
@@ -66,6 +69,7 @@ record Introduction(
         return new Introduction(
                 KeyValueLines.report(bytes),
                 Integer.parseInt(lines.getOrDefault("level", "1")),
+                Integer.parseInt(lines.getOrDefault("applied_level", "1")),
                 Optional.ofNullable(lines.get("raft"))
                         .map(raft -> new NodeAddress(KeyValueLines.required(lines, "http"), raft)),
                 Boolean.parseBoolean(lines.getOrDefault("takes_part", "true")),

@@ -43,12 +43,17 @@ public final class Introductions {
         running = Optional.of(new Running(raft, joining));
     }
 
+    int appliedLevel() {
+        return running.map(own -> own.raft().featureLevel()).orElse(1);
+    }
+
     private Introduction own(Startup startup) {
         Optional<Running> node = running;
         Membership members = node.map(own -> own.raft().members().committed()).orElse(Membership.NONE);
         return new Introduction(
                 startup.report(),
                 Feature.LATEST_LEVEL,
+                appliedLevel(),
                 Optional.ofNullable(
                         urls.book().configured().get(startup.report().nodeId())),
                 node.isPresent(),
@@ -71,11 +76,13 @@ public final class Introductions {
         return client.call(node, IDENTITY, new byte[0], TIMEOUT).thenApply(Introduction::decode);
     }
 
-    /** Waits up to two seconds, and returns the answers that have come. */
-    List<Introduction> askAll(Collection<URI> nodes) {
+    /** Completes within two seconds, with the answers that have come. */
+    CompletableFuture<List<Introduction>> askAll(Collection<URI> nodes) {
         List<CompletableFuture<Optional<Introduction>>> asked = nodes.stream()
                 .map(node -> ask(node).thenApply(Optional::of).exceptionally(failure -> Optional.empty()))
                 .toList();
-        return asked.stream().flatMap(answer -> answer.join().stream()).toList();
+        return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
+                .thenApply(all ->
+                        asked.stream().flatMap(answer -> answer.join().stream()).toList());
     }
 }

@@ -7,8 +7,10 @@ import dev.penstock.raft.disk.DataDirectory;
 import dev.penstock.raft.disk.NodeIdentity;
 import dev.penstock.raft.disk.StartRefused;
 import dev.penstock.raft.members.Membership;
+import dev.penstock.storage.model.Feature;
 import java.io.IOException;
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Follows this node from joining its cluster to being removed from it, on a thread of its own. A leader stops sending to a node
- * before the entry that removes it, so a node that hears of no leader asks the others whether it is still a member.
+ * before the entry that removes it, so a node that hears of no leader asks the others whether it is still a member. The
+ * answers also tell whether another member runs a version that is too old.
  */
 public final class OwnMembership implements AutoCloseable {
 
@@ -36,7 +39,7 @@ public final class OwnMembership implements AutoCloseable {
     private final DataDirectory directory;
     private final MemberUrls urls;
     private final Introductions introductions;
-    private final CompletableFuture<StartRefused> removal = new CompletableFuture<>();
+    private final CompletableFuture<StartRefused> end = new CompletableFuture<>();
     private final ScheduledExecutorService threads =
             Executors.newScheduledThreadPool(2, new DaemonThreads("penstock-membership"));
 
@@ -53,8 +56,11 @@ public final class OwnMembership implements AutoCloseable {
         this.memberAt = identity.joined() ? Optional.empty() : Optional.of(-1L);
     }
 
-    /** Refuses the start of a node that was removed, also while it was down. Call it before the node repairs its state. */
-    public void requireNotRemoved() throws StartRefused {
+    /**
+     * Refuses the start of a node that was removed, also while it was down, and a start beside a member that is too old. Call it before the
+     * node opens or repairs its state.
+     */
+    public void requireWelcome() throws StartRefused {
         // Another peer id is that of a directory from before 'cluster recover'.
         if (directory
                 .read(REMOVED, file -> DataDirectory.required(file, "peer"))
@@ -63,14 +69,20 @@ public final class OwnMembership implements AutoCloseable {
             throw removed();
         }
         note(urls.book().stored());
-        if (askIfRemoved()) {
-            throw removed();
+        if (askIfEnded()) {
+            throw end.join();
         }
     }
 
-    /** Completes with the reason when this node has found that it was removed. The caller stops the node. */
-    public CompletableFuture<StartRefused> removal() {
-        return removal;
+    /** Completes with the reason when this node has found that it was removed, or that a member is too old. The caller stops the node. */
+    public CompletableFuture<StartRefused> end() {
+        return end;
+    }
+
+    /** Asks the other members whether this node may raise the cluster to the lowest level that it serves. Never blocks. */
+    public CompletableFuture<Boolean> askToRaise() {
+        return askOthers()
+                .thenApply(answers -> versions(answers).allowRaise(urls.all().size()));
     }
 
     /** @param join asks the leader to add this node if it is new; empty if the node waits for an operator's command */
@@ -96,7 +108,7 @@ public final class OwnMembership implements AutoCloseable {
     }
 
     private void look(RaftNode raft) {
-        if (removal.isDone()) {
+        if (end.isDone()) {
             return;
         }
         raft.members().look();
@@ -112,9 +124,11 @@ public final class OwnMembership implements AutoCloseable {
         } catch (IOException e) {
             LOG.warn("Cannot write to the data directory; trying again in a second", e);
         }
-        if (raft.leaderView().leadership().leader().isEmpty()
+        // An old member may have started after this node.
+        if (introductions.appliedLevel() < Feature.LOWEST_SERVED_LEVEL
+                || raft.leaderView().leadership().leader().isEmpty()
                 || !raft.members().latest().votes(identity.peerId())) {
-            askIfRemoved();
+            askIfEnded();
         }
     }
 
@@ -127,7 +141,7 @@ public final class OwnMembership implements AutoCloseable {
     private boolean awaitRemoval(RaftNode raft) {
         long deadline = System.nanoTime() + COMMIT_NANOS;
         try {
-            while (!askIfRemoved()) {
+            while (!askIfEnded()) {
                 if (raft.members().latest().votes(identity.peerId()) || System.nanoTime() - deadline > 0) {
                     return false;
                 }
@@ -140,20 +154,32 @@ public final class OwnMembership implements AutoCloseable {
         }
     }
 
-    private boolean askIfRemoved() {
-        Optional<Long> index = memberAt;
-        if (removal.isDone() || index.isEmpty()) {
-            return removal.isDone();
+    private boolean askIfEnded() {
+        if (end.isDone()) {
+            return true;
         }
-        Map<String, URI> others = urls.all();
-        others.remove(identity.nodeId());
-        boolean removed = introductions.askAll(others.values()).stream()
-                .filter(other -> other.report().clusterId().equals(identity.clusterId()))
-                .anyMatch(other -> other.showsRemovalOf(identity.peerId(), index.get()));
-        if (removed) {
+        Optional<Long> index = memberAt;
+        List<Introduction> answers = askOthers().join();
+        if (index.isPresent()
+                && answers.stream().anyMatch(other -> other.showsRemovalOf(identity.peerId(), index.get()))) {
             markRemoved();
         }
-        return removed;
+        versions(answers).refusal().ifPresent(end::complete);
+        return end.isDone();
+    }
+
+    private PeerVersions versions(List<Introduction> answers) {
+        return new PeerVersions(identity.nodeId(), introductions.appliedLevel(), answers);
+    }
+
+    private CompletableFuture<List<Introduction>> askOthers() {
+        Map<String, URI> others = urls.all();
+        others.remove(identity.nodeId());
+        return introductions
+                .askAll(others.values())
+                .thenApply(answers -> answers.stream()
+                        .filter(other -> other.report().clusterId().equals(identity.clusterId()))
+                        .toList());
     }
 
     private synchronized void markRemoved() {
@@ -162,7 +188,7 @@ public final class OwnMembership implements AutoCloseable {
         } catch (IOException e) {
             LOG.warn("Cannot note the removal in the data directory; the next start asks the other nodes again", e);
         }
-        removal.complete(removed());
+        end.complete(removed());
     }
 
     private StartRefused removed() {

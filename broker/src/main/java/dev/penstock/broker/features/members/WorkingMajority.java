@@ -19,7 +19,7 @@ public final class WorkingMajority {
     public static Optional<String> find(NodeIdentity self, MemberUrls urls, Introductions introductions) {
         Set<URI> nodes = new HashSet<>(urls.all().values());
         nodes.addAll(urls.configured().values());
-        return evidence(self, urls.book().stored(), introductions.askAll(nodes));
+        return evidence(self, urls.book().stored(), introductions.askAll(nodes).join());
     }
 
     /** The stopped node counts as a voter, because starting it again is all that such a cluster needs. Pure. */

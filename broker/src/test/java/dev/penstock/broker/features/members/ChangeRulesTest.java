@@ -40,7 +40,7 @@ class ChangeRulesTest {
 
     private static Introduction node(String cluster, String id, UUID directory, String host, boolean joining) {
         PeerReport report = new PeerReport(PeerReport.State.FORMED, cluster, id, directory, Map.of(), NEW);
-        return new Introduction(report, 5, Optional.of(at(host)), true, joining, -1, List.of(), Optional.empty());
+        return new Introduction(report, 5, 5, Optional.of(at(host)), true, joining, -1, List.of(), Optional.empty());
     }
 
     private static Member add(ChangeRules rules, String id, Introduction node) {

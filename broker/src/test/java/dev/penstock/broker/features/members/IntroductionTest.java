@@ -18,6 +18,7 @@ class IntroductionTest {
     private static final Introduction AT_40 = new Introduction(
             REPORT,
             5,
+            4,
             Optional.of(new NodeAddress("[::1]:7800", "[::1]:7900")),
             true,
             false,

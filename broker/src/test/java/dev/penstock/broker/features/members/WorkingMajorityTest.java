@@ -41,7 +41,8 @@ class WorkingMajorityTest {
     }
 
     private static Introduction knowing(String node, long index, int size, Optional<String> leader) {
-        return new Introduction(report("c1", node, ID), 5, Optional.empty(), true, false, index, peers(size), leader);
+        return new Introduction(
+                report("c1", node, ID), 5, 5, Optional.empty(), true, false, index, peers(size), leader);
     }
 
     @Test
