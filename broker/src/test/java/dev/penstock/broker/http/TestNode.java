@@ -144,7 +144,7 @@ public final class TestNode implements AutoCloseable {
         return new ApiKey(id, SECRET, Stream.of(scopes).map(Permission::parse).collect(Collectors.toSet()));
     }
 
-    private static final byte[] CLUSTER_SECRET = "a secret of the test cluster".getBytes(StandardCharsets.UTF_8);
+    public static final String CLUSTER_SECRET = "a-secret-of-the-cluster-of-test-nodes";
 
     public final FakeMembers memberControl = new FakeMembers();
     public final String id;
@@ -265,7 +265,7 @@ public final class TestNode implements AutoCloseable {
         this.groups = groups;
         stored = groups.log;
         storedEvents = new EventReader(stored, new BatchCache(1 << 20));
-        PeerKeys peerKeys = new PeerKeys(CLUSTER_SECRET);
+        PeerKeys peerKeys = new PeerKeys(CLUSTER_SECRET.getBytes(StandardCharsets.UTF_8));
         peerClient = new PeerClient(loops, peerKeys, id, tls.map(own -> new PeerTls()));
         GroupService service = groups.runsSinks ? webhooks.groups : groups.service;
         GroupCache groupCache = new GroupCache(service, readers);
@@ -281,7 +281,7 @@ public final class TestNode implements AutoCloseable {
                         Map.of("audit.log", List.of("id")),
                         Map.of()),
                 SinkTypes::expressions);
-        StreamTokens tokens = new StreamTokens(CLUSTER_SECRET, clock);
+        StreamTokens tokens = new StreamTokens(CLUSTER_SECRET.getBytes(StandardCharsets.UTF_8), clock);
         LeaderWarnings warnings = new LeaderWarnings(
                 backfills.filterCheck(),
                 readers,

@@ -275,7 +275,7 @@ class PeerChannelIT {
             begun.incrementAndGet();
             return new CompletableFuture<>();
         });
-        PeerKeys keys = new PeerKeys(bytes("a secret of the test cluster"));
+        PeerKeys keys = new PeerKeys(bytes(TestNode.CLUSTER_SECRET));
         try (PeerClient client = new PeerClient(loops, keys, "n2", Optional.empty())) {
             CompletableFuture<byte[]> call = client.call(node.uri(), "/silent", new byte[0], LONG);
             await().until(() -> begun.get() == 1);

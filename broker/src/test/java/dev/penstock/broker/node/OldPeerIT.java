@@ -1,0 +1,57 @@
+package dev.penstock.broker.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.penstock.broker.http.InMemoryGroups;
+import dev.penstock.broker.http.TestNode;
+import dev.penstock.raft.disk.StartRefused;
+import dev.penstock.testkit.InProcessCluster;
+import dev.penstock.testkit.Schema;
+import dev.penstock.testkit.TestPostgres;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A node of this version meets a member that introduces itself as the first release does. */
+@Tag("slow")
+class OldPeerIT {
+    private static final String INTRODUCTION = """
+            state=FORMED
+            cluster=c-queues
+            node=n2
+            peer=00000000-0000-0001-0000-000000000002
+            process=00000000-0000-0005-0000-000000000006
+            """;
+
+    @Test
+    void shouldRefuseToStartAndSayWhatToDo() throws Exception {
+        try (TestNode old = TestNode.start("n2", new InMemoryGroups());
+                InProcessCluster cluster = InProcessCluster.stopped(3, TestPostgres.started(), new Schema.Notes())) {
+            // given
+            StoppedCluster.unpack(StoppedCluster.file("0ae78f2"), cluster);
+            old.peerHandlers.add(
+                    "/internal/identity", call -> CompletableFuture.completedFuture(INTRODUCTION.getBytes(UTF_8)));
+            Path config = cluster.configuration(0);
+            Files.writeString(
+                    config,
+                    Files.readString(config)
+                            .replace(
+                                    cluster.urls().get(1).getAuthority(),
+                                    old.uri().getAuthority())
+                            .replaceFirst("a-secret-of-[\\w-]+", TestNode.CLUSTER_SECRET));
+            Path state = cluster.dataDirectory(0).resolve("machine/db/CURRENT");
+            String manifest = Files.readString(state);
+
+            // when, then
+            assertThatThrownBy(() -> cluster.start(0))
+                    .cause()
+                    .isInstanceOf(StartRefused.class)
+                    .hasMessageContainingAll("n1 cannot run beside n2", "install 0.7.0", "stop all nodes");
+            assertThat(state).as("the state, which RocksDB has not opened").hasContent(manifest);
+        }
+    }
+}
