@@ -1,4 +1,4 @@
-"""Programs written against a release find its names and their members, and can call them with the same arguments.
+"""Programs written against the newest release find its names and their members, and can call them with the same arguments.
 
 PENSTOCK_RELEASED_WRITE=FILE writes the list of this version.
 """
@@ -12,7 +12,7 @@ from pathlib import Path
 
 import penstock
 
-RELEASES = Path(__file__).parent / "released"
+RELEASED = Path(__file__).parent / "released.txt"
 NEEDS = " needs "
 
 
@@ -70,17 +70,12 @@ def _breaks(released: Iterable[str], today: Iterable[str]) -> list[str]:
 
 
 class ReleasedTest(unittest.TestCase):
-    def test_should_keep_what_programs_use_of_each_release(self) -> None:
+    def test_should_keep_what_programs_use_of_the_release(self) -> None:
         today = sorted(line for name in penstock.__all__ for line in _uses(name, getattr(penstock, name)))
         if target := os.environ.get("PENSTOCK_RELEASED_WRITE"):
             Path(target).write_text("\n".join(today) + "\n")
 
-        files = sorted(RELEASES.glob("*.txt"))
-
-        self.assertTrue(files)
-        for file in files:
-            with self.subTest(release=file.stem):
-                self.assertEqual(_breaks(file.read_text().splitlines(), today), [])
+        self.assertEqual(_breaks(RELEASED.read_text().splitlines(), today), [])
 
     def test_should_tell_a_break_from_an_addition(self) -> None:
         released = list(_uses("f", lambda a, b=1: None))

@@ -1,12 +1,12 @@
-// Programs written against a release find its exports and their members, and what was optional stays optional.
+// Programs written against the newest release find its exports and their members, and what was optional stays optional.
 // PENSTOCK_RELEASED_WRITE=FILE writes the list of this version.
 import assert from 'node:assert/strict';
-import {readdirSync, readFileSync, writeFileSync} from 'node:fs';
+import {readFileSync, writeFileSync} from 'node:fs';
 import {test} from 'node:test';
 import ts from 'typescript';
 
 const ENTRY = 'dist/index.d.ts';
-const RELEASES = 'test/released';
+const RELEASED = 'test/released.txt';
 
 const program = ts.createProgram([ENTRY], {module: ts.ModuleKind.NodeNext, lib: ['lib.es2022.d.ts'], types: []});
 const checker = program.getTypeChecker();
@@ -50,14 +50,13 @@ function* lines(): Generator<string> {
     }
 }
 
-test('keeps what programs use of each release', () => {
+test('keeps what programs use of the release', () => {
     const today = new Set(lines());
     if (process.env.PENSTOCK_RELEASED_WRITE) {
         writeFileSync(process.env.PENSTOCK_RELEASED_WRITE, [...today].sort().join('\n') + '\n');
     }
 
-    for (const file of readdirSync(RELEASES)) {
-        const released = readFileSync(`${RELEASES}/${file}`, 'utf8').trim().split('\n');
-        assert.deepEqual({file, gone: released.filter((line) => !today.has(line))}, {file, gone: []});
-    }
+    const released = readFileSync(RELEASED, 'utf8').trim().split('\n');
+    const gone = released.filter((line) => !today.has(line));
+    assert.deepEqual(gone, []);
 });

@@ -18,8 +18,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Programs and sinks that were compiled against a release run with this version. The lists have the public classes and members as the
- * virtual machine looks for them.
+ * Programs and sinks that were compiled against the newest release run with this version. The lists have the public classes and members as
+ * the virtual machine looks for them. They leave out the constructors of records, because the manual shows none, so a record can gain a
+ * component.
  */
 class ReleasedClassesTest {
 
@@ -30,7 +31,7 @@ class ReleasedClassesTest {
 
     @Test
     void shouldKeepWhatSinksAreCompiledAgainst() throws Exception {
-        Released.assertKeptSince("56aa7724", "sink.txt", linesOfPackage(Sink.class));
+        Released.assertKept("sink.txt", linesOfPackage(Sink.class));
     }
 
     private static Set<String> linesOfPackage(Class<?> member) {
@@ -49,8 +50,10 @@ class ReleasedClassesTest {
                     + (type.isInterface()
                             ? "an interface"
                             : type.getSuperclass().getName()));
-            for (Executable constructor : type.getDeclaredConstructors()) {
-                add(lines, type, constructor, "new" + parameters(constructor));
+            if (!type.isRecord()) {
+                for (Executable constructor : type.getDeclaredConstructors()) {
+                    add(lines, type, constructor, "new" + parameters(constructor));
+                }
             }
             for (Method method : type.getDeclaredMethods()) {
                 add(

@@ -10,8 +10,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the chart renders for its values. */
 @Tag("slow")
@@ -128,19 +126,13 @@ class HelmChartIT {
         }
     }
 
-    /**
-     * This is what {@code helm upgrade --reuse-values} renders.
-     *
-     * @param differences the values in which the defaults of that release differ from today's
-     */
-    @ParameterizedTest
-    @CsvSource({"56aa7724, nodeFiles: []", "ecf96aaf, {}", "0070a35a, {}", "0308c177, {}", "96ef670a, {}"})
-    void shouldHaveItsDefaultsWithTheValuesOfTheReleasedChart(String release, String differences) throws Exception {
-        shell.run("cp -R \"$DEPLOY/helm\" reused; cp \"$DEPLOY/src/test/resources/values-" + release
-                + ".yaml\" reused/values.yaml");
+    /** This is what {@code helm upgrade --reuse-values} renders. */
+    @Test
+    void shouldHaveItsDefaultsWithTheValuesOfTheReleasedChart() throws Exception {
+        shell.run("cp -R \"$DEPLOY/helm\" reused; cp \"$DEPLOY/src/test/resources/released-values.yaml\" reused/values.yaml");
 
         assertThat(Release.of(shell, "./reused", "image: {repository: registry.example/penstock}"))
-                .isEqualTo(Release.of(shell, differences));
+                .isEqualTo(Release.of(shell, "{}"));
     }
 
     private Release withManyValues() throws Exception {

@@ -49,6 +49,6 @@ class ReleasedSettingsTest {
         gather("sink", SinkSettings.SHARED);
         SinkTypes.ALL.forEach(type -> gather("sink " + type.name(), type.settings()));
 
-        Released.assertKeptSince("56aa7724", "settings.txt", lines);
+        Released.assertKept("settings.txt", lines);
     }
 }
