@@ -3,10 +3,15 @@ package dev.penstock.base.ports;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.CommandCodec;
 import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.kv.Changes;
+import dev.penstock.storage.kv.ColumnFamily;
+import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.ApplyResult;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Feature;
+import dev.penstock.storage.table.MetaTable;
+import dev.penstock.storage.table.StateDigest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,9 +40,24 @@ public final class LocalLog implements CommandSubmitter, LeaderView, AppliedStat
 
     private record Held(byte[] entry, CompletableFuture<SubmitResult> response) {}
 
+    /** The log of a new cluster that has the latest feature level. */
+    public LocalLog() {
+        this(new Machine(emptyStore(Feature.LATEST_LEVEL)));
+    }
+
     public LocalLog(Machine machine) {
         this.machine = machine;
         this.index = machine.appliedIndex();
+    }
+
+    /** Returns the store of a cluster that has this feature level before its first entry. */
+    public static InMemoryStore emptyStore(int featureLevel) {
+        byte[] counters = MetaTable.encode(new MetaTable.Counters(0, featureLevel, 1, 1));
+        InMemoryStore store = new InMemoryStore();
+        store.write(new Changes().put(ColumnFamily.STATE, MetaTable.countersKey(), counters));
+        byte[] progress = MetaTable.encode(new MetaTable.Progress(0, -1, StateDigest.recompute(store), Long.MAX_VALUE));
+        store.write(new Changes().put(ColumnFamily.STATE, MetaTable.progressKey(), progress));
+        return store;
     }
 
     @Override
@@ -144,10 +164,7 @@ public final class LocalLog implements CommandSubmitter, LeaderView, AppliedStat
         synchronized (this) {
             nowMillis += millis;
         }
-        Command expire = Feature.UNCOUNTED_LOST_LEASES.isIn(machine.featureLevel())
-                ? new Command.ExpireOrRelease(10_000)
-                : new Command.Expire(10_000);
-        return submit(List.of(expire)).join().replies();
+        return submit(List.of(new Command.ExpireOrRelease(10_000))).join().replies();
     }
 
     @Override

@@ -177,7 +177,6 @@ final class NodeHttp implements AutoCloseable {
                 new ReceiveResponses(groups, groupCache, network.counters().responseMemory(), services.groups.clock());
         LeaderCall.Ports cluster = new LeaderCall.Ports(
                 services.ports,
-                services.ports,
                 node -> Optional.ofNullable(network.peers().others().get(node)),
                 network.client());
         LeaderWarnings warnings = new LeaderWarnings(services.backfills.filterCheck(), readers, cluster);

@@ -16,8 +16,6 @@ import dev.penstock.broker.protocols.sqs.send.RepeatedMessages;
 import dev.penstock.broker.protocols.sqs.send.SendService;
 import dev.penstock.sinks.types.spi.SinkType;
 import dev.penstock.storage.command.Command;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.Emitted;
 import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
@@ -39,7 +37,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class InMemoryGroups implements MessageWriter, AutoCloseable {
 
-    public final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    public final LocalLog log = new LocalLog();
     public final Events events = Events.open(log);
 
     /** Shows 1.5 s more than the log. */

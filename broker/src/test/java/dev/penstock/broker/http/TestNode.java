@@ -90,7 +90,6 @@ import dev.penstock.replicator.flow.AcceptedGap;
 import dev.penstock.sinks.types.SinkTypes;
 import dev.penstock.storage.backup.StoreSnapshot;
 import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -152,7 +151,7 @@ public final class TestNode implements AutoCloseable {
     public final FakeLeader leader = new FakeLeader();
     public final FakeLog log = new FakeLog();
     /** Log of the keys only. */
-    public final LocalLog keyLog = new LocalLog(new Machine(new InMemoryStore()));
+    public final LocalLog keyLog = new LocalLog();
 
     public final KeyService keys;
 
@@ -285,7 +284,7 @@ public final class TestNode implements AutoCloseable {
         LeaderWarnings warnings = new LeaderWarnings(
                 backfills.filterCheck(),
                 readers,
-                new LeaderCall.Ports(stored, leader, node -> Optional.ofNullable(peers.get(node)), peerClient));
+                new LeaderCall.Ports(leader, node -> Optional.ofNullable(peers.get(node)), peerClient));
         peerHandlers.add(LeaderWarnings.PATH, warnings::respond);
         sampler = new Sampler(stored, stored, service, List::of, groups.clock, () -> groups.clock.millis() * 1_000_000);
         Optional<MasterKey> masterKey = Optional.of(new MasterKey("a master key of the test cluster, long enough"));
@@ -380,7 +379,7 @@ public final class TestNode implements AutoCloseable {
         cursors = new Cursors(
                 service,
                 backfills,
-                new LeaderCall.Ports(stored, stored, node -> Optional.empty(), peerClient),
+                new LeaderCall.Ports(stored, node -> Optional.empty(), peerClient),
                 (source, schema, table) -> Optional.empty(),
                 trail);
         routes.addAll(PulseRoutes.of(storedEvents::read, stored, readers, cursors, counters, main));

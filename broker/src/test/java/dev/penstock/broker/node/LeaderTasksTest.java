@@ -11,8 +11,6 @@ import dev.penstock.broker.features.sources.ClusterSources;
 import dev.penstock.broker.features.sources.SlotGuard;
 import dev.penstock.broker.features.sources.SourceReaders;
 import dev.penstock.broker.features.streams.DiskShareInputs;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,7 +23,7 @@ class LeaderTasksTest {
     /** Each of the four tasks reads the index once at its first look, and twice when it goes to rest. */
     private static final int READS_UNTIL_ALL_REST = 12;
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
     private final AtomicInteger reads = new AtomicInteger();
     private volatile Thread scheduler = Thread.currentThread();
 

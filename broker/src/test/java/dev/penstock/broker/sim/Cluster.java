@@ -2,15 +2,12 @@ package dev.penstock.broker.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.base.ports.LocalLog;
 import dev.penstock.broker.engine.delivery.ReceiptHandles;
-import dev.penstock.storage.kv.Changes;
-import dev.penstock.storage.kv.ColumnFamily;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.table.Invariants;
-import dev.penstock.storage.table.MetaTable;
-import dev.penstock.storage.table.StateDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,21 +50,11 @@ final class Cluster {
         return nodes.get(id).process;
     }
 
-    /** The nodes have no task that would raise the level. */
-    private static InMemoryStore emptyStore(int featureLevel) {
-        byte[] counters = MetaTable.encode(new MetaTable.Counters(0, featureLevel, 1, 1));
-        InMemoryStore store = new InMemoryStore();
-        store.write(new Changes().put(ColumnFamily.STATE, MetaTable.countersKey(), counters));
-        byte[] progress = MetaTable.encode(new MetaTable.Progress(0, -1, StateDigest.recompute(store), Long.MAX_VALUE));
-        store.write(new Changes().put(ColumnFamily.STATE, MetaTable.progressKey(), progress));
-        return store;
-    }
-
     /** One node from its first start on. */
     private final class SimulatedNode implements FakeRaft.Host {
         private final RaftPeer peer;
         /** What RocksDB has on disk: as of its last flush. */
-        private InMemoryStore flushed = emptyStore(world.featureLevel);
+        private InMemoryStore flushed = LocalLog.emptyStore(world.featureLevel);
 
         private @Nullable NodeProcess process;
         private long stalledUntilNanos;

@@ -1,13 +1,11 @@
 package dev.penstock.broker.engine.settings;
 
-import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.text.Offsets;
 import dev.penstock.storage.codec.ByteReader;
 import dev.penstock.storage.codec.ByteWriter;
 import dev.penstock.storage.codec.ModelCodec;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StartPosition;
@@ -37,15 +35,6 @@ public record GroupEnd(long offset, StartPosition asked) {
     /** Returns whether the group has an end, and nothing is left to deliver before it. */
     public static boolean isReached(GroupState group) {
         return group.readPosition() >= group.config().endOffset() && group.unsettledRows() + group.blocked() == 0;
-    }
-
-    /** Throws {@link Refused} while a node of the cluster would deliver beyond an end. */
-    public static void requireLevel(AppliedState state) {
-        if (!state.supports(Feature.GROUP_ENDS)) {
-            throw new Refused(
-                    ErrorCode.UPGRADE_UNFINISHED,
-                    "a group can have an end when the upgrade of the cluster is finished");
-        }
     }
 
     /** Throws {@link Refused} unless this end lies at the start or after it. */

@@ -3,7 +3,6 @@ package dev.penstock.broker.engine.sinks;
 import dev.penstock.broker.engine.delivery.ItemOutcome;
 import dev.penstock.broker.engine.delivery.ReceiptResults;
 import dev.penstock.storage.model.DeadLetter;
-import dev.penstock.storage.model.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -66,9 +65,11 @@ final class Acknowledger {
     }
 
     void nack(Effect.Nack nack) {
-        String error = parts.state().supports(Feature.DELIVERY_ERRORS) ? nack.error() : "";
         nacking++;
-        repeat(() -> parts.delivery().nack(group, nack.receipts(), nack.delayMillis(), error), 0, stored -> nacking--);
+        repeat(
+                () -> parts.delivery().nack(group, nack.receipts(), nack.delayMillis(), nack.error()),
+                0,
+                stored -> nacking--);
     }
 
     void reject(Effect.Reject reject) {

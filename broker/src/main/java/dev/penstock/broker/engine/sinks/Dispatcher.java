@@ -195,12 +195,8 @@ final class Dispatcher {
         }
     }
 
-    /**
-     * Returns all that is to be done now. It must also be called every second, to release stale messages in time.
-     *
-     * @param lostLeasesCount whether the leases of a leader that fails count as deliveries, as they do during an upgrade
-     */
-    List<Effect> step(Now now, Optional<GroupState> group, boolean lostLeasesCount) {
+    /** Returns all that is to be done now. It must also be called every second, to release stale messages in time. */
+    List<Effect> step(Now now, Optional<GroupState> group) {
         group.ifPresent(suspects::follow);
         group.ifPresent(found -> limits = DeliveryLimits.of(found.config()));
         if (open) {
@@ -215,9 +211,7 @@ final class Dispatcher {
                 effects.add(new Effect.StepAt(pace.pausedUntilMillis()));
             } else {
                 intake.releaseStale(group, now.millis());
-                boolean hasNoLimit = group.filter(found -> found.config().maxDeliveries() == 0)
-                        .isPresent();
-                sendAndReceive(now, hasNoLimit || !lostLeasesCount);
+                sendAndReceive(now);
             }
         }
         if (!unacknowledged.isEmpty()) {
@@ -238,7 +232,7 @@ final class Dispatcher {
         awaitingAcks.clear();
     }
 
-    private void sendAndReceive(Now now, boolean mayLeaseAhead) {
+    private void sendAndReceive(Now now) {
         int window = Math.min(diagnosis.window(), inFlight + connections.free(inFlight));
         int retryWindow = diagnosis.retryWindow(window, now.millis());
         while (inFlight < window) {
@@ -256,12 +250,9 @@ final class Dispatcher {
         } else if (diagnosis.isInDoubt()) {
             int probes = inFlight < window ? 1 : 0;
             int retries = Math.min(1, retryWindow) - retriesInFlight;
-            intake.receive(
-                    spec,
-                    new Intake.Demand(probes, probesInFlight, retries, true, mayLeaseAhead, false),
-                    limit.bytes());
+            intake.receive(spec, new Intake.Demand(probes, probesInFlight, retries, true, true, false), limit.bytes());
         } else {
-            boolean ahead = mayLeaseAhead && !limits.limitsGrants() && !diagnosis.hasFailures();
+            boolean ahead = !limits.limitsGrants() && !diagnosis.hasFailures();
             boolean retriesAhead = ahead && !diagnosis.retriesAreCostly();
             int retries = retryWindow - retriesInFlight;
             intake.receive(

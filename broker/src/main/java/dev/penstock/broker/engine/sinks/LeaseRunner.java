@@ -4,7 +4,6 @@ import dev.penstock.broker.engine.delivery.ReceiveRequest;
 import dev.penstock.broker.engine.delivery.ReceiveResult;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkCalls;
-import dev.penstock.storage.model.Feature;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,8 +69,7 @@ final class LeaseRunner implements SinkRunner {
     }
 
     private void step() {
-        boolean lostLeasesCount = !parts.state().supports(Feature.UNCOUNTED_LOST_LEASES);
-        for (Effect effect : dispatcher.step(parts.now(), parts.group(group), lostLeasesCount)) {
+        for (Effect effect : dispatcher.step(parts.now(), parts.group(group))) {
             SinkParts.run(group, () -> perform(effect));
         }
     }

@@ -67,7 +67,6 @@ final class Progress {
             if (written > 0 && !portion.leavesOpen()) {
                 lastWritten = Optional.of(new Checkpoint.Confirmed(
                         portion.events().get(written - 1).offset() + 1,
-                        run.group,
                         run.spec.writing().orElseThrow().place()));
             }
         } else if (!portion.sequence().continues()) {

@@ -20,7 +20,6 @@ import dev.penstock.storage.command.FillCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DiskShare;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.Fill;
 import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.StartPosition;
@@ -105,10 +104,6 @@ public final class FillService implements AutoCloseable {
     }
 
     private void requireAvailable() {
-        if (!ports.state().supports(Feature.ARCHIVES)) {
-            throw new Refused(
-                    ErrorCode.UPGRADE_UNFINISHED, "a stream can be filled when the upgrade of the cluster is finished");
-        }
         if (ports.state().takeover().paused()) {
             throw new Refused(
                     ErrorCode.FILL_REFUSED,

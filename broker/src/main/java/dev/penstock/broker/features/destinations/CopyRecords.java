@@ -11,7 +11,6 @@ import dev.penstock.sinks.types.settings.MigrationField;
 import dev.penstock.sinks.types.settings.SinkFields;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillState;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.SinkRecord;
 import java.time.Clock;
@@ -20,7 +19,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Reads and stores the states of copies. Thread-safe; only a ready leader stores. */
 public record CopyRecords(GroupService groups, Clock wallClock, Runnable changed) {
@@ -89,19 +87,12 @@ public record CopyRecords(GroupService groups, Clock wallClock, Runnable changed
                         .isPresent();
     }
 
-    public boolean areStored() {
-        return groups.appliedState().supports(Feature.SINK_RECORDS);
-    }
-
     /** Stores the present state after a change. The function must be pure, because it is called more than once. */
     public CompletableFuture<?> change(GroupState sink, Function<CopyStatus, CopyRecord> change) {
         Optional<CopyStatus> present = status(sink);
         if (present.filter(status -> !status.isStored() || !change.apply(status).equals(status.record()))
                 .isEmpty()) {
             return CompletableFuture.completedFuture(0);
-        }
-        if (!areStored()) {
-            return keepUntilUpgraded(sink, change.apply(present.orElseThrow()));
         }
         return groups.record(
                         sink,
@@ -110,24 +101,5 @@ public record CopyRecords(GroupService groups, Clock wallClock, Runnable changed
                                 .or(() -> present)
                                 .orElseThrow())))
                 .thenRun(changed);
-    }
-
-    /** Below feature level 7 there is only a reason for the whole sink, which a leader of any version shows. */
-    private CompletableFuture<?> keepUntilUpgraded(GroupState sink, CopyRecord record) {
-        String reason = Stream.concat(
-                        record.notes().stream(),
-                        record.tables().values().stream()
-                                .flatMap(state -> state.doubt().stream())
-                                .map(doubt -> doubt.reasons().get(0)))
-                .findFirst()
-                .orElse("");
-        return groups.state(sink.name())
-                .flatMap(now -> MigrationField.of(now.config()))
-                .filter(field -> field.stale().isEmpty() != reason.isEmpty())
-                .<CompletableFuture<?>>map(field -> groups.update(
-                        sink.name(),
-                        now -> SinkService.NO_CHANGE.withSettings(
-                                new MigrationField(reason, field.acceptedWallMillis()).stored())))
-                .orElse(CompletableFuture.completedFuture(0));
     }
 }

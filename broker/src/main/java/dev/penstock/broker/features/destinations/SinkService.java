@@ -23,7 +23,6 @@ import dev.penstock.sinks.types.spi.StoredSink;
 import dev.penstock.sinks.types.webhook.EndpointSettings;
 import dev.penstock.sinks.types.webhook.SigningSecret;
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupParts;
@@ -272,7 +271,6 @@ public final class SinkService {
         return destinations.types().stream()
                 .filter(type -> type.name().equals(fields.type())
                         && type.copyTraits(fields.settings()).isPresent() != isMarked)
-                .filter(type -> state.supports(Feature.TABLE_VERSIONS))
                 .findFirst()
                 .map(type -> isMarked ? MigrationField.REMOVED : freshMark());
     }
@@ -295,7 +293,7 @@ public final class SinkService {
 
     /** Only a request decides whether a sink removes rows by default, so an upgrade never turns that on. */
     private RemovalField removals(GroupConfig sink) {
-        return RemovalField.of(sink).keepingRows(keepsRows(sink) && state.supports(Feature.REMOVALS));
+        return RemovalField.of(sink).keepingRows(keepsRows(sink));
     }
 
     private boolean keepsRows(GroupConfig sink) {

@@ -2,8 +2,6 @@ package dev.penstock.broker.features.destinations;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.base.ports.AppliedState;
-import dev.penstock.base.ports.ErrorCode;
-import dev.penstock.base.ports.Refused;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.expressions.settings.GroupSettings;
@@ -15,7 +13,6 @@ import dev.penstock.sinks.types.spi.SinkType;
 import dev.penstock.sinks.types.spi.StoredForm;
 import dev.penstock.sinks.types.spi.StoredSink;
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.TaggedFields;
@@ -50,17 +47,13 @@ record TaggedForm(SettingCodec codec, AppliedState state, String cluster) implem
     /** A repeated request gives the same bytes, so that the state machine finds the same group. */
     @Override
     public Write create(SinkType type, SinkConfig sink, Optional<StoredSink> known) {
-        if (!state.supports(Feature.SINKS)) {
-            throw new Refused(
-                    ErrorCode.UPGRADE_UNFINISHED, "a sink can be created when the upgrade of the cluster is finished");
-        }
         GroupConfig stored = known.map(same -> same.group().config()).orElseGet(GroupConfig::defaults);
         TaggedFields own = TaggedFields.NONE.changedBy(own(sink.name(), sink.values(), stored));
         TaggedFields recorded = known.isPresent()
                 ? SinkFields.recordedIn(stored)
                 : SinkFields.originating(origin(sink.stream()))
                         .changedBy(SinkFields.belongingTo(cluster))
-                        .changedBy(guard());
+                        .changedBy(SinkFields.GUARD);
         TaggedFields fields =
                 shared(sink.name(), sink.values(), stored).followedBy(SinkFields.storing(type.name(), own));
         return new Write(fields.followedBy(recorded), GroupParts.NONE, false);
@@ -76,14 +69,10 @@ record TaggedForm(SettingCodec codec, AppliedState state, String cluster) implem
             if (given.all().keySet().stream()
                     .anyMatch(
                             setting -> setting.role() == Setting.Role.SERVER || setting.role() == Setting.Role.PLACE)) {
-                fields = fields.followedBy(guard());
+                fields = fields.followedBy(SinkFields.GUARD);
             }
         }
         return new Write(fields, GroupParts.NONE, true);
-    }
-
-    private TaggedFields guard() {
-        return state.supports(Feature.TAKEOVERS) ? SinkFields.GUARD : TaggedFields.NONE;
     }
 
     private TaggedFields own(String name, SettingValues values, GroupConfig stored) {

@@ -213,6 +213,11 @@ public final class GroupService implements AutoCloseable {
         writer.checks.add(check);
     }
 
+    /** Accepts all that the group has lost to retention until now. */
+    public CompletableFuture<GroupWriter.Updated> acceptLoss(String name) {
+        return update(name, new GroupChange.Builder().build(), AcceptedLoss::accepting);
+    }
+
     /** Applies a change that depends on the group. It is made again if another change has overtaken it. */
     public CompletableFuture<GroupWriter.Updated> update(String name, Function<GroupState, GroupChange> change) {
         return edit(name, group -> new GroupWriter.Edit(change.apply(group), GroupParts.NONE));

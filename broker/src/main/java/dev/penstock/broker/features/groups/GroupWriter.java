@@ -11,7 +11,6 @@ import dev.penstock.broker.engine.delivery.RetryService;
 import dev.penstock.broker.engine.events.Positions;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.settings.GroupEnd;
-import dev.penstock.broker.engine.settings.PatternLevel;
 import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.expressions.Where;
 import dev.penstock.sinks.types.settings.SinkFields;
@@ -39,8 +38,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Creates and changes groups with their settings and parts. It proposes a released command wherever one is enough, so
- * that such a request works during an upgrade. Thread-safe, never blocks; futures complete exceptionally with
+ * Creates and changes groups with their settings and parts. Thread-safe, never blocks; futures complete exceptionally with
  * {@link Refused} only.
  */
 public final class GroupWriter {
@@ -112,7 +110,6 @@ public final class GroupWriter {
             GroupFilter.compile(config);
             StreamState of = Streams.named(stream, state, view);
             if (view.group(name).isEmpty()) {
-                PatternLevel.require(state, config);
                 GroupEnd.of(config).ifPresent(end -> end.requireFrom(of, positions.inside(view, of, start)));
             }
             // A repeated request must find the same group, whatever the cluster has recorded in it since.
@@ -179,8 +176,6 @@ public final class GroupWriter {
 
     private Command command(GroupState group, GroupChange change, Function<GroupState, GroupParts> parts) {
         requireReadable(change.applyTo(group.config()));
-        change.filter()
-                .ifPresent(filter -> PatternLevel.require(state, group.config().filter(), filter));
         TaggedFields settings =
                 resumes(change) ? change.settings().followedBy(SinkFields.resuming(group.config())) : change.settings();
         // A setting that keeps its value needs no feature level.

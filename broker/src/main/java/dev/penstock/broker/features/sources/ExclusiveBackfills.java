@@ -14,7 +14,6 @@ import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BackfillState;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.TableName;
 import java.util.List;
@@ -39,19 +38,8 @@ public final class ExclusiveBackfills {
         this.state = state;
     }
 
-    /** Throws {@link Refused} while a node of the cluster could deliver such rows to every group, or ignore the pace. */
-    public void checkAvailable(boolean paced) {
-        if (!state.supports(paced ? Feature.PACED_BACKFILLS : Feature.GROUP_BACKFILLS)) {
-            throw new Refused(
-                    ErrorCode.UPGRADE_UNFINISHED,
-                    "a backfill can be " + (paced ? "paced" : "for one group")
-                            + " only when the upgrade of the cluster is finished");
-        }
-    }
-
     /** Throws {@link Refused} unless the group reads the stream of this source and selects one of the tables. */
     public Target target(String source, String name, List<String> tables, String where, boolean paced) {
-        checkAvailable(paced);
         try (MachineView view = state.openView()) {
             GroupState group = GroupCommandExecutor.named(view, name);
             if (view.source(source)

@@ -48,9 +48,6 @@ public final class DiskShareTask implements RepeatedProposal.Task {
     public List<Command> due(MachineView view, long logTimeMillis) {
         more = false;
         nextMillis = Long.MAX_VALUE;
-        if (!view.supports(Feature.DISK_SHARES)) {
-            return List.of();
-        }
         // Also a default of 0 is recorded: a cluster is new only until then.
         if (!view.trims().defaultDiskShare().equals(OptionalInt.of(inputs.defaultPercent()))) {
             return List.of(new RetentionCommand.SetDefaultDiskShare(

@@ -12,7 +12,6 @@ import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DiskShare;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.StreamState;
 import java.util.OptionalLong;
@@ -43,16 +42,8 @@ public final class StreamRetention {
         return set(stream, retention, DiskShare.NONE);
     }
 
-    /** Replaces the whole retention. A disk share is refused until the cluster has its feature level. */
+    /** Replaces the whole retention. */
     public CompletableFuture<Retained> set(String stream, Retention retention, int diskShare) {
-        if (diskShare != DiskShare.NONE && !state.supports(Feature.DISK_SHARES)) {
-            return CompletableFuture.failedFuture(
-                    leader.leadership().leads()
-                            ? new Refused(
-                                    ErrorCode.UPGRADE_UNFINISHED,
-                                    "a disk share can be set when the upgrade of the cluster is finished")
-                            : Refused.notLeading());
-        }
         return onStream(stream, id -> {
             RetentionCommand.SetRetention limits = new RetentionCommand.SetRetention(id, retention);
             Command command = diskShare == DiskShare.NONE

@@ -5,7 +5,6 @@ import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.features.destinations.CopyRecords;
 import dev.penstock.broker.features.destinations.SinkService;
 import dev.penstock.broker.features.groups.GroupService;
-import dev.penstock.broker.features.groups.GroupWriter;
 import dev.penstock.broker.features.verification.compare.Assignment;
 import dev.penstock.broker.features.verification.compare.Comparability;
 import dev.penstock.broker.features.verification.compare.Comparison;
@@ -17,7 +16,6 @@ import dev.penstock.sinks.types.settings.VerificationField.Verdict;
 import dev.penstock.sinks.types.spi.CopySettings;
 import dev.penstock.sinks.types.spi.StoredSink;
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.TaggedFields;
 import java.util.Optional;
@@ -29,10 +27,6 @@ public record Verifications(GroupService groups, Comparison.Ports ports) {
 
     /** Joins a running verification of all tables that does the same, so that a request can be repeated. */
     public CompletableFuture<Long> start(StoredSink sink, boolean repair, Optional<Integer> rate) {
-        if (!ports.state().supports(Feature.VERIFICATIONS)) {
-            throw new Refused(
-                    ErrorCode.UPGRADE_UNFINISHED, "a sink can be verified when the upgrade of the cluster is finished");
-        }
         Comparability.obstacle(ports, sink).ifPresent(reason -> {
             throw new Refused(
                     ErrorCode.INVALID_REQUEST, "sink '" + sink.name() + "' cannot be verified, because " + reason);
@@ -81,7 +75,7 @@ public record Verifications(GroupService groups, Comparison.Ports ports) {
 
     /** Stores the result of a verification, and ends the gap that a comparison has made up for. */
     CompletableFuture<?> end(StoredSink sink, Assignment assignment, Result result) {
-        return endGap(sink, result)
+        return endGap(sink)
                 .thenCompose(ended -> !assignment.is(Assignment.Kind.VERIFICATION)
                         ? CompletableFuture.completedFuture(0L)
                         : change(
@@ -92,16 +86,13 @@ public record Verifications(GroupService groups, Comparison.Ports ports) {
     }
 
     /** A gap makes all tables stale before it is recorded, so it is made up for when none is stale. */
-    private CompletableFuture<?> endGap(StoredSink sink, Result result) {
+    private CompletableFuture<?> endGap(StoredSink sink) {
         CopyRecords copies = ports.sinks().copies();
         Optional<SinkFields.Gap> gap = sink.fields().gap();
         boolean isMadeUp = gap.isPresent()
                 && copies.status(sink.group())
-                        .filter(status -> copies.areStored()
-                                ? status.record().tables().values().stream()
-                                        .allMatch(table -> table.doubt().isEmpty())
-                                : result.verdict() == Verdict.EQUAL
-                                        && result.request().isWhole())
+                        .filter(status -> status.record().tables().values().stream()
+                                .allMatch(table -> table.doubt().isEmpty()))
                         .isPresent();
         return isMadeUp
                 ? groups.update(
@@ -126,20 +117,10 @@ public record Verifications(GroupService groups, Comparison.Ports ports) {
     }
 
     private CompletableFuture<Long> change(StoredSink sink, UnaryOperator<VerificationField> change) {
-        if (ports.sinks().copies().areStored()) {
-            return groups.record(
-                    sink.group(),
-                    SinkRecord.Kind.VERIFICATIONS,
-                    (view, now) -> change.apply(VerificationField.of(view, now)).encoded());
-        }
-        return groups.update(sink.name(), group -> {
-                    if (group.id() != sink.group().id()) {
-                        throw new Refused(ErrorCode.UNKNOWN_GROUP, "sink '" + sink.name() + "' was deleted meanwhile");
-                    }
-                    return SinkService.NO_CHANGE.withSettings(
-                            change.apply(of(sink)).stored());
-                })
-                .thenApply(GroupWriter.Updated::logIndex);
+        return groups.record(
+                sink.group(),
+                SinkRecord.Kind.VERIFICATIONS,
+                (view, now) -> change.apply(VerificationField.of(view, now)).encoded());
     }
 
     long now() {

@@ -205,7 +205,7 @@ public final class Verifier implements AutoCloseable {
         Set<Integer> held =
                 holders.flatMap(run -> run.comparison.held().stream()).collect(Collectors.toSet());
         CopyRecords copies = verifications.ports().sinks().copies();
-        Optional<CopyStatus> copy = copies.status(sink.group()).filter(status -> copies.areStored());
+        Optional<CopyStatus> copy = copies.status(sink.group());
         copy.filter(status -> !status.isStored())
                 .ifPresent(status -> Ignored.outcome(copies.change(sink.group(), CopyStatus::record)));
         return copy.filter(status -> isWriting(sink, status))

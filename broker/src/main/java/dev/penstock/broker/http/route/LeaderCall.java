@@ -2,7 +2,6 @@ package dev.penstock.broker.http.route;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.LeaderView;
@@ -10,7 +9,6 @@ import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.peer.PeerCall;
 import dev.penstock.broker.http.peer.PeerClient;
-import dev.penstock.storage.model.Feature;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
@@ -23,19 +21,13 @@ import java.util.function.Function;
  * with {@link Refused} only.
  *
  * @param path of the call between nodes
- * @param feature with which all nodes serve the call
  * @param handler runs on the leader
  */
 public record LeaderCall(
-        Ports ports,
-        String path,
-        Feature feature,
-        Duration timeout,
-        Function<JsonNode, CompletableFuture<JsonNode>> handler) {
+        Ports ports, String path, Duration timeout, Function<JsonNode, CompletableFuture<JsonNode>> handler) {
 
     /** @param addresses HTTP addresses of the other nodes by id */
-    public record Ports(
-            AppliedState state, LeaderView leaders, Function<String, Optional<URI>> addresses, PeerClient peers) {}
+    public record Ports(LeaderView leaders, Function<String, Optional<URI>> addresses, PeerClient peers) {}
 
     public CompletableFuture<JsonNode> ask(byte[] request) {
         LeaderView.Leadership leadership = ports.leaders().leadership();
@@ -43,7 +35,7 @@ public record LeaderCall(
             return handler.apply(Json.trustedObject(request));
         }
         Optional<URI> leader = leadership.leader().flatMap(ports.addresses());
-        if (!ports.state().supports(feature) || leader.isEmpty() || leadership.role() == LeaderView.Role.LEADER) {
+        if (leader.isEmpty() || leadership.role() == LeaderView.Role.LEADER) {
             return CompletableFuture.failedFuture(Refused.notLeading());
         }
         return ports.peers()

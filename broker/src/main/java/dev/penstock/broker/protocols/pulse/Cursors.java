@@ -19,7 +19,6 @@ import dev.penstock.replicator.feed.CatalogTable;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupParts;
@@ -60,8 +59,8 @@ public final class Cursors {
             AuditTrail trail) {
         this.groups = groups;
         this.backfills = backfills;
-        this.state = cluster.state();
-        this.leader = new LeaderCall(cluster, PATH, Feature.PULSE_CURSORS, TIMEOUT, this::run);
+        this.state = groups.appliedState();
+        this.leader = new LeaderCall(cluster, PATH, TIMEOUT, this::run);
         this.lookups = new CatalogLookups(catalog);
         this.trail = trail;
     }
@@ -74,9 +73,6 @@ public final class Cursors {
 
     /** The model's table as the leader finds it in the catalog. The future fails if the stream has to be refused. */
     CompletableFuture<ModelTable> table(String name, String stream, PrismaModel model) {
-        if (!state.supports(Feature.PULSE_MARKS)) {
-            return CompletableFuture.completedFuture(ModelTable.assumed(model));
-        }
         List<String> bound = groups.state(name)
                 .map(group -> group.config().filter().tables())
                 .orElse(List.of());
@@ -112,9 +108,6 @@ public final class Cursors {
                     out.writeStringField("stream", stream);
                     out.writeStringField("table", table.name().exactText());
                     out.writeBooleanField("checked", table.isChecked());
-                    // Leaders of level 4 need these two.
-                    out.writeStringField("actions", String.join(",", actions()));
-                    out.writeStringField("where", "");
                     out.writeNumberField("offset", start);
                     out.writeStringField("key", caller.key());
                     out.writeStringField("address", caller.address());
@@ -126,14 +119,12 @@ public final class Cursors {
 
     /** Renews or ends the lease of a connection on its name. */
     void hold(String name, String holder, boolean keep) {
-        if (state.supports(Feature.PULSE_MARKS)) {
-            Ignored.outcome(leader.ask(Json.bytes(out -> {
-                out.writeStartObject();
-                out.writeStringField(keep ? "keep" : "release", name);
-                out.writeStringField("request_id", holder);
-                out.writeEndObject();
-            })));
-        }
+        Ignored.outcome(leader.ask(Json.bytes(out -> {
+            out.writeStartObject();
+            out.writeStringField(keep ? "keep" : "release", name);
+            out.writeStringField("request_id", holder);
+            out.writeEndObject();
+        })));
     }
 
     private static List<String> actions() {
@@ -228,35 +219,21 @@ public final class Cursors {
         }
     }
 
-    /** During an upgrade the mark takes a second command, which follows only if the first one has created the group. */
     private CompletableFuture<?> create(JsonNode request, StartPosition start, GroupConfig config) {
         String name = request.path("open").asText();
         Map<String, String> mark = Map.of(PulseMark.TAG, PulseMark.VALUE);
-        boolean atOnce = state.supports(Feature.PULSE_MARKS);
-        return groups.create(
-                        name,
-                        request.path("stream").asText(),
-                        start,
-                        config,
-                        new TreeMap<>(atOnce ? mark : Map.of()),
-                        GroupParts.NONE)
-                .thenCompose(created -> {
-                    if (created.existed()) {
-                        return CompletableFuture.completedFuture(null);
+        return groups.create(name, request.path("stream").asText(), start, config, new TreeMap<>(mark), GroupParts.NONE)
+                .thenAccept(created -> {
+                    if (!created.existed()) {
+                        trail.add(new AuditEntry(
+                                "",
+                                201,
+                                request.path("key").asText(),
+                                "GET /stream",
+                                name,
+                                request.path("address").asText(),
+                                request.path("request_id").asText()));
                     }
-                    trail.add(new AuditEntry(
-                            "",
-                            201,
-                            request.path("key").asText(),
-                            "GET /stream",
-                            name,
-                            request.path("address").asText(),
-                            request.path("request_id").asText()));
-                    return atOnce
-                            ? CompletableFuture.completedFuture(null)
-                            : update(
-                                    created.group(),
-                                    new GroupChange.Builder().tags(mark).build());
                 })
                 .exceptionallyCompose(
                         failure -> CommandExecutor.refusalOf(failure).code() == ErrorCode.GROUP_EXISTS
@@ -277,7 +254,7 @@ public final class Cursors {
                 .thenAccept(updated -> {});
     }
 
-    /** Nodes of level 4 keep the filter of the last client in the group. It would limit what later clients get. */
+    /** Nodes of feature level 4 have kept the filter of the last client in the group. It would limit what later clients get. */
     private CompletableFuture<Void> dropClientFilter(String name, String stream, EventFilter filter) {
         GroupState group;
         try (MachineView view = state.openView()) {
@@ -327,7 +304,7 @@ public final class Cursors {
                     view.stream(group.streamId()).map(StreamState::earliest).orElse(0L);
             offset = view.numbering(group.streamId()).shown(Math.max(view.lowWatermark(group), earliest));
         }
-        if (state.supports(Feature.PULSE_MARKS) && !holders.hold(name, holder)) {
+        if (!holders.hold(name, holder)) {
             throw new Refused(ErrorCode.IN_FLIGHT_LIMIT, "another connection has the name '" + name + "'");
         }
         return groups.seekInGeneration(name, group.generation(), offset)

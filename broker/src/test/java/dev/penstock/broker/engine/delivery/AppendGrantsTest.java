@@ -13,8 +13,6 @@ import dev.penstock.broker.features.groups.SteppedGroups;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.Reply;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventBatch;
@@ -36,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Grants that share the entry of the batch that they are for. */
 class AppendGrantsTest {
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
     private final Events events = Events.open(log);
     private final ScriptedSubmitter submitter = new ScriptedSubmitter(log);
     private GroupConfig.Ordering ordering = GroupConfig.Ordering.NONE;
@@ -114,8 +112,7 @@ class AppendGrantsTest {
     @ValueSource(booleans = {false, true})
     void shouldPlanNothingForABatchThatAnotherMayOvertake(boolean hasNoOutcome) {
         CompletableFuture<ReceiveResult> waiting = waitIn("a");
-        Command.Append other =
-                Events.open(new LocalLog(new Machine(new InMemoryStore()))).next(Events.CUSTOMERS, "{}");
+        Command.Append other = Events.open(new LocalLog()).next(Events.CUSTOMERS, "{}");
         log.hold();
         if (hasNoOutcome) {
             submitter.refuse(SubmitFailed.Reason.UNKNOWN);

@@ -13,8 +13,6 @@ import dev.penstock.broker.features.groups.ServedGroups;
 import dev.penstock.broker.features.groups.SteppedGroups;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.storage.command.DeadLetterCommand;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupConfig.Ordering;
 import dev.penstock.storage.model.GroupState;
@@ -31,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A receive comes back empty only when the messages that have failed for the last time are dead letters. */
 class EmptyReceiveTest {
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
     private final Events events = Events.open(log);
     private final AtomicLong nanos = new AtomicLong();
     private final SteppedGroups groups = new SteppedGroups(log, new BatchCache(1 << 20), 50, nanos::get);

@@ -6,8 +6,6 @@ import dev.penstock.base.ports.LocalLog;
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.ServedGroups;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
 import java.time.Instant;
@@ -27,7 +25,7 @@ class ExtensionsTest {
 
     private static final long HOUR = TimeUnit.HOURS.toMillis(1);
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
     private final Events events = Events.open(log);
     private long jumpMillis;
     private final InstantSource wallClock = () -> Instant.ofEpochMilli(log.logTimeMillis() + jumpMillis);

@@ -10,8 +10,6 @@ import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.features.groups.SteppedGroups;
 import dev.penstock.expressions.transforms.Transforms;
 import dev.penstock.replicator.pgoutput.Relation;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StartPosition;
@@ -23,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** A grant with two changes of one row, of which the first cannot be transformed. */
 class FailedTransformTest {
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
     private final SteppedGroups groups = new SteppedGroups(log, new BatchCache(1 << 20), 1_000, () -> 0);
 
     private CompletableFuture<ReceiveResult> response;

@@ -8,8 +8,6 @@ import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.ServedGroups;
 import dev.penstock.storage.command.GroupCommand;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
 import java.util.List;
@@ -29,7 +27,7 @@ class FilteredGroupsTest {
 
     @BeforeEach
     void open() {
-        log = new LocalLog(new Machine(new InMemoryStore()));
+        log = new LocalLog();
         events = Events.open(log);
         groups = ServedGroups.over(log, 50);
     }

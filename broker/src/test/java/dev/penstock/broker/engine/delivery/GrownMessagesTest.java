@@ -10,8 +10,6 @@ import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.features.groups.SteppedGroups;
 import dev.penstock.expressions.transforms.Transforms;
 import dev.penstock.replicator.pgoutput.Relation;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
 import java.util.ArrayList;
@@ -27,7 +25,7 @@ class GrownMessagesTest {
 
     private static final int EVENTS = 1_000;
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
     private final SteppedGroups groups = new SteppedGroups(log, new BatchCache(1 << 20), EVENTS, () -> 0);
 
     @ParameterizedTest

@@ -9,8 +9,6 @@ import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.features.groups.ServedGroups;
 import dev.penstock.broker.features.groups.SteppedGroups;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
@@ -32,7 +30,7 @@ class ManyGroupsTest {
     private static final int MANY = 100;
     private static final int MAX_IN_FLIGHT = 50;
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
     private final ScriptedSubmitter submitter = new ScriptedSubmitter(log);
     private final AtomicLong nanos = new AtomicLong();
     /** Each look at the clock takes so long. */

@@ -10,8 +10,6 @@ import dev.penstock.broker.features.groups.GroupLimits;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.SteppedGroups;
 import dev.penstock.storage.command.Command;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
@@ -40,7 +38,7 @@ class PrefetchTest {
     private static final long VISIBILITY_MILLIS = 1_000;
     private static final ReceiveRequest USUAL = request(2);
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
     private final Events events = Events.open(log);
     private final AtomicLong nanos = new AtomicLong();
     private SteppedGroups stepped = stepped(DeliveryPolicies.ALL);

@@ -7,8 +7,6 @@ import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.features.groups.ServedGroups;
 import dev.penstock.broker.features.groups.SteppedGroups;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupConfig.Ordering;
@@ -33,7 +31,7 @@ class QueueDeliveryTest {
 
     private static final SendOptions PLAIN = SendOptions.NONE;
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
     private final AtomicLong nanos = new AtomicLong();
     private final BatchCache batches = new BatchCache(1 << 20);
     private SteppedGroups stepped = stepped();

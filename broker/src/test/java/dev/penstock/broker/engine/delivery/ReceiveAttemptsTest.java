@@ -6,8 +6,6 @@ import dev.penstock.base.ports.LocalLog;
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.ServedGroups;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
 import java.util.List;
@@ -22,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Repeated receive attempts after a lost response, over the real machine. */
 class ReceiveAttemptsTest {
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
     private final Events events = Events.open(log);
     private final GroupService first = ServedGroups.over(log, 50);
     /** Knows of the first service only what is in the log, as after a change of leader. */

@@ -14,8 +14,6 @@ import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.features.groups.GroupLimits;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.SteppedGroups;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
 import java.time.Clock;
@@ -35,7 +33,7 @@ import org.junit.jupiter.api.Test;
 /** The receives, round by round, over a log that refuses or breaks. */
 class ReceiveServiceTest {
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
     private final ScriptedSubmitter submitter = new ScriptedSubmitter(log);
     private final AtomicLong nanos = new AtomicLong();
     private final BatchCache batches = new BatchCache(1 << 20);

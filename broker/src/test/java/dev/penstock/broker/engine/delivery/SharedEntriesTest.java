@@ -8,8 +8,6 @@ import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.SteppedGroups;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
 import java.time.Clock;
@@ -24,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Which requests of a group share an entry of the log, and how long they wait for that. */
 class SharedEntriesTest {
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
     private final Events events = Events.open(log);
     private final AtomicLong nanos = new AtomicLong();
     /** Runs after each look at the leadership. */

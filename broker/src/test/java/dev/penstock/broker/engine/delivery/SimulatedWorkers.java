@@ -6,8 +6,6 @@ import dev.penstock.broker.engine.events.KeyedEvents;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.features.groups.SteppedGroups;
 import dev.penstock.storage.command.Command;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
@@ -54,7 +52,7 @@ final class SimulatedWorkers {
     /** The offsets of the healthy messages that have failed, and have not succeeded since. */
     final Set<Long> failed = new HashSet<>();
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
     private final LongConsumer source;
     private final List<Long> keys = new ArrayList<>();
     private final SteppedGroups groups =

@@ -7,8 +7,6 @@ import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.LogBatch;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventBatch;
@@ -76,7 +74,7 @@ class EventIdTest {
 
     @Test
     void shouldLeadToItsEventInEveryEpochAndAtEveryLsn() {
-        LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+        LocalLog log = new LocalLog();
         Events.open(log);
         Restores.found(log);
         SourcePosition high = new SourcePosition(1, new Lsn(5L << 47), 0);

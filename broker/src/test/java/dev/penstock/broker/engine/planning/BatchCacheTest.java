@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.base.ports.LocalLog;
 import dev.penstock.broker.engine.events.Events;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -17,7 +15,7 @@ class BatchCacheTest {
 
     private static final int FITTING = 60;
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
     private BatchCache cache = new BatchCache(1);
 
     @BeforeEach

@@ -8,8 +8,6 @@ import dev.penstock.broker.engine.events.Events;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.GroupCommand;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
@@ -31,7 +29,7 @@ class RowVersionsTest {
 
     private static final long BYTES = 1 << 20;
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
     private final BatchCache batches = new BatchCache(1 << 20);
     private SourcePosition last = SourcePosition.ORIGIN;
     private long lsn = 0x100;

@@ -7,8 +7,6 @@ import dev.penstock.broker.engine.events.Events;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
@@ -23,7 +21,7 @@ class UnorderedGrantPlannerTest {
 
     private static final long BYTES = 4 << 20;
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
     private final Events events = Events.open(log);
     private final BatchCache batches = new BatchCache(1 << 20);
 

@@ -10,8 +10,6 @@ import dev.penstock.broker.engine.events.Events;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
@@ -27,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 class ExpiryTaskTest {
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
     private final ScriptedSubmitter submitter = new ScriptedSubmitter(log);
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
 

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.base.ports.LocalLog;
 import dev.penstock.broker.sim.VirtualScheduler;
 import dev.penstock.storage.command.Command;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +12,7 @@ class TaskScheduleTest {
 
     private static final long MILLI = 1_000_000;
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
     private long nowNanos;
     private final VirtualScheduler scheduler = new VirtualScheduler(() -> nowNanos);
     private int schedule;

@@ -13,8 +13,6 @@ import dev.penstock.broker.features.deadletters.DeadLetterService.Page;
 import dev.penstock.broker.features.deadletters.DeadLetterService.Query;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.ServedGroups;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupConfig.Ordering;
@@ -29,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 /** Groups whose deliveries are exhausted, with the task that makes dead letters. */
 final class DeadLetterFixture implements AutoCloseable {
 
-    final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    final LocalLog log = new LocalLog();
     final ScriptedSubmitter submitter = new ScriptedSubmitter(log);
     final Events events = Events.open(log);
     final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();

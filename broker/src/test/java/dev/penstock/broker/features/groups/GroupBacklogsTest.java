@@ -10,8 +10,6 @@ import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
 import dev.penstock.broker.features.groups.GroupBacklogs.Backlog;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
@@ -40,7 +38,7 @@ class GroupBacklogsTest {
 
     @BeforeEach
     void open() {
-        log = new LocalLog(new Machine(new InMemoryStore()));
+        log = new LocalLog();
         events = Events.open(log);
         groups = ServedGroups.over(log, 1_000);
     }

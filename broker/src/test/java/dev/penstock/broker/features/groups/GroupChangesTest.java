@@ -9,8 +9,6 @@ import dev.penstock.broker.engine.delivery.ItemOutcome;
 import dev.penstock.broker.engine.delivery.ReceiveRequest;
 import dev.penstock.broker.engine.delivery.ReceiveResult;
 import dev.penstock.broker.engine.events.Events;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
@@ -33,7 +31,7 @@ class GroupChangesTest {
 
     @BeforeEach
     void open() throws Exception {
-        log = new LocalLog(new Machine(new InMemoryStore()));
+        log = new LocalLog();
         events = Events.open(log);
         groups = ServedGroups.over(log, 50);
         groups.create("g", "main", new StartPosition.Earliest(), GroupConfig.defaults())

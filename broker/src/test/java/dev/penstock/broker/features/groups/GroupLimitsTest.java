@@ -11,8 +11,6 @@ import dev.penstock.broker.engine.delivery.ReceiveRequest;
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.features.destinations.ServedSinks;
 import dev.penstock.sinks.types.SinkTypes;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
@@ -27,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 class GroupLimitsTest {
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
     private final Events events = Events.open(log);
     private final GroupService groups = ServedGroups.over(log, Clock.systemUTC(), new GroupLimits(100, 3, 1));
 

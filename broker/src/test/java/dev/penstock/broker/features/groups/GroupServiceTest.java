@@ -14,8 +14,6 @@ import dev.penstock.broker.engine.delivery.ReceiptResults;
 import dev.penstock.broker.engine.delivery.ReceiveRequest;
 import dev.penstock.broker.engine.delivery.ReceiveResult;
 import dev.penstock.broker.engine.events.Events;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
 import java.lang.ref.WeakReference;
@@ -41,7 +39,7 @@ class GroupServiceTest {
 
     @BeforeEach
     void open() {
-        log = new LocalLog(new Machine(new InMemoryStore()));
+        log = new LocalLog();
         events = Events.open(log);
         groups = ServedGroups.over(log, MAX_IN_FLIGHT);
     }
@@ -443,7 +441,7 @@ class GroupServiceTest {
         List<String> receipts = ServedGroups.receipts(receive("g", 2));
 
         // when: an older view than the receipts are of
-        LocalLog old = new LocalLog(new Machine(new InMemoryStore()));
+        LocalLog old = new LocalLog();
         Events.open(old).insert(Events.ORDERS, 2);
         GroupService deposed = ServedGroups.over(old, MAX_IN_FLIGHT);
         deposed.create("g", "main", new StartPosition.Earliest(), GroupConfig.defaults())

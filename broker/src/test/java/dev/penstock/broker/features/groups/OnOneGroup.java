@@ -4,8 +4,6 @@ import dev.penstock.base.ports.LocalLog;
 import dev.penstock.broker.engine.delivery.ReceiveRequest;
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.storage.command.Command;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
 import java.util.List;
@@ -16,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 
 /** The group {@code g} over a log of its own, whose time the test moves. */
 abstract class OnOneGroup {
-    final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    final LocalLog log = new LocalLog();
     final Events events = Events.open(log);
     final GroupService groups = ServedGroups.over(log, 100_000);
 

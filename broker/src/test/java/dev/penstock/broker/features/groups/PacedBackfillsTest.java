@@ -1,13 +1,11 @@
 package dev.penstock.broker.features.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
 import dev.penstock.storage.command.BackfillCommand;
-import dev.penstock.storage.command.Command;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.GroupConfig;
@@ -234,14 +232,5 @@ class PacedBackfillsTest extends OnOneGroup {
         step();
 
         assertThat(added).isEqualTo(10 + 6);
-    }
-
-    @Test
-    void shouldBeRefusedUntilTheUpgradeIsFinished() {
-        apply(new Command.RaiseFeatureLevel(7));
-
-        groups.backfills().checkAvailable(false);
-        assertThatThrownBy(() -> groups.backfills().checkAvailable(true))
-                .hasMessageContaining("paced only when the upgrade");
     }
 }

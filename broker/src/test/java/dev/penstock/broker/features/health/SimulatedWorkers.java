@@ -21,8 +21,6 @@ import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.DocumentCommand;
 import dev.penstock.storage.command.FillCommand;
 import dev.penstock.storage.command.Reply;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.DocumentProgress;
@@ -59,14 +57,13 @@ final class SimulatedWorkers implements AutoCloseable {
 
     private static final String FILLED = "main.replay";
 
-    final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    final LocalLog log = new LocalLog();
     final Clock clock = ((InstantSource) () -> Instant.ofEpochMilli(log.logTimeMillis())).withZone(ZoneOffset.UTC);
     final GroupService groups = ServedGroups.over(log, clock, 100_000);
     private final Events events = Events.open(log);
 
-    private final byte[] archived = Events.open(new LocalLog(new Machine(new InMemoryStore())))
-            .next(Events.ORDERS, "{}")
-            .batch();
+    private final byte[] archived =
+            Events.open(new LocalLog()).next(Events.ORDERS, "{}").batch();
 
     private record Commit(Command.Append append, long wallMillis) {}
 

@@ -11,7 +11,6 @@ import dev.penstock.broker.engine.planning.LargeEventTurn;
 import dev.penstock.broker.features.destinations.SinkStatus;
 import dev.penstock.broker.features.destinations.webhook.ServedWebhooks;
 import dev.penstock.broker.features.groups.GroupWork;
-import dev.penstock.broker.features.groups.LossService;
 import dev.penstock.broker.features.groups.ServedGroups;
 import dev.penstock.broker.features.groups.UnusedQueues;
 import dev.penstock.broker.features.sources.SourceWork;
@@ -46,7 +45,6 @@ import org.junit.jupiter.api.Test;
 class StateSurveyorTest {
 
     private final ServedWebhooks served = new ServedWebhooks();
-    private final LossService losses = new LossService(served.groups, served.log);
 
     @AfterEach
     void close() {
@@ -119,7 +117,6 @@ class StateSurveyorTest {
 
     @Test
     void shouldReportALossUntilItIsAcceptedAndAgainWhenMoreIsLost() {
-        apply(new Command.RaiseFeatureLevel(5));
         group("a", new StartPosition.Earliest());
         webhook("hook");
         served.service.pause("hook", true).join();
@@ -132,29 +129,17 @@ class StateSurveyorTest {
         assertThat(lost()).isEqualTo(Map.of("a", 20L, "hook", 20L));
         assertThat(survey(Clock.systemUTC()).unlimitedStreams()).isEmpty();
 
-        losses.accept("a").join();
+        served.groups.acceptLoss("a").join();
         assertThat(lost()).isEqualTo(Map.of("hook", 20L));
         assertThat(served.groups.describe("a").attributes()).isEmpty();
 
         apply(new RetentionCommand.Trim(1, 1));
-        losses.accept("hook").join();
+        served.groups.acceptLoss("hook").join();
         assertThat(lost()).isEqualTo(Map.of("a", 10L));
     }
 
     @Test
-    void shouldAcceptNoLossBeforeTheUpgradeIsFinished() {
-        group("a", new StartPosition.Earliest());
-
-        assertThat(losses.accept("a"))
-                .isCompletedExceptionally()
-                .failsWithin(Duration.ZERO)
-                .withThrowableThat()
-                .withMessageContaining("finalize-upgrade");
-    }
-
-    @Test
     void shouldReportADisabledWebhookButNotOneThatAnOperatorHasPaused() {
-        apply(new Command.RaiseFeatureLevel(5));
         webhook("gone");
         webhook("paused");
         served.service.pause("paused", true).join();
@@ -171,7 +156,6 @@ class StateSurveyorTest {
 
     @Test
     void shouldReportAWebhookThatFailsUntilItDelivers() {
-        apply(new Command.RaiseFeatureLevel(5));
         webhook("hook");
         served.status = 500;
         served.events.insert(Events.ORDERS, 1);

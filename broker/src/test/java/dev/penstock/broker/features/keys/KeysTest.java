@@ -270,7 +270,7 @@ class KeysTest {
         KeyRing swapped = new KeyRing(state, master, System::nanoTime);
         assertThat(swapped.find("app")).isEqualTo(new KeyRing.None());
         create("app");
-        LocalLog other = new LocalLog(new Machine(new InMemoryStore()));
+        LocalLog other = new LocalLog();
         assertThat(swapped.find("app")).isInstanceOf(KeyRing.Known.class);
 
         state.replace(other);

@@ -13,8 +13,6 @@ import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.DocumentCommand;
 import dev.penstock.storage.command.Reply;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.DocumentDefinition;
@@ -115,7 +113,7 @@ abstract class DocumentsTestBase {
         }
         connection = connect();
         sql(SHOP);
-        log = new LocalLog(new Machine(new InMemoryStore()));
+        log = new LocalLog();
         level = Feature.LATEST_LEVEL;
         config = new SourceConfig(
                 "main",

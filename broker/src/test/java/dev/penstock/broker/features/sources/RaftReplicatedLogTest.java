@@ -11,8 +11,6 @@ import dev.penstock.replicator.log.ReplicatedLog.AppendOutcome;
 import dev.penstock.replicator.log.ReplicatedLog.Outcome;
 import dev.penstock.replicator.log.ReplicatedLog.RetryLater;
 import dev.penstock.replicator.log.ReplicatedLog.StoredCommit;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventBatch;
@@ -26,7 +24,7 @@ class RaftReplicatedLogTest {
 
     private static final SourcePosition FIRST = new SourcePosition(1, new Lsn(200), 0);
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
     private final RaftReplicatedLog source =
             new RaftReplicatedLog("main", log, log, log.leadership().term());
 

@@ -8,8 +8,6 @@ import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.HistoryCommand;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.SlotClaim;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -17,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SourceReadersTest {
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
 
     @Test
     void shouldSendNothingThroughAPausedSourceWhoseSlotMayBeAnotherClusters() throws Exception {

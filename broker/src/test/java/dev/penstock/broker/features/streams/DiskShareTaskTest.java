@@ -8,8 +8,6 @@ import dev.penstock.broker.engine.planning.PulseMark;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
@@ -32,7 +30,7 @@ class DiskShareTaskTest {
 
     private static final long ROOMY = 1L << 40;
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
     private final Events main = Events.open(log);
     private long diskBytes = ROOMY;
     private DiskShareTask task = new DiskShareTask(new DiskShareInputs(50, 5, () -> OptionalLong.of(diskBytes)));

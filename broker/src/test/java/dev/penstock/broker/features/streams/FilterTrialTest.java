@@ -8,8 +8,6 @@ import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.GroupFilter;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.GroupConfig;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class FilterTrialTest {
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
     private final Events events = Events.open(log);
     private final FilterTrial trial = new FilterTrial(log, new BatchCache(1 << 20));
 

@@ -11,8 +11,6 @@ import dev.penstock.broker.engine.tasks.RepeatedProposal;
 import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.command.RetentionCommand;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.Retention;
@@ -29,7 +27,7 @@ import org.junit.jupiter.api.Test;
 @Order(2)
 class RetentionTaskTest {
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
     private final ScriptedSubmitter submitter = new ScriptedSubmitter(log);
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
 

@@ -13,8 +13,6 @@ import dev.penstock.broker.http.auth.Authenticator.Outcome;
 import dev.penstock.broker.http.auth.Authenticator.Reason;
 import dev.penstock.storage.codec.Digests;
 import dev.penstock.storage.codec.Hmac;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
@@ -82,7 +80,7 @@ class SigV4Test {
     }
 
     private static Outcome check(String now, Request request, String keyId) {
-        LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+        LocalLog log = new LocalLog();
         KeyRing empty = new KeyRing(log, Optional.empty(), System::nanoTime);
         return new Authenticator(
                         new KeyLookup(List.of(new ApiKey(keyId, "SECRET", CONSUME)), empty),

@@ -6,8 +6,6 @@ import dev.penstock.base.ports.DiskReport;
 import dev.penstock.base.ports.LocalLog;
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.storage.command.RetentionCommand;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Retention;
 import java.util.List;
@@ -18,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Which growth the forecast leaves out. The stream has grown for ten seconds. */
 class DiskWatchTest {
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
     private long bytes;
 
     @BeforeEach

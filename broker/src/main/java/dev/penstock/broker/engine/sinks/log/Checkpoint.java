@@ -1,6 +1,5 @@
 package dev.penstock.broker.engine.sinks.log;
 
-import dev.penstock.storage.model.GroupState;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,8 +19,8 @@ public record Checkpoint(
         List<Long> redriven,
         Optional<Dead> dead,
         Optional<Confirmed> confirmed) {
-    /** The offset after the last event that the destination has confirmed, and the sink and its {@link Writing#place} as they were then. */
-    public record Confirmed(long next, GroupState sink, long place) {}
+    /** The offset after the last event that the destination has confirmed, and the sink's {@link Writing#place} as it was then. */
+    public record Confirmed(long next, long place) {}
 
     /** @param kind a constant of {@link DeadLetter} */
     public record Dead(long message, String kind, String error, int deliveries) {}

@@ -13,7 +13,6 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BlockedKey;
 import dev.penstock.storage.model.DelayPlan;
 import dev.penstock.storage.model.ErrorText;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.KeyOrder;
@@ -104,7 +103,7 @@ public final class CheckpointCommands {
 
     /** Adds the command that brings {@link Written} up to date. */
     private List<Command> recording(List<Command> commands, Stream<Course.Skip> leftOut, BatchCache batches) {
-        if (commands.isEmpty() || !view.supports(Feature.SINK_RECORDS)) {
+        if (commands.isEmpty()) {
             return commands;
         }
         long revision = view.record(group, SinkRecord.Kind.WRITTEN).revision();
@@ -119,8 +118,7 @@ public final class CheckpointCommands {
                 revision + 1));
         Written now = checkpoint
                 .confirmed()
-                .map(last -> new Written(
-                        group.generation(), Written.stored(view, last.sink(), last.place()), last.next(), tables))
+                .map(last -> new Written(group.generation(), Written.stored(view, last.place()), last.next(), tables))
                 .orElseGet(() -> new Written(was.generation(), was.place(), was.next(), tables));
         return now.equals(was)
                 ? commands

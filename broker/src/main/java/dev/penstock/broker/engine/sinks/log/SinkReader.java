@@ -13,7 +13,6 @@ import dev.penstock.sinks.Sequence;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DeadLetter;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupState;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -74,7 +73,7 @@ public final class SinkReader {
         Rendered rendered = render(view, group, firstBatch(picks, course, current.continues(), allowance), allowance);
         List<Pick> taken = picks.subList(0, rendered.events.size());
         long[] messages = messages(taken);
-        Sequence sequence = sequence(view, course, current.continues(), taken);
+        Sequence sequence = sequence(course, current.continues(), taken);
         return Optional.of(new Portion(
                 rendered.events, messages, sequence, current.take(messages.length), List.of(), rendered.unfit));
     }
@@ -104,7 +103,7 @@ public final class SinkReader {
         return new Portion(
                 rendered.events,
                 messages(taken),
-                sequence(view, course, false, taken),
+                sequence(course, false, taken),
                 new Portion.Rest(course.from(), 0, 0),
                 certain.stream()
                         .filter(RedrivenLetter::isSuperseded)
@@ -117,13 +116,12 @@ public final class SinkReader {
         return picks.stream().mapToLong(Pick::message).toArray();
     }
 
-    private static Sequence sequence(MachineView view, Course course, boolean continues, List<Pick> picks) {
+    private static Sequence sequence(Course course, boolean continues, List<Pick> picks) {
         BitSet ends = new BitSet(picks.size());
         for (int i = 0; i < picks.size(); i++) {
             ends.set(i, picks.get(i).ends());
         }
-        return new Sequence(
-                course.run(), continues, ends, course.redrives(), view.featureLevel() <= Feature.SINKS.level());
+        return new Sequence(course.run(), continues, ends, course.redrives(), false);
     }
 
     /** Returns the first picks that make a batch, as far as their stored sizes tell. */

@@ -6,7 +6,6 @@ import dev.penstock.storage.codec.ByteWriter;
 import dev.penstock.storage.codec.Digests;
 import dev.penstock.storage.codec.ModelCodec;
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.SinkRecord;
 import java.util.Map;
@@ -38,24 +37,22 @@ public record Written(long generation, long place, long next, Map<Integer, Long>
     }
 
     /** Returns the stored form of a {@link Writing#place}. It includes the history, because a destination keeps a position for each. */
-    public static long stored(MachineView view, GroupState sink, long place) {
-        return !view.supports(Feature.PLACE_DIGESTS)
-                ? ofAllSettings(view, sink)
-                : inHistory(view, new ByteWriter(32).i64(place));
+    public static long stored(MachineView view, long place) {
+        return inHistory(view, new ByteWriter(32).i64(place));
     }
 
-    /** Returns this record with its place in the form of the present feature level, if the sink's settings are still the same. */
+    /** Returns this record with its place in its {@link #stored} form, if the sink's settings are still the same. */
     public Written upgraded(MachineView view, GroupState sink, long present) {
         return place == ofAllSettings(view, sink)
-                ? new Written(generation, stored(view, sink, present), next, leftOut)
+                ? new Written(generation, stored(view, present), next, leftOut)
                 : this;
     }
 
     public boolean isAt(MachineView view, GroupState sink, long present) {
-        return upgraded(view, sink, present).place == stored(view, sink, present);
+        return upgraded(view, sink, present).place == stored(view, present);
     }
 
-    /** Returns the form that the nodes below {@link Feature#PLACE_DIGESTS} know. */
+    /** Returns the form that was stored below feature level 8. */
     private static long ofAllSettings(MachineView view, GroupState sink) {
         ByteWriter out = new ByteWriter(256);
         ModelCodec.writeFields(out, SinkFields.of(sink.config()).settings());

@@ -121,8 +121,7 @@ public record FillApi(FillService fills, ReaderPool readers) {
                                 ErrorCode.OFFSET_OUT_OF_RANGE,
                                 ErrorCode.SOURCE_CONFLICT,
                                 ErrorCode.UNKNOWN_GROUP,
-                                ErrorCode.MASTER_KEY,
-                                ErrorCode.UPGRADE_UNFINISHED)
+                                ErrorCode.MASTER_KEY)
                         .handle(call -> begin(call.body()))
                         .onLeader(Repeat.SAFE)
                         .waiting(exchange -> PLAN_MILLIS),

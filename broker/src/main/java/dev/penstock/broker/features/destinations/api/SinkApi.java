@@ -220,7 +220,7 @@ public record SinkApi(
         List<String> tables =
                 GroupBackfill.tables(backfills, sink.stream(), sink.group().filter(), at.noun);
         if (sink.values().get(CopySettings.MIRROR).orElse(false)
-                || (tables.size() > MAX_BACKFILLS && service.copies().areStored() && service.keepsCopy(sink))) {
+                || (tables.size() > MAX_BACKFILLS && service.keepsCopy(sink))) {
             return service.create(sink, request.group().start())
                     .thenCompose(created -> fill(created.group().group())
                             .thenCompose(

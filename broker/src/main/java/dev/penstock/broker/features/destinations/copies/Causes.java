@@ -24,13 +24,13 @@ import java.util.stream.Stream;
 /**
  * Finds what has happened since a {@link CopyRecord} was stored, and brings it up to the present. Pure, and a second call changes nothing.
  *
- * @param server that of the {@link WrittenTargets}; empty below their feature level
+ * @param server that of the {@link WrittenTargets}
  * @param backfills for each table, the last backfill of all its rows that the sink gets
  */
 record Causes(
         CopyPlan plan,
         List<Long> marks,
-        Optional<Long> server,
+        long server,
         Written written,
         Map<TableName, BackfillState> backfills,
         TableState.Moment now) {
@@ -59,7 +59,7 @@ record Causes(
     }
 
     private Optional<WrittenTargets> noTargets(boolean isInherited) {
-        return server.map(digest -> new WrittenTargets(digest, isInherited, new TreeMap<>()));
+        return Optional.of(new WrittenTargets(server, isInherited, new TreeMap<>()));
     }
 
     private static TableState unknown(TableVersion table, boolean keepsRows) {
@@ -114,8 +114,7 @@ record Causes(
                     : record.after(Cause.Plain.UNKNOWABLE, now);
             if (mark == Mark.TARGET) {
                 record = record.withTargets(record.targets()
-                        .map(was -> was.afterNewSettings(
-                                server.orElseThrow(), plan.traits().isMirror())));
+                        .map(was -> was.afterNewSettings(server, plan.traits().isMirror())));
             }
             if (mark != Mark.SEEK) {
                 record = record.unproven(now);

@@ -12,7 +12,6 @@ import dev.penstock.sinks.types.spi.SinkType;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BackfillState;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.SinkRecord;
@@ -86,8 +85,7 @@ public record CopyStatus(
                     Causes steps = new Causes(
                             plan,
                             Mark.all(sink, type, view.history()),
-                            Optional.of(DestinationId.of(type, settings).server())
-                                    .filter(any -> view.supports(Feature.WRITTEN_TARGETS)),
+                            DestinationId.of(type, settings).server(),
                             Written.of(view, sink),
                             newestBackfills(view, sink),
                             new TableState.Moment(stored.revision() + 1, wallMillis));
@@ -95,17 +93,12 @@ public record CopyStatus(
                             ? CopyRecordCodec.decode(stored.value())
                             : adopted(steps, VerificationField.of(view, sink));
                     CopyRecord record = steps.advance(was);
-                    if (!view.supports(Feature.SINK_RECORDS)) {
-                        record = record.after(
-                                new Cause.Hindered("it is reconciled when the upgrade of the cluster is finished"),
-                                steps.now());
-                    }
                     return new CopyStatus(
                             plan, record, stored.exists() && record.equals(was), steps.now(), steps.backfills());
                 });
     }
 
-    /** Takes over what a cluster below feature level 7 keeps among the settings of the group. */
+    /** Takes over what a cluster below feature level 7 has kept among the settings of the group. */
     private static CopyRecord adopted(Causes steps, VerificationField verifications) {
         GroupConfig config = steps.plan().sink().config();
         String reason = MigrationField.of(config).map(MigrationField::stale).orElse("");

@@ -313,9 +313,6 @@ public record ConsumerResources(
                                         .orElse(new StreamState(
                                                 0, group.text("stream"), 0, 0, 0, 0, Retention.UNLIMITED)),
                                 declared(group).start())));
-        if (declared(group).pacedBackfill()) {
-            checks.attempt("paced_backfill", () -> backfills.exclusive().checkAvailable(true));
-        }
         checks.require(
                 declared(group).wantedBackfill() == GroupBackfill.Wanted.NONE
                         || filter.actions().isEmpty()

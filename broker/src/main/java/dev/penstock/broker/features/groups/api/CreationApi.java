@@ -174,7 +174,6 @@ record CreationApi(
     /** A repeated request keeps the offset that the first one has found. */
     private CompletableFuture<GroupConfig> ended(
             GroupConfig config, String stream, StartPosition until, Optional<GroupState> known) {
-        GroupEnd.requireLevel(groups.appliedState());
         return known.flatMap(group -> GroupEnd.of(group.config()))
                 .filter(end -> end.asked().isSameRequest(until))
                 .map(CompletableFuture::completedFuture)

@@ -26,10 +26,9 @@ public record GroupBackfill(BackfillService backfills, String name, String strea
         PACED
     }
 
-    /** Returns the other groups and webhooks that get the rows. Refuses a backfill that the cluster cannot make. */
+    /** Returns the other groups and webhooks that get the rows. */
     public CompletableFuture<BackfillRecipients> others(ReaderPool readers) {
         if (wanted != Wanted.SHARED) {
-            backfills.exclusive().checkAvailable(wanted == Wanted.PACED);
             return CompletableFuture.completedFuture(BackfillRecipients.NONE);
         }
         return readers.read(() -> backfills.recipients(stream, tables, name));

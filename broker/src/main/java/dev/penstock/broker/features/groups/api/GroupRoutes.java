@@ -3,7 +3,6 @@ package dev.penstock.broker.features.groups.api;
 import dev.penstock.base.ports.DefaultStream;
 import dev.penstock.broker.engine.events.EventSearch;
 import dev.penstock.broker.features.groups.GroupService;
-import dev.penstock.broker.features.groups.LossService;
 import dev.penstock.broker.features.groups.stats.Sampler;
 import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.broker.features.streams.ReplayEnds;
@@ -25,8 +24,7 @@ public record GroupRoutes(
         List<Route> routes = new ArrayList<>();
         routes.addAll(new CreationApi(groups, backfills, codec, readers, defaultStream, ends).routes(fresh));
         routes.addAll(new GroupApi(groups, backfills, codec, sampler, readers).routes(fresh));
-        routes.addAll(
-                new RepairApi(groups, new LossService(groups, groups.appliedState()), search, readers, ends).routes());
+        routes.addAll(new RepairApi(groups, search, readers, ends).routes());
         routes.addAll(new MessageApi(groups, responses, guard).routes());
         routes.add(new InspectionApi(groups, readers, guard).route());
         routes.add(new TraceApi(groups, readers).route());

@@ -32,7 +32,6 @@ import dev.penstock.broker.http.route.RequestPipeline;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
 import dev.penstock.broker.http.route.WebhookGuard;
-import dev.penstock.storage.model.Feature;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -237,10 +236,7 @@ record MessageApi(GroupService groups, ReceiveResponses responses, WebhookGuard 
         if (exchange.followerIndex() != 0 || !headers.hasToken("Prefer", "compact")) {
             return ResponseForm.PLAIN;
         }
-        if (headers.hasToken("Prefer", "compact-2") && groups.appliedState().supports(Feature.COMPACT_2)) {
-            return ResponseForm.COMPACT_2;
-        }
-        return groups.appliedState().supports(Feature.RUN_RECEIPTS) ? ResponseForm.COMPACT : ResponseForm.PLAIN;
+        return headers.hasToken("Prefer", "compact-2") ? ResponseForm.COMPACT_2 : ResponseForm.COMPACT;
     }
 
     private static boolean areAllOk(ReceiveResult received) {

@@ -6,7 +6,6 @@ import static dev.penstock.base.ports.ErrorCode.OFFSET_ABANDONED;
 import static dev.penstock.base.ports.ErrorCode.OFFSET_OUT_OF_RANGE;
 import static dev.penstock.base.ports.ErrorCode.OFFSET_TRIMMED;
 import static dev.penstock.base.ports.ErrorCode.SOURCE_UNAVAILABLE;
-import static dev.penstock.base.ports.ErrorCode.UPGRADE_UNFINISHED;
 import static dev.penstock.broker.features.groups.api.GroupApi.action;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -18,7 +17,6 @@ import dev.penstock.broker.engine.settings.GroupEnd;
 import dev.penstock.broker.features.groups.GroupSeeks;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.GroupWriter;
-import dev.penstock.broker.features.groups.LossService;
 import dev.penstock.broker.features.groups.inspect.SeekPreview;
 import dev.penstock.broker.features.streams.ReplayEnds;
 import dev.penstock.broker.features.streams.api.StartPositions;
@@ -42,7 +40,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /** The routes with which an operator moves a group, or deals with its failed and lost messages. Thread-safe. */
-record RepairApi(GroupService groups, LossService losses, EventSearch search, ReaderPool readers, ReplayEnds ends) {
+record RepairApi(GroupService groups, EventSearch search, ReaderPool readers, ReplayEnds ends) {
 
     record SeekGroupRequest(
             @As(StartPositions.class) StartPosition to,
@@ -102,19 +100,14 @@ record RepairApi(GroupService groups, LossService losses, EventSearch search, Re
                         .named("seekGroup", "Move a group to another position. Earlier receipts become invalid.")
                         .body(SeekGroupRequest.class)
                         .returns(200, Sought.class, "The old and the new position.")
-                        .fails(
-                                OFFSET_OUT_OF_RANGE,
-                                OFFSET_TRIMMED,
-                                OFFSET_ABANDONED,
-                                UPGRADE_UNFINISHED,
-                                SOURCE_UNAVAILABLE)
+                        .fails(OFFSET_OUT_OF_RANGE, OFFSET_TRIMMED, OFFSET_ABANDONED, SOURCE_UNAVAILABLE)
                         .handle(call -> seek(call.parameters().group(), call.body()))
                         .onLeader(Repeat.NEVER),
                 action("retry-now")
                         .named("retryGroupNow", "End the delays of the messages that wait after a failed delivery.")
                         .body(RetryNow.RetryRequest.class)
                         .returns(200, RetryNow.RetriedMessages.class, "The messages can be delivered.")
-                        .fails(UPGRADE_UNFINISHED, OFFSET_ABANDONED)
+                        .fails(OFFSET_ABANDONED)
                         .handle(call -> groups.retries()
                                 .retryNow(call.parameters().group(), call.body().only())
                                 .thenApply(RetryNow::reply))
@@ -125,7 +118,7 @@ record RepairApi(GroupService groups, LossService losses, EventSearch search, Re
                                 "Remove one message from a group, without a receipt. The event stays in the stream.")
                         .body(DiscardMessageRequest.class)
                         .returns(200, Discarded.class, "Only a seek makes the group deliver the message again.")
-                        .fails(NOT_FOUND, UPGRADE_UNFINISHED, OFFSET_ABANDONED)
+                        .fails(NOT_FOUND, OFFSET_ABANDONED)
                         .handle(call -> groups.discards()
                                 .discard(call.parameters().group(), call.body().offset())
                                 .thenApply(Reply.ok(new Discarded(1))::withLogIndex))
@@ -135,8 +128,8 @@ record RepairApi(GroupService groups, LossService losses, EventSearch search, Re
                                 "acceptLoss",
                                 "End the alert `messages_lost` of a group, until it loses another message.")
                         .returns(200, AcceptedLosses.class, "The loss is accepted.")
-                        .fails(UPGRADE_UNFINISHED)
-                        .handle(call -> losses.accept(call.parameters().group()).thenApply(RepairApi::accepted))
+                        .handle(call ->
+                                groups.acceptLoss(call.parameters().group()).thenApply(RepairApi::accepted))
                         .onLeader(Repeat.SAFE));
     }
 
@@ -153,7 +146,6 @@ record RepairApi(GroupService groups, LossService losses, EventSearch search, Re
         if (given.value().isEmpty()) {
             return CompletableFuture.completedFuture(given.isGiven() ? GroupEnd.REMOVED : TaggedFields.NONE);
         }
-        GroupEnd.requireLevel(groups.appliedState());
         StartPosition until = given.value().get();
         try (MachineView view = groups.appliedState().openView()) {
             GroupState group = GroupCommandExecutor.named(view, name);

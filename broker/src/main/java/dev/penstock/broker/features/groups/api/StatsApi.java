@@ -1,7 +1,6 @@
 package dev.penstock.broker.features.groups.api;
 
 import static dev.penstock.base.ports.ErrorCode.UNKNOWN_GROUP;
-import static dev.penstock.base.ports.ErrorCode.UPGRADE_UNFINISHED;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.penstock.base.ports.AppliedState;
@@ -24,7 +23,6 @@ import dev.penstock.broker.http.route.GroupNames;
 import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.broker.http.route.Reply;
 import dev.penstock.broker.http.route.Route;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupState;
 import java.math.BigDecimal;
 import java.time.Clock;
@@ -110,7 +108,7 @@ public record StatsApi(History history, GroupService groups, AppliedState state,
                 .named("stats", "Get rates, backlogs and latencies, with up to an hour of history.")
                 .parameters(StatsQuery.class)
                 .returns(200, Stats.class, "The history, oldest first.")
-                .fails(UNKNOWN_GROUP, UPGRADE_UNFINISHED)
+                .fails(UNKNOWN_GROUP)
                 .handle(call -> readers.read(() -> Reply.ok(read(call.parameters()))));
     }
 
@@ -118,10 +116,6 @@ public record StatsApi(History history, GroupService groups, AppliedState state,
         long range = query.range().toSeconds();
         if (range < MIN_RANGE_SECONDS || range > MAX_RANGE_SECONDS) {
             throw HttpFailure.invalid("expected 1m to 1h for 'range'");
-        }
-        if (!state.supports(Feature.SHARED_STATISTICS)) {
-            throw new HttpFailure(
-                    UPGRADE_UNFINISHED, "statistics are available when the upgrade of the cluster is finished");
         }
         Step step = Step.forRange(range);
         List<Slot> slots = history.range(step, range, clock.instant().getEpochSecond());

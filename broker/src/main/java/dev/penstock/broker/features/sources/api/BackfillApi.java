@@ -76,7 +76,7 @@ public final class BackfillApi {
                         .body(StartBackfillRequest.class)
                         .returns(200, Backfill.class, "The same backfill already runs.")
                         .returns(201, Backfill.class, "The backfill is queued.")
-                        .fails(ErrorCode.BACKFILL_EXISTS, ErrorCode.UNKNOWN_GROUP, ErrorCode.UPGRADE_UNFINISHED)
+                        .fails(ErrorCode.BACKFILL_EXISTS, ErrorCode.UNKNOWN_GROUP)
                         .handle(call -> start(call.parameters().source(), call.body())),
                 ofSource("GET", "/backfills", Access.monitor())
                         .named("listBackfills", "List the backfills of a source, sorted by number.")

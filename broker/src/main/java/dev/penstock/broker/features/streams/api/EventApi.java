@@ -233,7 +233,6 @@ record EventApi(
         EventSelector selector = EventSelector.withQueues(
                         queue -> exchange.identity().may(Scope.CONSUME, queue))
                 .with(query.transform().withToken(exchange));
-        TransformMembers.requireLevel(state, selector.transforms().asked());
         LongFunction<Page> from = next -> pages.read(query.stream(), next, selector, query.limit(), MAX_BYTES);
         Supplier<Page> first = () -> from.apply(offsetOf(start, query.stream()));
         EventPoll poll = new EventPoll(growth, readers);

@@ -10,7 +10,6 @@ import dev.penstock.broker.engine.events.EventReader.Page;
 import dev.penstock.broker.engine.events.EventSelector;
 import dev.penstock.broker.engine.events.Positions;
 import dev.penstock.broker.engine.events.ReaderTransforms;
-import dev.penstock.broker.engine.settings.PatternLevel;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Request;
 import dev.penstock.broker.http.Response;
@@ -87,7 +86,6 @@ public final class FollowStream {
     private final StreamEnd end;
     private final ReaderPool readers;
     private final Duration heartbeat;
-    private final StreamPositions positions;
     private final GatherInterval gather = new GatherInterval();
     private final SharedReads shared = new SharedReads(System::nanoTime);
 
@@ -104,7 +102,6 @@ public final class FollowStream {
         this.end = end;
         this.readers = readers;
         this.heartbeat = heartbeat;
-        this.positions = new StreamPositions(state);
     }
 
     /**
@@ -151,8 +148,6 @@ public final class FollowStream {
                 exchange.token().filter(StreamToken::followsTables).isPresent(),
                 query.transform().withToken(exchange),
                 StreamCursor.after(query.cursor(), Instant.now()));
-        PatternLevel.require(state, reader.filters().get(0));
-        TransformMembers.requireLevel(state, reader.transforms().asked());
         EventSelector selector = selector(reader);
         // A browser that comes again has its old URL, and this field; other clients send it without a value at first.
         StartPosition start = request.headers()
@@ -186,7 +181,7 @@ public final class FollowStream {
     /** Proxies that compress hold events back until a block is full, unless they may not transform the response. */
     private Response endless(Exchange exchange, Reader reader, Page page) {
         EventFraming framing = reader.framing();
-        String position = positions.before(page.next());
+        String position = StreamPositions.before(page.next());
         List<byte[]> body = new ArrayList<>(framing.opening());
         body.addAll(framing.events(page, position));
         body.addAll(framing.control(position, reader.cursor().at(Instant.now()), page.atEnd()));
@@ -198,7 +193,7 @@ public final class FollowStream {
     /** @param isRepeatable whether the request names a position that stays the same, so that a client may ask by an entity tag */
     private Response array(Reader reader, Page page, boolean isRepeatable) {
         boolean polls = reader.framing() == EventFraming.LONG_POLL;
-        String position = positions.before(page.next());
+        String position = StreamPositions.before(page.next());
         Response response = Response.empty(204);
         // A 204 says that the client is up to date.
         if (!polls || !page.events().isEmpty() || !page.atEnd()) {
@@ -212,7 +207,7 @@ public final class FollowStream {
 
     /** Adds what a client of Durable Streams asks of a stream's description with {@code HEAD}. */
     Response withEnd(Response description, StreamState stream) {
-        return positioned(description, "no-store", positions.before(stream.shown(stream.end())));
+        return positioned(description, "no-store", StreamPositions.before(stream.shown(stream.end())));
     }
 
     private static Response positioned(Response response, String cacheControl, String position) {
@@ -325,7 +320,7 @@ public final class FollowStream {
 
         private SharedReads.Piece readShared(long offset) {
             Page page = read(reader.stream(), offset, selector);
-            return reader.framing().shared(page, positions.before(page.next()));
+            return reader.framing().shared(page, StreamPositions.before(page.next()));
         }
 
         private List<byte[]> report(SharedReads.Piece piece) {
@@ -333,7 +328,10 @@ public final class FollowStream {
             reportedEnd = piece.atEnd();
             List<byte[]> bytes = new ArrayList<>(List.of(piece.bytes()));
             bytes.addAll(reader.framing()
-                    .control(positions.before(piece.next()), reader.cursor().at(Instant.now()), piece.atEnd()));
+                    .control(
+                            StreamPositions.before(piece.next()),
+                            reader.cursor().at(Instant.now()),
+                            piece.atEnd()));
             return bytes;
         }
 

@@ -16,7 +16,6 @@ import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.expressions.transforms.Transform;
 import dev.penstock.expressions.transforms.TransformJson;
 import dev.penstock.storage.model.EventFilter;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.TableVersion;
 import java.time.Duration;
 import java.util.List;
@@ -50,7 +49,7 @@ public final class LeaderWarnings {
     public LeaderWarnings(FilterCheck check, ReaderPool readers, LeaderCall.Ports cluster) {
         this.check = check;
         this.readers = readers;
-        this.leader = new LeaderCall(cluster, PATH, Feature.FILTER_WARNINGS, TIMEOUT, this::check);
+        this.leader = new LeaderCall(cluster, PATH, TIMEOUT, this::check);
     }
 
     /**

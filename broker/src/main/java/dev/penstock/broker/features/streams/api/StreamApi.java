@@ -5,7 +5,6 @@ import static dev.penstock.base.ports.ErrorCode.OFFSET_OUT_OF_RANGE;
 import static dev.penstock.base.ports.ErrorCode.OFFSET_TRIMMED;
 import static dev.penstock.base.ports.ErrorCode.SOURCE_CONFLICT;
 import static dev.penstock.base.ports.ErrorCode.UNKNOWN_STREAM;
-import static dev.penstock.base.ports.ErrorCode.UPGRADE_UNFINISHED;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.ports.AppliedState;
@@ -95,7 +94,7 @@ public record StreamApi(AppliedState state, StreamRetention retention, ReaderPoo
                         .parameters(StreamPath.class)
                         .body(UpdateStreamRequest.class)
                         .returns(200, Stream.class, "The stream.")
-                        .fails(UNKNOWN_STREAM, UPGRADE_UNFINISHED)
+                        .fails(UNKNOWN_STREAM)
                         .handle(call ->
                                 update(call.parameters().stream(), call.body().retention()))
                         .onLeader(Repeat.SAFE),

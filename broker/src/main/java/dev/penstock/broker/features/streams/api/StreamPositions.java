@@ -1,9 +1,7 @@
 package dev.penstock.broker.features.streams.api;
 
-import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.text.Offsets;
 import dev.penstock.broker.http.OffsetInput;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.StartPosition;
 
 /** Positions in a followed stream, as Durable Streams has them: the offset of the last event that a client has. Thread-safe. */
@@ -20,18 +18,11 @@ final class StreamPositions {
      */
     private static final String BEFORE_FIRST = "-000000000000001";
 
-    private final AppliedState state;
-
-    StreamPositions(AppliedState state) {
-        this.state = state;
-    }
+    private StreamPositions() {}
 
     /** The position of a client that needs the event at {@code next} next. */
-    String before(long next) {
-        if (next > 0) {
-            return Offsets.format(next - 1);
-        }
-        return state.supports(Feature.BEFORE_FIRST_POSITION) ? BEFORE_FIRST : BEGINNING;
+    static String before(long next) {
+        return next > 0 ? Offsets.format(next - 1) : BEFORE_FIRST;
     }
 
     /** Returns where a client with this position continues. */

@@ -2,14 +2,12 @@ package dev.penstock.broker.features.streams.api;
 
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 import static dev.penstock.base.ports.ErrorCode.UNKNOWN_STREAM;
-import static dev.penstock.base.ports.ErrorCode.UPGRADE_UNFINISHED;
 import static dev.penstock.broker.features.streams.api.StreamApi.API;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.Streams;
 import dev.penstock.broker.engine.events.EventSelector;
-import dev.penstock.broker.engine.settings.PatternLevel;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.auth.ApiKey;
 import dev.penstock.broker.http.auth.StreamToken;
@@ -67,7 +65,7 @@ record TokenApi(StreamTokens tokens, AppliedState state, LeaderWarnings warnings
                 .parameters(StreamPath.class)
                 .body(CreateStreamTokenRequest.class)
                 .returns(201, IssuedToken.class, "The token. It is not stored.")
-                .fails(UNKNOWN_STREAM, UPGRADE_UNFINISHED)
+                .fails(UNKNOWN_STREAM)
                 .handle(call -> create(call.exchange(), call.parameters().stream(), call.body()));
     }
 
@@ -75,8 +73,6 @@ record TokenApi(StreamTokens tokens, AppliedState state, LeaderWarnings warnings
             Exchange exchange, String stream, CreateStreamTokenRequest request) {
         EventFilter filter = checked(request.filter().orElse(EventFilter.ALL));
         Transform transform = request.transform().orElse(Transform.NONE);
-        PatternLevel.require(state, filter);
-        TransformMembers.requireLevel(state, transform);
         Instant expires = tokens.now().plus(request.expiresIn()).truncatedTo(ChronoUnit.MILLIS);
         ApiKey maker =
                 exchange.key().orElseThrow(() -> new IllegalStateException("expected a key that this node looked at"));

@@ -1,8 +1,5 @@
 package dev.penstock.broker.features.streams.api;
 
-import dev.penstock.base.ports.AppliedState;
-import dev.penstock.base.ports.ErrorCode;
-import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.features.sources.FilterCheck;
 import dev.penstock.broker.features.sources.warnings.TransformNames;
 import dev.penstock.broker.http.HttpFailure;
@@ -21,15 +18,5 @@ public final class TransformMembers {
                 .ifPresent(refusal -> {
                     throw HttpFailure.invalid(refusal);
                 });
-    }
-
-    /** A reader goes on at another node after a fault, so all nodes must know transforms. */
-    static void requireLevel(AppliedState state, Transform transform) {
-        if (!transform.isNone() && !state.supports(transform.feature())) {
-            throw new Refused(
-                    ErrorCode.UPGRADE_UNFINISHED,
-                    "'transform' can be used when the upgrade of the cluster is finished, because a node of the version"
-                            + " before does not apply it");
-        }
     }
 }

@@ -42,11 +42,7 @@ public record VerificationApi(Verifier verifier, ReaderPool readers) {
                                 "Begin to compare a copy with its source. A running verification is joined if it does the same, and else replaced.")
                         .body(VerifyRequest.class)
                         .returns(200, SinkVerification.class, "The verification has begun.")
-                        .fails(
-                                ErrorCode.UNKNOWN_GROUP,
-                                ErrorCode.GROUP_CHANGED,
-                                ErrorCode.UPGRADE_UNFINISHED,
-                                ErrorCode.MASTER_KEY)
+                        .fails(ErrorCode.UNKNOWN_GROUP, ErrorCode.GROUP_CHANGED, ErrorCode.MASTER_KEY)
                         .handle(call -> after(
                                 call,
                                 verifier.verifications()

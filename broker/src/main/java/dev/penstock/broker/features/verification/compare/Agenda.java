@@ -57,8 +57,7 @@ record Agenda(Sides sides, Scope scope, List<List<Scope.Unit>> passes) implement
             List<TableVersion> before = copy.plan().tables();
             catchUp.await(journal.sink());
             copy = journal.begin();
-            if (before.equals(copy.plan().tables())
-                    && (copy.isStored() || !ports.sinks().copies().areStored())) {
+            if (before.equals(copy.plan().tables()) && copy.isStored()) {
                 return copy;
             }
         }

@@ -185,7 +185,7 @@ public final class Comparison {
                     }
                     isOutdated = !follow(agenda, postponed, isLast);
                 }
-                if (ports.sinks().copies().areStored() && (isOutdated || !postponed.isEmpty())) {
+                if (isOutdated || !postponed.isEmpty()) {
                     journal.store(List.of());
                 }
             }

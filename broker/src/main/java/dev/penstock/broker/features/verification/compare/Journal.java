@@ -69,7 +69,7 @@ final class Journal {
         CopyStatus copy = present();
         sink = new StoredSink(copy.plan().sink(), sink.stream(), sink.row());
         ownership = new Ownership(copy);
-        revision = copy.now().revision() - (copies.areStored() ? 1 : 0);
+        revision = copy.now().revision() - 1;
         try (MachineView view = ports.state().openView()) {
             offset = view.numbering(sink.group().streamId()).shown(view.lowWatermark(sink.group()));
         }
@@ -165,9 +165,8 @@ final class Journal {
         return Set.copyOf(pending.keySet());
     }
 
-    /** Below feature level 7 the results of all tables have to be stored together. */
     boolean isDue() {
-        return copies.areStored() && System.nanoTime() - dueNanos >= 0;
+        return System.nanoTime() - dueNanos >= 0;
     }
 
     void storeIfDue() {
@@ -211,7 +210,6 @@ final class Journal {
                         || found.outcome().compareTo(Cause.Outcome.COMPLETE) <= 0);
         if (!hasProgress
                 || !assignment.request().repair()
-                || !copies.areStored()
                 || (assignment.is(Assignment.Kind.BACKGROUND) && !hasWritten)) {
             return 0;
         }

@@ -80,9 +80,8 @@ class CausesTest {
                 .map(mark -> mark == Mark.RESTORE ? restore : 0)
                 .toList();
 
-        CopyRecord next = new Causes(
-                        plain, marks, Optional.of(1L), new Written(0, 0, 0, Map.of()), Map.of(), Copies.NOW)
-                .advance(current);
+        CopyRecord next =
+                new Causes(plain, marks, 1, new Written(0, 0, 0, Map.of()), Map.of(), Copies.NOW).advance(current);
 
         assertThat(next.tables().get(3).surplus()).isEqualTo(surplus);
     }
@@ -182,7 +181,7 @@ class CausesTest {
                         versions.stream()
                                 .map(one -> new StreamTables.Stored(one, 0, 0, 0))
                                 .toList()));
-        return new Causes(plan, Copies.MARKS, Optional.of(1L), new Written(0, 0, 0, Map.of()), Map.of(), Copies.NOW);
+        return new Causes(plan, Copies.MARKS, 1, new Written(0, 0, 0, Map.of()), Map.of(), Copies.NOW);
     }
 
     private List<Phase> phases(Causes causes) {

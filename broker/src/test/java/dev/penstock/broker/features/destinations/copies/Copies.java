@@ -26,7 +26,7 @@ public final class Copies {
         GroupState sink = GroupState.created(7, "copy", 1, 1, 0, config, new StartPosition.Earliest(), 0);
         CopyPlan plan =
                 new CopyPlan(sink, new CopyTraits(true, hasColumns, true, false, false), Map.of(), history.stored());
-        return new Causes(plan, marks, Optional.of(1L), new Written(0, 0, 0, leftOut), Map.of(), NOW);
+        return new Causes(plan, marks, 1, new Written(0, 0, 0, leftOut), Map.of(), NOW);
     }
 
     /** Returns the state of a copy of all rows after its stored record, or that of a new one. */
@@ -39,7 +39,7 @@ public final class Copies {
         List<Long> marks = Stream.of(Mark.values())
                 .map(mark -> mark == Mark.TARGET ? settings : 0)
                 .toList();
-        Causes causes = new Causes(plan, marks, Optional.of(settings), new Written(0, 0, 0, Map.of()), Map.of(), now);
+        Causes causes = new Causes(plan, marks, settings, new Written(0, 0, 0, Map.of()), Map.of(), now);
         return new CopyStatus(plan, causes.advance(stored.orElseGet(causes::first)), true, now, Map.of());
     }
 

@@ -14,8 +14,6 @@ import dev.penstock.broker.features.destinations.StoredSinks;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.ServedGroups;
 import dev.penstock.sinks.types.spi.TestPorts;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.Failure;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -29,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 /** Webhooks over a log of their own, with stream {@code main}. No request leaves the process: each is kept and answered. */
 public final class ServedWebhooks implements AutoCloseable, EndpointClient {
 
-    public final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    public final LocalLog log = new LocalLog();
     public final Events events = Events.open(log);
     public final Queue<EndpointRequest> requests = new ConcurrentLinkedQueue<>();
 

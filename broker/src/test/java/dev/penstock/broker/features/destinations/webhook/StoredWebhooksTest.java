@@ -22,8 +22,6 @@ import dev.penstock.sinks.types.spi.TestPorts;
 import dev.penstock.sinks.types.webhook.EndpointRow;
 import dev.penstock.sinks.types.webhook.SigningSecret;
 import dev.penstock.storage.command.GroupCommand;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
@@ -41,7 +39,7 @@ class StoredWebhooksTest {
 
     private static final Map<String, ?> SETTINGS = Map.of("url", "https://example.com/hook");
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
     private final Events events = Events.open(log);
     private long nanos;
     private long nanosPerLook;

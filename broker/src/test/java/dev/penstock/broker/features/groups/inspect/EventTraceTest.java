@@ -22,8 +22,6 @@ import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.GroupCommand;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.DeadLetter;
@@ -59,7 +57,7 @@ class EventTraceTest {
 
     @BeforeEach
     void open() {
-        log = new LocalLog(new Machine(new InMemoryStore()));
+        log = new LocalLog();
         events = new KeyedEvents(log, new Random(1), 5);
         groups = ServedGroups.over(log, 1_000);
     }

@@ -18,8 +18,6 @@ import dev.penstock.broker.features.groups.ServedGroups;
 import dev.penstock.broker.features.groups.inspect.GroupInspection.Messages;
 import dev.penstock.broker.features.groups.inspect.GroupInspection.Query;
 import dev.penstock.broker.features.groups.inspect.GroupInspection.Unsettled;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.UnsettledMessage.State;
@@ -49,7 +47,7 @@ class GroupInspectionTest {
 
     @BeforeEach
     void open() throws Exception {
-        log = new LocalLog(new Machine(new InMemoryStore()));
+        log = new LocalLog();
         events = Events.open(log);
         groups = ServedGroups.over(log, CLOCK, 120_000);
         groups.create("g", "main", new StartPosition.Earliest(), GroupConfig.defaults())

@@ -12,8 +12,6 @@ import dev.penstock.broker.features.groups.inspect.GroupInspection.BlockedKeyEve
 import dev.penstock.broker.features.groups.inspect.GroupInspection.BlockedKeyPage;
 import dev.penstock.broker.features.groups.inspect.GroupInspection.BlockedKeyQuery;
 import dev.penstock.broker.features.groups.inspect.GroupInspection.Place;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
@@ -49,7 +47,7 @@ class WaitingReasonsTest {
 
     @BeforeEach
     void open() throws Exception {
-        log = new LocalLog(new Machine(new InMemoryStore()));
+        log = new LocalLog();
         events = new KeyedEvents(log, random, 5);
         groups = ServedGroups.over(log, 1_000);
         GroupConfig config =

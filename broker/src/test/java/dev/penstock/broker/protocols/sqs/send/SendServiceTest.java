@@ -13,8 +13,6 @@ import dev.penstock.broker.features.groups.ServedGroups;
 import dev.penstock.broker.protocols.sqs.send.SendService.Sent;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.RetentionCommand;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.Emitted;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
@@ -33,7 +31,7 @@ import org.junit.jupiter.api.Test;
 /** Responses to senders, by the arrival of their messages in the log. */
 class SendServiceTest {
 
-    private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    private final LocalLog log = new LocalLog();
     private final BatchCache batches = new BatchCache(1 << 20);
     private final Events events = Events.open(log);
     private final GroupService groups = ServedGroups.over(log, 1_000);

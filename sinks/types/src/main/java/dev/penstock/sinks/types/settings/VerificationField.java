@@ -6,7 +6,6 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Coded;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.SinkRecord;
-import dev.penstock.storage.model.TaggedFields;
 import java.util.List;
 import java.util.Optional;
 
@@ -115,11 +114,6 @@ public record VerificationField(
         long known = isEqual ? 0 : result.verdict == Verdict.DIFFERENT ? result.counts.differences() : differences;
         return new VerificationField(
                 Optional.empty(), Optional.of(result), isEqual ? result.wallMillis : equalWallMillis, known, wanted);
-    }
-
-    /** Returns the change of a group's fields that stores this one below feature level 7. */
-    public TaggedFields stored() {
-        return TaggedFields.NONE.with(TAG, encoded());
     }
 
     public byte[] encoded() {

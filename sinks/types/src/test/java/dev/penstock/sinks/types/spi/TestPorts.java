@@ -5,8 +5,6 @@ import dev.penstock.base.httpclient.EndpointClient;
 import dev.penstock.base.httpclient.EndpointResponse;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.LocalLog;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.Failure;
 import java.time.Clock;
 import java.util.List;
@@ -22,7 +20,7 @@ public final class TestPorts {
     private TestPorts() {}
 
     public static SinkPorts of(EndpointClient http, Clock clock) {
-        return of(http, clock, new LocalLog(new Machine(new InMemoryStore())));
+        return of(http, clock, new LocalLog());
     }
 
     public static SinkPorts of(EndpointClient http, Clock clock, AppliedState state) {
