@@ -4,12 +4,7 @@ import dev.penstock.base.ports.CommandSubmitter;
 import dev.penstock.raft.disk.DiskGuard;
 import dev.penstock.raft.disk.FailStop;
 import dev.penstock.raft.propose.ProposedEntry.Lane;
-import dev.penstock.storage.command.BackfillCommand;
 import dev.penstock.storage.command.Command;
-import dev.penstock.storage.command.DeadLetterCommand;
-import dev.penstock.storage.command.DocumentCommand;
-import dev.penstock.storage.command.FillCommand;
-import dev.penstock.storage.command.VersionCommand;
 import dev.penstock.storage.machine.ApplyResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,7 +111,7 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
     public CompletableFuture<SubmitResult> append(List<Command> commands, long plannedTerm) {
         Command command = commands.get(0);
         Optional<String> shortage = disk.refusal();
-        if (shortage.isPresent() && bringsEvents(command)) {
+        if (shortage.isPresent() && command.addsEvents()) {
             return refused(SubmitFailed.Reason.DISK_FULL, shortage.get());
         }
         int source = command instanceof Command.InStreamOrder next ? next.streamId() : NO_SOURCE;
@@ -131,16 +126,6 @@ public final class Proposer implements CommandSubmitter, AutoCloseable {
     @Override
     public Optional<String> diskShortage() {
         return disk.refusal();
-    }
-
-    private static boolean bringsEvents(Command command) {
-        return command instanceof Command.Append
-                || command instanceof BackfillCommand.BackfillChunk
-                || command instanceof VersionCommand.AppendVersions
-                || command instanceof DocumentCommand.AppendDocuments
-                || command instanceof FillCommand.AppendFilled
-                || command instanceof Command.StopSource
-                || command instanceof DeadLetterCommand.DeadLetter;
     }
 
     private CompletableFuture<SubmitResult> enqueue(Lane lane, List<Command> commands, int source, long plannedTerm) {

@@ -66,6 +66,11 @@ public sealed interface Command
         return CommandType.of(this);
     }
 
+    /** Returns whether it can add events to a stream. A leader whose disk is nearly full refuses to append such a command. */
+    default boolean addsEvents() {
+        return false;
+    }
+
     /**
      * Command that is compared with the stored position of its source, and keeps its place among the source's appends.
      */
@@ -81,6 +86,11 @@ public sealed interface Command
                     SourceTimeline,
                     BackfillCommand.BackfillChunk {
         int streamId();
+
+        @Override
+        default boolean addsEvents() {
+            return true;
+        }
     }
 
     // ---- sources ----
@@ -109,7 +119,12 @@ public sealed interface Command
      * Raises the LSN that may be reported to Postgres as flushed, with nothing pending at {@code previous}.
      * Repeated: changes nothing, because the bound only rises.
      */
-    record SourceBound(int streamId, SourcePosition previous, Lsn bound) implements InStreamOrder {}
+    record SourceBound(int streamId, SourcePosition previous, Lsn bound) implements InStreamOrder {
+        @Override
+        public boolean addsEvents() {
+            return false;
+        }
+    }
 
     /**
      * Appends the batch with the gap event, if any, and stops the source, atomically. Compares like Append.
@@ -131,14 +146,24 @@ public sealed interface Command
             String systemId,
             int timeline,
             Lsn consistentPoint)
-            implements InStreamOrder {}
+            implements InStreamOrder {
+        @Override
+        public boolean addsEvents() {
+            return false;
+        }
+    }
 
     /**
      * Records that a promoted server had everything up to {@code previous} and streams from a later timeline. Committed
      * before anything of that timeline is appended: only later promotions are then compared with what is stored.
      * Repeated: changes nothing.
      */
-    record SourceTimeline(int streamId, SourcePosition previous, int timeline) implements InStreamOrder {}
+    record SourceTimeline(int streamId, SourcePosition previous, int timeline) implements InStreamOrder {
+        @Override
+        public boolean addsEvents() {
+            return false;
+        }
+    }
 
     /**
      * Records the tables that the source's publication has or had: the next leader notices a table that has left it.

@@ -15,6 +15,11 @@ public sealed interface DeadLetterCommand extends Command {
         public DeadLetter {
             messages = List.copyOf(messages);
         }
+
+        @Override
+        public boolean addsEvents() {
+            return true;
+        }
     }
 
     /**

@@ -21,7 +21,12 @@ public sealed interface HistoryCommand extends Command {
      * again. The offsets of a stream that still {@linkplain dev.penstock.storage.model.Numbering#retraces retraces} jump here.
      * Repeated: changes nothing.
      */
-    record Diverge(int streamId) implements HistoryCommand, Command.InStreamOrder {}
+    record Diverge(int streamId) implements HistoryCommand, Command.InStreamOrder {
+        @Override
+        public boolean addsEvents() {
+            return false;
+        }
+    }
 
     /** Pauses or resumes all connections to sources, webhooks, sinks and the target of backups. Repeated: changes nothing. */
     record PauseCluster(boolean paused) implements HistoryCommand {}

@@ -2,7 +2,7 @@ package dev.penstock.broker.features.health;
 
 import dev.penstock.base.alerts.DueWork;
 import dev.penstock.base.status.DocumentStatus;
-import dev.penstock.base.status.Worker;
+import dev.penstock.broker.features.archives.FillWork;
 import dev.penstock.broker.features.destinations.CopyRecords;
 import dev.penstock.broker.features.documents.DocumentWork;
 import dev.penstock.broker.features.groups.GroupWork;
@@ -53,12 +53,7 @@ public final class WorkSurveyor {
         if (view.takeover().paused()) {
             return all;
         }
-        view.streams().stream()
-                .filter(view::isFilling)
-                .forEach(stream -> all.add(DueWork.step(
-                        new Worker(Worker.Kind.FILL, stream.name()),
-                        new DueWork.Mark(stream.id(), stream.end()),
-                        DueWork.Turn.GO_ON)));
+        all.addAll(FillWork.of(view));
         Set<String> read = new HashSet<>();
         for (DueWork source : sources.of(view, wallMillis)) {
             String name = source.lane().worker().name();

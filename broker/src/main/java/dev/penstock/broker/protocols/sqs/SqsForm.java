@@ -52,37 +52,12 @@ public final class SqsForm implements ErrorForm {
             case REQUEST_TIMEOUT -> new SqsFailure(SqsError.TIMEOUT, detail);
             case MALFORMED_REQUEST, EXPECTATION_FAILED, PRECONDITION_FAILED ->
                 new SqsFailure(SqsError.SERIALIZATION, detail);
-            case INVALID_REQUEST, OFFSET_OUT_OF_RANGE, OFFSET_TRIMMED, OFFSET_ABANDONED, GROUP_EXISTS ->
-                new SqsFailure(SqsError.INVALID_PARAMETER_VALUE, detail);
-            // Errors of the APIs for keys, sources and the cluster, which SQS does not have, and those that a retry
-            // does not fix soon.
-            case UNKNOWN_BACKFILL,
-                    SOURCE_CONFLICT,
-                    BACKFILL_EXISTS,
-                    BACKFILL_CHANGED,
-                    DOCUMENTS_CONFLICT,
-                    FILL_REFUSED,
-                    UNKNOWN_KEY,
-                    KEY_EXISTS,
-                    KEY_REVOKED,
-                    KEY_CHANGED,
-                    KEY_LIMIT,
-                    WAIT_TIMEOUT,
-                    WAIT_FAILED,
-                    UNKNOWN_NODE,
-                    MEMBER_CHANGE_REFUSED,
-                    MEMBER_CHANGE_RUNNING,
-                    MASTER_KEY,
-                    UPGRADE_UNFINISHED -> new SqsFailure(SqsError.INVALID_PARAMETER_VALUE, detail);
             case INTERNAL -> new SqsFailure(SqsError.INTERNAL, detail);
-            case GROUP_CHANGED,
-                    NO_LEADER,
-                    OUTCOME_UNKNOWN,
-                    OVERLOADED,
-                    TOO_MANY_CONNECTIONS,
-                    ANSWER_TOO_LATE,
-                    SOURCE_UNAVAILABLE,
-                    NOT_READY -> new SqsFailure(SqsError.UNAVAILABLE, detail);
+            case GROUP_CHANGED -> new SqsFailure(SqsError.UNAVAILABLE, detail);
+            // SQS has no error of its own for the other codes, so a client learns only whether a retry can help.
+            default ->
+                new SqsFailure(
+                        failure.code().temporary() ? SqsError.UNAVAILABLE : SqsError.INVALID_PARAMETER_VALUE, detail);
         };
     }
 
