@@ -1,9 +1,11 @@
 package dev.penstock.base.ports;
 
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.StreamKind;
 import dev.penstock.storage.model.StreamState;
+import java.util.List;
 
-/** Finds streams by name. Stateless. */
+/** Finds streams. Stateless. */
 public final class Streams {
 
     private Streams() {}
@@ -14,6 +16,13 @@ public final class Streams {
      */
     public static StreamState named(String name, AppliedState state, MachineView view) {
         return view.stream(name).orElseThrow(() -> unknown(name, state, view));
+    }
+
+    /** Returns the streams that {@linkplain StreamKind#hasSource have a source}, or had one. */
+    public static List<StreamState> withSource(MachineView view) {
+        return view.streams().stream()
+                .filter(stream -> stream.kind().hasSource())
+                .toList();
     }
 
     private static Refused unknown(String name, AppliedState state, MachineView view) {

@@ -1,7 +1,5 @@
 package dev.penstock.storage.model;
 
-import java.util.regex.Pattern;
-
 /**
  * Stream as applied.
  *
@@ -20,40 +18,32 @@ public record StreamState(
         Retention retention,
         Numbering numbering) {
 
-    public static final String LABEL = "[A-Za-z0-9_-]{1,40}";
-
-    private static final Pattern FILLED = Pattern.compile("[A-Za-z0-9_-]{1,75}\\." + LABEL);
-
-    /** Suffix that no source and no other stream can have. */
-    private static final String DEAD_LETTERS = ".dead";
-
     public StreamState(int id, String name, long earliest, long end, long bytes, long chain, Retention retention) {
         this(id, name, earliest, end, bytes, chain, retention, Numbering.PLAIN);
     }
 
     /** Name of the stream with the dead letters of all groups of a stream. */
     public static String deadLetterName(String stream) {
-        return stream + DEAD_LETTERS;
+        return stream + StreamKind.DEAD_LETTERS_SUFFIX;
     }
 
-    /** True for streams of the machine itself: they have holes and no source, and no group can read them. */
+    public StreamKind kind() {
+        return StreamKind.of(name);
+    }
+
+    /** Code outside this module asks {@link #kind} in place of this method and the next one. */
     public boolean isInternal() {
-        return name.endsWith(DEAD_LETTERS);
+        return kind() == StreamKind.DEAD_LETTERS;
     }
 
-    /** Returns whether its events come from an archive, and not from a source. */
     public boolean isFilled() {
-        return !isInternal() && !origin(name).equals(name);
+        return kind() == StreamKind.FILLED;
     }
 
-    /** A filled stream has the name of the stream that its events come from, a dot, and a label. Any other is its own origin. */
-    public static String origin(String stream) {
-        int dot = stream.indexOf('.');
-        return dot < 0 ? stream : stream.substring(0, dot);
-    }
-
+    /** Code outside this module asks {@link StreamName}. */
     public static boolean isFilledName(String name) {
-        return FILLED.matcher(name).matches() && !name.endsWith(DEAD_LETTERS);
+        return StreamKind.of(name) == StreamKind.FILLED
+                && StreamName.parse(name).isValid();
     }
 
     public StreamState grown(long newEnd, long addedBytes, long newChain) {

@@ -67,7 +67,7 @@ public final class TraceCommand extends ClientCommand implements Runnable {
         if (!stream.isEmpty()) {
             return trace(client, stream);
         }
-        List<String> streams = TailCommand.withoutFilled(client.streams()).stream()
+        List<String> streams = TailCommand.defaults(client.streams()).stream()
                 .map(StreamInfo::name)
                 .toList();
         if (streams.size() > 1 && event.matches("[0-9]{1,19}")) {

@@ -17,7 +17,7 @@ import dev.penstock.client.PenstockException;
 import dev.penstock.client.StartAt;
 import dev.penstock.client.StreamInfo;
 import dev.penstock.client.Transform;
-import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.StreamKind;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -186,7 +186,7 @@ public final class TailCommand extends ClientCommand implements Runnable {
 
     /** @param argument the one that names a stream */
     public static String onlyOne(List<StreamInfo> all, String argument) {
-        List<StreamInfo> streams = withoutFilled(all);
+        List<StreamInfo> streams = defaults(all);
         if (streams.size() != 1) {
             throw new CommandFailed(
                     ExitCode.USAGE,
@@ -201,10 +201,10 @@ public final class TailCommand extends ClientCommand implements Runnable {
         return streams.get(0).name();
     }
 
-    /** A stream that is filled from an archive counts only where there is no other. */
-    public static List<StreamInfo> withoutFilled(List<StreamInfo> all) {
+    /** Returns the streams of a command that names none. One without a source counts only where there is no other. */
+    public static List<StreamInfo> defaults(List<StreamInfo> all) {
         List<StreamInfo> ofSources = all.stream()
-                .filter(one -> !StreamState.isFilledName(one.name()))
+                .filter(one -> StreamKind.of(one.name()).hasSource())
                 .toList();
         return ofSources.isEmpty() ? all : ofSources;
     }

@@ -25,7 +25,7 @@ import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.SourcePosition;
-import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.StreamName;
 import dev.penstock.storage.model.TableVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -125,7 +125,7 @@ public final class EventRenderer {
             Function<DeadLetter, List<BoundTransform>> ofEarlierGroups,
             UnaryOperator<GroupEvent> delivered) {
         List<Transform> all = written(bound);
-        this.stream = StreamState.origin(stream);
+        this.stream = StreamName.parse(stream).origin();
         this.group = group;
         this.transforms = bound;
         this.rewriter = rewriterOf(List.of(), bound);

@@ -23,6 +23,7 @@ import dev.penstock.storage.model.DiskShare;
 import dev.penstock.storage.model.Fill;
 import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.StreamName;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -121,7 +122,7 @@ public final class FillService implements AutoCloseable {
                 throw new Refused(
                         ErrorCode.INVALID_REQUEST, "the archive has no event from this start on and before this end");
             }
-            String stream = archive.newest().stream() + "." + label;
+            String stream = StreamName.filled(archive.newest().stream(), label).text();
             long bytes = archive.bytesOf(archive.covering(from, to));
             Fill fill = new Fill(
                     archive.newest().name().history(), from, to, until, bytes, ports.sealed(origin.access, stream));

@@ -7,6 +7,7 @@ import dev.penstock.base.alerts.UnsentValue;
 import dev.penstock.base.alerts.UnusedQueue;
 import dev.penstock.base.alerts.WithheldColumn;
 import dev.penstock.base.ports.AppliedState;
+import dev.penstock.base.ports.Streams;
 import dev.penstock.base.status.DocumentStatus;
 import dev.penstock.broker.engine.delivery.FilterFailures;
 import dev.penstock.broker.engine.delivery.HeldEvent;
@@ -121,8 +122,8 @@ public final class StateSurveyor {
     }
 
     private static List<String> unlimited(MachineView view) {
-        return view.streams().stream()
-                .filter(stream -> !stream.isFilled() && view.trims().keepsEverything(stream))
+        return Streams.withSource(view).stream()
+                .filter(stream -> view.trims().keepsEverything(stream))
                 .map(StreamState::name)
                 .toList();
     }

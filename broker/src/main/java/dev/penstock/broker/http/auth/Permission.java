@@ -1,7 +1,7 @@
 package dev.penstock.broker.http.auth;
 
 import dev.penstock.storage.model.GroupName;
-import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.StreamName;
 import java.util.Arrays;
 
 /**
@@ -75,7 +75,8 @@ public record Permission(Scope scope, String pattern) {
 
     /** Takes time in proportion to the two lengths' product at most. */
     boolean covers(String groupOrStream) {
-        String name = scope == Scope.READ ? StreamState.origin(groupOrStream) : GroupName.withoutSuffix(groupOrStream);
+        String name =
+                scope == Scope.READ ? StreamName.parse(groupOrStream).origin() : GroupName.withoutSuffix(groupOrStream);
         int p = 0;
         int star = -1;
         int resume = 0;

@@ -12,7 +12,7 @@ import dev.penstock.expressions.transforms.Transform;
 import dev.penstock.expressions.transforms.TransformJson;
 import dev.penstock.storage.codec.Hmac;
 import dev.penstock.storage.model.EventFilter;
-import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.StreamName;
 import dev.penstock.storage.model.TableVersion;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -114,7 +114,8 @@ public final class StreamTokens {
         if (isOver(token)) {
             return new Denied(Reason.EXPIRED, "the token expired at " + token.expires() + "; make another one");
         }
-        Set<Permission> read = Stream.of(new Permission(Scope.READ, StreamState.origin(token.stream())))
+        Set<Permission> read = Stream.of(new Permission(
+                        Scope.READ, StreamName.parse(token.stream()).origin()))
                 .filter(permission -> maker.identity().may(Scope.READ, token.stream()))
                 .collect(Collectors.toSet());
         return new Granted(new ApiKey(maker.id(), maker.secret(), read), Optional.of(token));

@@ -4,13 +4,13 @@ import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.bind.As;
 import dev.penstock.broker.http.bind.Codecs;
 import dev.penstock.storage.model.GroupName;
-import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.StreamName;
 import java.util.regex.Pattern;
 
 /** Names of groups and streams. Stateless. */
 public final class GroupNames {
 
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,75}");
+    private static final Pattern NAME = Pattern.compile(StreamName.ORIGIN);
 
     /** The codec of the name of a group, a webhook or a sink. */
     public static final class OfGroup extends Codecs.Text {
@@ -22,7 +22,7 @@ public final class GroupNames {
     /** The codec of the name of a stream. */
     public static final class OfStream extends Codecs.Text {
         OfStream() {
-            super(NAME.pattern() + "([.]" + StreamState.LABEL + ")?", GroupNames::checkedStream);
+            super(NAME.pattern() + "([.]" + StreamName.LABEL + ")?", GroupNames::checkedStream);
         }
     }
 
@@ -53,7 +53,7 @@ public final class GroupNames {
 
     /** Takes the name of a filled stream too. */
     public static String checkedStream(String name) {
-        return StreamState.isFilledName(name) ? name : checked(name, "stream");
+        return checked(name, "stream", StreamName.parse(name).isValid());
     }
 
     /** The log checks the length: names of queues can be longer. */

@@ -119,8 +119,7 @@ public final class PulseRoutes {
 
     private String stream(Identity identity) {
         try (MachineView view = ports.state().openView()) {
-            List<String> readable = view.streams().stream()
-                    .filter(stream -> !stream.isFilled())
+            List<String> readable = Streams.withSource(view).stream()
                     .map(StreamState::name)
                     .filter(name -> identity.may(Scope.READ, name))
                     .toList();

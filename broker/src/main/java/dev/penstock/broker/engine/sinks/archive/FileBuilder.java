@@ -15,6 +15,7 @@ import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.StreamName;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableName;
@@ -130,7 +131,7 @@ final class FileBuilder implements Closeable {
                             stream.shown(span.end()))));
         }
         return new FileWriter.Context(
-                history, StreamState.origin(stream.name()), before, stream.numbering(), backfills);
+                history, StreamName.parse(stream.name()).origin(), before, stream.numbering(), backfills);
     }
 
     @Override

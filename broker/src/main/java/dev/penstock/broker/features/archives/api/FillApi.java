@@ -29,6 +29,7 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.Fill;
 import dev.penstock.storage.model.StartPosition;
+import dev.penstock.storage.model.StreamName;
 import dev.penstock.storage.model.StreamState;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +45,7 @@ public record FillApi(FillService fills, ReaderPool readers) {
 
     static final class Label extends Codecs.Text {
         Label() {
-            super(StreamState.LABEL, FillApi::checkedLabel);
+            super(StreamName.LABEL, FillApi::checkedLabel);
         }
     }
 
@@ -134,7 +135,7 @@ public record FillApi(FillService fills, ReaderPool readers) {
     }
 
     private static String checkedLabel(String label) {
-        if (!StreamState.isFilledName("main." + label)) {
+        if (!StreamName.filled("main", label).isValid()) {
             throw HttpFailure.invalid(
                     "expected 1 to 40 letters, digits, '-' and '_' for 'name', and not 'dead', but got '"
                             + HttpFailure.shown(label) + "'");

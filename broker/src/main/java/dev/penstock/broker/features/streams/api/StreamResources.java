@@ -3,6 +3,7 @@ package dev.penstock.broker.features.streams.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.ports.AppliedState;
+import dev.penstock.base.ports.Streams;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.ValueType;
 import dev.penstock.base.text.DurationText;
@@ -43,8 +44,7 @@ public record StreamResources(AppliedState state, StreamRetention retention, Sou
     @Override
     public List<ObjectNode> read() {
         try (MachineView view = state.openView()) {
-            return view.streams().stream()
-                    .filter(stream -> !stream.isFilled())
+            return Streams.withSource(view).stream()
                     .<ObjectNode>map(stream -> Member.object()
                             .put("name", stream.name())
                             .set(
