@@ -34,7 +34,7 @@
       <groupId>dev.penstock</groupId>
       <artifactId>penstock-storage</artifactId>
     </dependency>
-    <!-- It defines the settings of a source. LayersTest in broker keeps the replicator away from the rest of it. -->
+    <!-- It has the settings of a source, the backoff and the rate limiter. LayersTest in broker keeps the replicator away from the rest of it. -->
     <dependency>
       <groupId>dev.penstock</groupId>
       <artifactId>penstock-base</artifactId>

@@ -1,7 +1,7 @@
 package dev.penstock.broker;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -157,12 +157,13 @@ class LayersTest {
     }
 
     @Test
-    void shouldShowTheReplicatorOnlyTheSettingsOfBase() {
+    void shouldShowTheReplicatorOnlyTheSettingsAndThePacingOfBase() {
         noClasses()
                 .that()
                 .resideInAPackage(REPLICATOR)
                 .should()
-                .dependOnClassesThat(resideInAPackage(BASE + ".").and(resideOutsideOfPackage(BASE + "settings")))
+                .dependOnClassesThat(
+                        resideInAPackage(BASE + ".").and(resideOutsideOfPackages(BASE + "settings", BASE + "pacing")))
                 .check(CLASSES);
     }
 

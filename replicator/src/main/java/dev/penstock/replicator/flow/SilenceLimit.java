@@ -1,5 +1,6 @@
 package dev.penstock.replicator.flow;
 
+import dev.penstock.base.pacing.ExponentialBackoff;
 import dev.penstock.replicator.feed.SourceProbe.WalSender;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -10,14 +11,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class SilenceLimit {
 
-    private static final long SHORTEST_NANOS = TimeUnit.SECONDS.toNanos(20);
-
-    private static final long LONGEST_NANOS = 8 * SHORTEST_NANOS;
+    private static final ExponentialBackoff LIMITS = ExponentialBackoff.doubling(20_000, 160_000);
 
     /** Age at which a server's state no longer proves that it is alive. */
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    private long nanos = SHORTEST_NANOS;
+    private int attempt = 1;
 
     /**
      * @param seen last state of the server, read on another connection
@@ -30,19 +29,19 @@ final class SilenceLimit {
                 return Long.MAX_VALUE;
             }
             if (sender.pid() == 0) {
-                return SHORTEST_NANOS;
+                return TimeUnit.MILLISECONDS.toNanos(LIMITS.initialMillis());
             }
         }
-        return nanos;
+        return TimeUnit.MILLISECONDS.toNanos(LIMITS.delayMillis(attempt));
     }
 
     /** Doubles the limit for the next connection, in case the server was decoding. */
     void exhausted() {
-        nanos = Math.min(LONGEST_NANOS, nanos * 2);
+        attempt++;
     }
 
     /** Restores the usual limit after a message. */
     void reset() {
-        nanos = SHORTEST_NANOS;
+        attempt = 1;
     }
 }

@@ -1,5 +1,6 @@
 package dev.penstock.replicator.flow;
 
+import dev.penstock.base.pacing.ExponentialBackoff;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceProbe;
@@ -34,13 +35,10 @@ final class SourceLoop {
 
     private static final Logger LOG = LoggerFactory.getLogger(SourceLoop.class);
 
-    private static final long FIRST_DELAY_MILLIS = 100;
-    private static final long LONGEST_DELAY_MILLIS = 5_000;
+    private static final ExponentialBackoff RETRY_BACKOFF = ExponentialBackoff.doubling(100, 5_000);
 
-    /** First delay while a terminated predecessor leaves the slot. */
-    private static final long FIRST_TAKEOVER_MILLIS = 50;
-
-    private static final long LONGEST_TAKEOVER_MILLIS = 500;
+    /** The delays while a terminated predecessor leaves the slot. */
+    private static final ExponentialBackoff TAKEOVER_BACKOFF = ExponentialBackoff.doubling(50, 500);
 
     /** Interval at which a stopped source checks for an operator's decision, and a waiting one for the log's reply. */
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -57,9 +55,10 @@ final class SourceLoop {
     private final Runnable wake;
     private final StatusBoard board;
     private final JsonBytes out;
-    private final Backoff retries;
-    private final Backoff takeovers;
+    private final RandomGenerator random;
     private final GapRequest gapRequest = new GapRequest();
+    private int failures;
+    private int takeoverAttempts;
     private @Nullable GapAcceptance acceptance;
     private volatile boolean closing;
     private Phase phase = Phase.CONNECT;
@@ -120,8 +119,7 @@ final class SourceLoop {
         this.wake = wake;
         this.board = new StatusBoard(config.name());
         this.out = new JsonBytes(config.limits().maxEventBytes());
-        this.retries = new Backoff(FIRST_DELAY_MILLIS, LONGEST_DELAY_MILLIS, random);
-        this.takeovers = new Backoff(FIRST_TAKEOVER_MILLIS, LONGEST_TAKEOVER_MILLIS, random);
+        this.random = random;
     }
 
     SourceStatus status() {
@@ -215,7 +213,7 @@ final class SourceLoop {
                         "internal_error",
                         Failure.of("unexpected failure, see the log: ").then(Failure.thrown(e)),
                         e),
-                retries,
+                delayNanos(RETRY_BACKOFF, ++failures),
                 nowNanos);
     }
 
@@ -255,7 +253,7 @@ final class SourceLoop {
         }
         run = new StreamingRun(config, log, opened, required(session), rows, watches, out, board, wake, nowNanos);
         phase = Phase.STREAMING;
-        takeovers.reset();
+        takeoverAttempts = 0;
         LOG.info(
                 "source {}: streaming slot {} from {}, after {}",
                 config.name(),
@@ -274,7 +272,7 @@ final class SourceLoop {
             return running.step(nowNanos);
         } finally {
             if (running.progressed(nowNanos)) {
-                retries.reset();
+                failures = 0;
                 proof.clear();
             }
         }
@@ -393,12 +391,12 @@ final class SourceLoop {
             return retry(doubt.get(), CHECK_NANOS, nowNanos);
         }
         if (fault instanceof SourceFault.SlotBusy) {
-            return retry(fault, takeovers, nowNanos);
+            return retry(fault, delayNanos(TAKEOVER_BACKOFF, ++takeoverAttempts), nowNanos);
         }
         gapRequest.refuse(Failure.of("no gap can be accepted now: ").then(fault.failure()));
         return fault.code().equals(SourceStatus.SLOT_WATCHED)
                 ? retry(fault, CHECK_NANOS, nowNanos)
-                : retry(fault, retries, nowNanos);
+                : retry(fault, delayNanos(RETRY_BACKOFF, ++failures), nowNanos);
     }
 
     private Optional<SourceFault> doubt(SourceFault.Gap gap) {
@@ -410,8 +408,8 @@ final class SourceLoop {
                 gapRequest.open().isPresent());
     }
 
-    private long retry(SourceFault fault, Backoff backoff, long nowNanos) {
-        return retry(fault, backoff.nextNanos(), nowNanos);
+    private long delayNanos(ExponentialBackoff backoff, int attempts) {
+        return TimeUnit.MILLISECONDS.toNanos(backoff.jitteredDelayMillis(attempts, random.nextDouble()));
     }
 
     private long retry(SourceFault fault, long wait, long nowNanos) {

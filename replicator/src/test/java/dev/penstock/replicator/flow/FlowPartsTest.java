@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class FlowPartsTest {
@@ -131,16 +130,6 @@ class FlowPartsTest {
         assertThat(tracker.confirmed()).isEqualTo(new Lsn(70));
         assertThat(tracker.moved()).isFalse();
         assertThatThrownBy(() -> tracker.confirmed(new Lsn(71))).isInstanceOf(IllegalStateException.class);
-    }
-
-    @Test
-    void shouldBackOffWithJitterUpToTheLongest() {
-        Backoff backoff = new Backoff(100, 5_000, new Random(1));
-        for (long millis : new long[] {100, 200, 400, 800, 1_600, 3_200, 5_000, 5_000}) {
-            assertThat(backoff.nextNanos()).isBetween(millis * MILLI / 2, millis * MILLI);
-        }
-        backoff.reset();
-        assertThat(backoff.nextNanos()).isLessThanOrEqualTo(100 * MILLI);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.penstock.broker.cli.destinations;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.base.pacing.ExponentialBackoff;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.Failures;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Option;
         footer = {"", "Example: penstock sinks verify reports --repair"})
 final class VerifyCommand extends SharedCommands.OfOne implements Callable<Integer> {
 
-    private static final long MAX_POLL_MILLIS = 500;
+    private static final ExponentialBackoff POLL_BACKOFF = ExponentialBackoff.doubling(50, 500);
     private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /** A new leader takes the verification over, so the command outlasts an election. */
@@ -90,16 +91,16 @@ final class VerifyCommand extends SharedCommands.OfOne implements Callable<Integ
         long number = begun.running().or(begun::last).orElseThrow().number();
         long shownNanos = System.nanoTime();
         Verification now = begun;
-        for (long pause = 50;
+        for (int polls = 1;
                 now.running().isPresent()
                         && now.last().map(Verification.Run::number).orElse(0L) < number;
-                pause = Math.min(MAX_POLL_MILLIS, 2 * pause)) {
+                polls++) {
             if (System.nanoTime() - shownNanos >= PROGRESS_NANOS) {
                 shownNanos = System.nanoTime();
                 session.err()
                         .println(SinkTables.plain(progress(now.running().get().json())));
             }
-            now = poll(sinks, pause);
+            now = poll(sinks, POLL_BACKOFF.delayMillis(polls));
         }
         return now.last()
                 .filter(run -> run.number() >= number)

@@ -1,6 +1,7 @@
 package dev.penstock.broker.cli.node;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.base.pacing.ExponentialBackoff;
 import dev.penstock.base.ports.DaemonThreads;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
@@ -11,6 +12,7 @@ import dev.penstock.storage.model.PlainTexts;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.LongConsumer;
@@ -31,8 +33,7 @@ public record ApplyAtStart(ResourceFile file, BiFunction<String, byte[], Respons
     /** The other nodes and the databases may start later. After this time, a change would surprise the operator. */
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
-    private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
+    private static final ExponentialBackoff BACKOFF = ExponentialBackoff.doubling(250, 10_000);
 
     void inBackground() {
         new DaemonThreads("penstock-apply")
@@ -44,7 +45,7 @@ public record ApplyAtStart(ResourceFile file, BiFunction<String, byte[], Respons
     public boolean run(LongSupplier nanoTime, LongConsumer pause) {
         long startNanos = nanoTime.getAsLong();
         String logged = "";
-        for (long nanos = FIRST_PAUSE.toNanos(); ; nanos = Math.min(2 * nanos, MAX_PAUSE.toNanos())) {
+        for (int attempts = 1; ; attempts++) {
             try {
                 apply();
                 return true;
@@ -60,7 +61,7 @@ public record ApplyAtStart(ResourceFile file, BiFunction<String, byte[], Respons
                     LOG.warn("The resource file is not applied yet: {}", PlainTexts.upToQuote(why));
                     logged = why;
                 }
-                pause.accept(nanos);
+                pause.accept(TimeUnit.MILLISECONDS.toNanos(BACKOFF.delayMillis(attempts)));
             }
         }
     }

@@ -1,6 +1,7 @@
 package dev.penstock.broker.features.backups;
 
 import dev.penstock.base.config.BackupSettings;
+import dev.penstock.base.pacing.ExponentialBackoff;
 import dev.penstock.base.ports.LeaderView;
 import dev.penstock.base.status.BackupStatus;
 import dev.penstock.base.status.BackupStatus.Obstacle;
@@ -42,7 +43,7 @@ public final class BackupSchedule {
     private static final long LOOK_MILLIS = 60_000;
 
     /** The shortest pause between two rounds. It doubles with each failure. */
-    private static final long PAUSE_MILLIS = 3_000;
+    private static final ExponentialBackoff BACKOFF = ExponentialBackoff.doubling(3_000, LOOK_MILLIS);
 
     /** How long a target that does not respond delays the creation of a slot. */
     private static final long FIRST_LOOK_MILLIS = 10_000;
@@ -83,7 +84,7 @@ public final class BackupSchedule {
     private volatile Seen seen = new Seen(-1, 0, 0, Optional.empty(), "");
     private BackupCatalog catalog = BackupCatalog.EMPTY;
     private long triedMillis;
-    private long pauseMillis = PAUSE_MILLIS;
+    private int failures;
     private boolean pruneDue;
 
     public BackupSchedule(BackupSettings settings, Cluster cluster, BackupTarget target, InstantSource clock) {
@@ -110,11 +111,11 @@ public final class BackupSchedule {
         try {
             round();
             seen = seen.withFailure("");
-            pauseMillis = PAUSE_MILLIS;
+            failures = 0;
         } catch (IOException | RuntimeException e) {
             LOG.warn("The scheduled backup to {} failed", target, e);
             seen = seen.withFailure(Objects.toString(e.getMessage(), e.toString()));
-            pauseMillis = Math.min(LOOK_MILLIS, 2 * pauseMillis);
+            failures++;
         }
         triedMillis = clock.millis();
     }
@@ -124,7 +125,8 @@ public final class BackupSchedule {
         if (restedMillis >= Math.min(LOOK_MILLIS, settings.intervalMillis())) {
             return true;
         }
-        return restedMillis >= pauseMillis && (!seen.failure.isEmpty() || isRegularDue() || isEarlyDue());
+        return restedMillis >= BACKOFF.delayMillis(failures + 1)
+                && (!seen.failure.isEmpty() || isRegularDue() || isEarlyDue());
     }
 
     private void round() throws IOException {

@@ -1,6 +1,7 @@
 package dev.penstock.broker.features.destinations;
 
 import dev.penstock.base.net.Ignored;
+import dev.penstock.base.pacing.ExponentialBackoff;
 import dev.penstock.base.ports.SourceView;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.features.groups.GroupWriter;
@@ -18,11 +19,14 @@ import org.slf4j.LoggerFactory;
 /** Tests the disabled sinks now and then, and resumes those that pass. A webhook stays disabled, because its test is a request. Thread-safe. */
 final class Revivals {
     private static final Logger LOG = LoggerFactory.getLogger(Revivals.class);
-    private static final long FIRST_PAUSE_MILLIS = 20_000;
-    private static final long LONGEST_PAUSE_MILLIS = 900_000;
+    private static final ExponentialBackoff BACKOFF = new ExponentialBackoff(20_000, 1.5, 900_000);
 
     /** The pause also grows while a sink passes its test and is disabled again. */
-    private record Attempt(long dueMillis, long pauseMillis) {}
+    private record Attempt(int number, long dueMillis) {
+        static Attempt scheduled(int number, long wallMillis) {
+            return new Attempt(number, wallMillis + BACKOFF.delayMillis(number));
+        }
+    }
 
     private final SinkService service;
     private final Map<Integer, Attempt> next = new ConcurrentHashMap<>();
@@ -32,16 +36,14 @@ final class Revivals {
     }
 
     void look(List<StoredSink> sinks, long wallMillis) {
-        next.values().removeIf(attempt -> wallMillis > attempt.dueMillis + LONGEST_PAUSE_MILLIS);
+        next.values().removeIf(attempt -> wallMillis > attempt.dueMillis + BACKOFF.maxMillis());
         for (StoredSink sink : sinks) {
             if (sink.isWebhook() || sink.disabled().isEmpty() || SinkPositions.needsDecision(sink.disabled())) {
                 continue;
             }
-            Attempt attempt = next.computeIfAbsent(
-                    sink.group().id(), first -> new Attempt(wallMillis + FIRST_PAUSE_MILLIS, FIRST_PAUSE_MILLIS));
+            Attempt attempt = next.computeIfAbsent(sink.group().id(), first -> Attempt.scheduled(1, wallMillis));
             if (wallMillis >= attempt.dueMillis) {
-                long pause = Math.min(attempt.pauseMillis * 3 / 2, LONGEST_PAUSE_MILLIS);
-                next.put(sink.group().id(), new Attempt(wallMillis + pause, pause));
+                next.put(sink.group().id(), Attempt.scheduled(attempt.number + 1, wallMillis));
                 Ignored.outcome(CompletableFuture.completedFuture(sink).thenCompose(this::revive));
             }
         }

@@ -1,5 +1,6 @@
 package dev.penstock.replicator.postgres.slot;
 
+import dev.penstock.base.pacing.ExponentialBackoff;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -9,14 +10,11 @@ import java.util.concurrent.TimeUnit;
  */
 public final class CreationLimit {
 
-    private static final int FIRST_SECONDS = 10;
-    private static final int LONGEST_SECONDS = (int) TimeUnit.HOURS.toSeconds(6);
+    private static final ExponentialBackoff LIMITS = ExponentialBackoff.doubling(10_000, TimeUnit.HOURS.toMillis(6));
 
-    private int nextSeconds = FIRST_SECONDS;
+    private int attempts;
 
     int nextSeconds() {
-        int seconds = nextSeconds;
-        nextSeconds = Math.min(LONGEST_SECONDS, nextSeconds * 2);
-        return seconds;
+        return (int) TimeUnit.MILLISECONDS.toSeconds(LIMITS.delayMillis(++attempts));
     }
 }

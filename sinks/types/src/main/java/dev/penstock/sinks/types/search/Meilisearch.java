@@ -1,6 +1,7 @@
 package dev.penstock.sinks.types.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.base.pacing.ExponentialBackoff;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.types.search.SearchHttp.Response;
 import dev.penstock.storage.json.JsonDocument;
@@ -30,7 +31,7 @@ final class Meilisearch implements SearchServer {
     /** The primary key of an index that has none yet. */
     static final String ID_FIELD = "penstock_id";
 
-    private static final long MAX_POLL_MILLIS = 250;
+    private static final ExponentialBackoff POLL_BACKOFF = new ExponentialBackoff(2, 1.5, 250);
 
     /** Failures with these codes have the type of a bad request, but no document is at fault. */
     private static final Pattern STATES =
@@ -203,7 +204,7 @@ final class Meilisearch implements SearchServer {
     /** If the wait fails, the next batch goes on with it, so that a slow server does not get the same task again and again. */
     private JsonNode await(Task task) {
         unfinished = task;
-        for (long pauseMillis = 2; ; pauseMillis = Math.min(MAX_POLL_MILLIS, pauseMillis + pauseMillis / 2)) {
+        for (int polls = 1; ; polls++) {
             Response response = api.call("GET", "/tasks/" + task.uid);
             JsonNode state = isNotFound(response) ? Documents.empty() : success(response);
             String status = state.path("status").asText();
@@ -211,6 +212,7 @@ final class Meilisearch implements SearchServer {
                 unfinished = null;
                 return state;
             }
+            long pauseMillis = POLL_BACKOFF.delayMillis(polls);
             if (api.remainingMillis() <= 2 * pauseMillis) {
                 throw new RequestFailed(Outcome.unavailable("Meilisearch has not finished its task " + task.uid));
             }
