@@ -12,8 +12,7 @@ import java.util.function.Supplier;
 /** Repeats the requests of a loop after temporary faults, until another thread ends the loop. Thread-safe. */
 final class Retries {
 
-    private static final long FIRST_PAUSE_MILLIS = 100;
-    private static final long LAST_PAUSE_MILLIS = 5_000;
+    private static final ExponentialBackoff BACKOFF = new ExponentialBackoff(100, 5_000);
 
     /** Time without a failure after which the pauses begin again with the shortest. Longer than the longest pause. */
     private static final long FORGOTTEN_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -82,8 +81,9 @@ final class Retries {
     /** Reports the failure, and waits before the next attempt. */
     void pause(PenstockException failure) {
         onRetry.accept(failure);
+        double random = ThreadLocalRandom.current().nextDouble();
         try {
-            end.get(pauseMillis(countFailure(), ThreadLocalRandom.current().nextDouble()), TimeUnit.MILLISECONDS);
+            end.get(BACKOFF.jitteredDelayMillis(countFailure(), random), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             // The pause is over.
         } catch (InterruptedException e) {
@@ -98,14 +98,5 @@ final class Retries {
         failures = now - lastFailureNanos > FORGOTTEN_NANOS ? 1 : failures + 1;
         lastFailureNanos = now;
         return failures;
-    }
-
-    /**
-     * Random pause, so that clients do not return together, up to a limit that doubles with each failure.
-     *
-     * @param random from 0 to 1
-     */
-    static long pauseMillis(int failures, double random) {
-        return (long) (random * Math.min(LAST_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(failures - 1, 10)));
     }
 }

@@ -20,7 +20,7 @@ final class Workers {
     /** A handler waits only while more failures than this are unreported, which limits the requests when everything fails. */
     private static final int UNREPORTED_FAILURES = 32;
 
-    private static final long LAST_REDELIVERY_SECONDS = 300;
+    private static final ExponentialBackoff REDELIVERY_BACKOFF = new ExponentialBackoff(1_000, 300_000);
 
     /** The longest wait for instant handlers, whose acknowledgements the next receive takes along. It is short, because one may turn slow. */
     private static final long FINISH_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -144,9 +144,8 @@ final class Workers {
     }
 
     private void fail(Message message, Throwable error) {
-        // The delay doubles with each delivery.
-        long seconds = Math.min(LAST_REDELIVERY_SECONDS, 1L << Math.min(message.deliveryCount() - 1, 10));
-        leases.fail(message.receipt(), Duration.ofSeconds(seconds), error.toString());
+        Duration delay = Duration.ofMillis(REDELIVERY_BACKOFF.delayMillis(message.deliveryCount()));
+        leases.fail(message.receipt(), delay, error.toString());
         try {
             options.onError().accept(error, message);
         } catch (RuntimeException | Error e) {
