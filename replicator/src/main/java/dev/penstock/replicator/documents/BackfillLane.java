@@ -1,5 +1,6 @@
 package dev.penstock.replicator.documents;
 
+import dev.penstock.base.pacing.RateLimiter;
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.DocumentSource;
@@ -22,7 +23,7 @@ final class BackfillLane implements Lane {
 
     /** A backfill as it will be when the log has confirmed its chunks. */
     private static final class Run {
-        private final Pace pace = new Pace();
+        private final RateLimiter limiter = new RateLimiter();
         private long chunks;
         private byte[] cursor;
         private boolean isOver;
@@ -69,26 +70,26 @@ final class BackfillLane implements Lane {
         Run run = runOf(stored);
         boolean awaitsLog = stored.paced() && run.chunks > stored.chunks();
         run.rowsAllowed = awaitsLog ? 0 : ports.log().rowsAllowed(stored);
-        return run.rowsAllowed == 0 ? ReplicatedLog.PACE_CHECK_NANOS : run.pace.restNanos(nowNanos);
+        return run.rowsAllowed == 0 ? ReplicatedLog.PACE_CHECK_NANOS : run.limiter.waitNanos(nowNanos);
     }
 
     private Run runOf(BackfillState stored) {
         Run run = runs.computeIfAbsent(stored.id(), id -> new Run(stored));
-        run.pace.limitTo(stored.rowsPerSecond());
+        run.limiter.setRate(stored.rowsPerSecond());
         return run;
     }
 
     @Override
     public void work(DocumentSource.Look look, long nowNanos) throws SourceFault, BackfillRefused {
         List<BackfillState> due = running.stream()
-                .filter(one -> runOf(one).rowsAllowed > 0 && runOf(one).pace.restNanos(nowNanos) <= 0)
+                .filter(one -> runOf(one).rowsAllowed > 0 && runOf(one).limiter.waitNanos(nowNanos) <= 0)
                 .toList();
         BackfillState backfill =
                 due.stream().filter(one -> one.id() > lastId).findFirst().orElse(due.get(0));
         lastId = backfill.id();
         Run run = runOf(backfill);
         JoinedTable root = look.plan().root();
-        int limit = Math.min(run.rowsAllowed, writer.mostAtOnce(run.pace));
+        int limit = Math.min(run.rowsAllowed, writer.mostAtOnce(run.limiter));
         List<List<String>> keys;
         try {
             keys = ports.source()
@@ -105,7 +106,7 @@ final class BackfillLane implements Lane {
         }
         long estimate =
                 backfill.chunks() == 0 ? ports.source().estimate(DocumentSource.Roots.ALL) : backfill.estimate();
-        DocumentWriter.Chunk chunk = writer.copy(keys, run.pace, nowNanos);
+        DocumentWriter.Chunk chunk = writer.copy(keys, run.limiter, nowNanos);
         List<List<ChangeEvent>> batches = Write.batches(chunk.events());
         for (List<ChangeEvent> batch : batches.subList(0, batches.size() - 1)) {
             send(backfill, batch, estimate);

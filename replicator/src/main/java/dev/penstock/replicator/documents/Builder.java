@@ -1,5 +1,6 @@
 package dev.penstock.replicator.documents;
 
+import dev.penstock.base.pacing.RateLimiter;
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.DocumentSource;
@@ -29,8 +30,8 @@ final class Builder {
     private final Ports ports;
     private final Progress progress;
     private final DocumentWriter writer;
-    private final Pace ofBuilds = new Pace();
-    private final Pace ofChanges = new Pace();
+    private final RateLimiter ofBuilds = new RateLimiter();
+    private final RateLimiter ofChanges = new RateLimiter();
     private final Lane linking;
     private final Queue<Lane> lanes;
     private @Nullable DocumentPlan plan;
@@ -68,8 +69,8 @@ final class Builder {
     @SuppressWarnings("ReferenceEquality") // the source makes a new plan only when something has changed
     long turn(DocumentState state, DocumentDefinition today, long nowNanos) throws SourceFault, BackfillRefused {
         int rate = state.definition().rate();
-        ofBuilds.limitTo(rate);
-        ofChanges.limitTo(rate == 0 && !today.isTimer() ? DocumentDefinition.DEFAULT_RATE : rate);
+        ofBuilds.setRate(rate);
+        ofChanges.setRate(rate == 0 && !today.isTimer() ? DocumentDefinition.DEFAULT_RATE : rate);
         if (ports.outbox().isConfirmed()) {
             progress.links().confirmed();
             progress.sent().confirmed();

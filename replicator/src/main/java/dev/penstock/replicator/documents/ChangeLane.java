@@ -1,5 +1,6 @@
 package dev.penstock.replicator.documents;
 
+import dev.penstock.base.pacing.RateLimiter;
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.DocumentSource;
@@ -20,8 +21,8 @@ final class ChangeLane implements Lane {
     private final Progress progress;
     private final LogFollower follower;
     private final DocumentWriter writer;
-    private final Pace ofLargeChanges;
-    private final Pace unlimited = new Pace();
+    private final RateLimiter ofLargeChanges;
+    private final RateLimiter unlimited = new RateLimiter();
 
     /** Events that have been read up to an offset, and whose documents are not all built. */
     private record Round(Touched touched, long end, int restarts) {}
@@ -34,7 +35,7 @@ final class ChangeLane implements Lane {
 
     private OptionalLong caughtUpNanos = OptionalLong.empty();
 
-    ChangeLane(Ports ports, Progress progress, DocumentWriter writer, Pace ofLargeChanges) {
+    ChangeLane(Ports ports, Progress progress, DocumentWriter writer, RateLimiter ofLargeChanges) {
         this.ports = ports;
         this.progress = progress;
         this.follower = new LogFollower(ports, progress.gate(), false);
@@ -50,7 +51,7 @@ final class ChangeLane implements Lane {
     @Override
     public long restNanos(DocumentPlan plan, long nowNanos) {
         if (round != null && round.restarts == progress.restarts()) {
-            return pace().restNanos(nowNanos);
+            return limiter().waitNanos(nowNanos);
         }
         round = null;
         logEnd = ports.log().endOffset();
@@ -66,10 +67,12 @@ final class ChangeLane implements Lane {
     public void work(DocumentSource.Look look, long nowNanos) throws SourceFault, BackfillRefused {
         Round now = round == null ? begin(look, nowNanos) : round;
         round = now;
-        if (progress.mustTruncate() || progress.scans().nextOfLinks().isPresent() || pace().restNanos(nowNanos) > 0) {
+        if (progress.mustTruncate()
+                || progress.scans().nextOfLinks().isPresent()
+                || limiter().waitNanos(nowNanos) > 0) {
             return;
         }
-        List<ChangeEvent> events = writer.buildSome(now.touched.keys(), pace(), nowNanos);
+        List<ChangeEvent> events = writer.buildSome(now.touched.keys(), limiter(), nowNanos);
         if (now.touched.keys().isEmpty()) {
             round = null;
             progress.moveTo(now.end);
@@ -100,7 +103,7 @@ final class ChangeLane implements Lane {
         return begun;
     }
 
-    private Pace pace() {
+    private RateLimiter limiter() {
         return isSlowed ? ofLargeChanges : unlimited;
     }
 }

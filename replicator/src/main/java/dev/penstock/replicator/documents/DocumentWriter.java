@@ -1,5 +1,6 @@
 package dev.penstock.replicator.documents;
 
+import dev.penstock.base.pacing.RateLimiter;
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.DocumentSource;
@@ -28,6 +29,9 @@ final class DocumentWriter {
     /** A timer asks for the times of this many rows at once, and reads only those that fire. */
     private static final int TIMES_AT_ONCE = 5_000;
 
+    /** The documents that a rate allows in a second are read in this many chunks, so that the load is even. */
+    private static final int CHUNKS_PER_SECOND = 5;
+
     private final Ports ports;
     private final Progress progress;
     private final ChunkSize size;
@@ -45,36 +49,36 @@ final class DocumentWriter {
         fired = plan.timer().map(timer -> new FiredRows(timer, plan.root().key(), progress));
     }
 
-    int mostAtOnce(Pace pace) {
-        return Math.min(size.documents(), pace.mostAtOnce());
+    int mostAtOnce(RateLimiter limiter) {
+        return Math.min(size.documents(), limiter.chunkSize(CHUNKS_PER_SECOND));
     }
 
     /** Builds the first of these documents, and removes them from the map. */
-    List<ChangeEvent> buildSome(Map<List<String>, Action> due, Pace pace, long nowNanos)
+    List<ChangeEvent> buildSome(Map<List<String>, Action> due, RateLimiter limiter, long nowNanos)
             throws SourceFault, BackfillRefused {
         List<List<String>> keys = due.keySet().stream()
-                .limit(fired.isPresent() ? TIMES_AT_ONCE : mostAtOnce(pace))
+                .limit(fired.isPresent() ? TIMES_AT_ONCE : mostAtOnce(limiter))
                 .toList();
-        Chunk chunk = build(keys, key -> Objects.requireNonNull(due.get(key)), pace, nowNanos);
+        Chunk chunk = build(keys, key -> Objects.requireNonNull(due.get(key)), limiter, nowNanos);
         keys.subList(0, chunk.keys).forEach(due::remove);
         return chunk.events;
     }
 
     /** @param actions gives the action of each key, which counts unless the document's former state tells better */
-    Chunk build(List<List<String>> keys, Function<List<String>, Action> actions, Pace pace, long nowNanos)
+    Chunk build(List<List<String>> keys, Function<List<String>, Action> actions, RateLimiter limiter, long nowNanos)
             throws SourceFault, BackfillRefused {
         if (fired.isPresent()) {
-            return fire(fired.get(), keys.subList(0, Math.min(keys.size(), TIMES_AT_ONCE)), pace, nowNanos);
+            return fire(fired.get(), keys.subList(0, Math.min(keys.size(), TIMES_AT_ONCE)), limiter, nowNanos);
         }
-        List<DocumentSource.Document> documents = read(keys, pace, nowNanos);
+        List<DocumentSource.Document> documents = read(keys, limiter, nowNanos);
         return new Chunk(documents.size(), events(documents, i -> actions.apply(keys.get(i)), progress.resends()));
     }
 
-    private Chunk fire(FiredRows rows, List<List<String>> keys, Pace pace, long nowNanos)
+    private Chunk fire(FiredRows rows, List<List<String>> keys, RateLimiter limiter, long nowNanos)
             throws SourceFault, BackfillRefused {
         List<Integer> unfired = rows.unfired(keys, ports.source());
         List<DocumentSource.Document> documents =
-                read(unfired.stream().map(keys::get).toList(), pace, nowNanos);
+                read(unfired.stream().map(keys::get).toList(), limiter, nowNanos);
         return new Chunk(
                 documents.size() == unfired.size() ? keys.size() : unfired.get(documents.size()),
                 events(documents, i -> Action.INSERT, false));
@@ -154,8 +158,8 @@ final class DocumentWriter {
     }
 
     /** Reads documents for a backfill, which may be for one group only. */
-    Chunk copy(List<List<String>> keys, Pace pace, long nowNanos) throws SourceFault, BackfillRefused {
-        List<DocumentSource.Document> documents = read(keys, pace, nowNanos);
+    Chunk copy(List<List<String>> keys, RateLimiter limiter, long nowNanos) throws SourceFault, BackfillRefused {
+        List<DocumentSource.Document> documents = read(keys, limiter, nowNanos);
         List<ChangeEvent> events = documents.stream()
                 .flatMap(document -> document.found().stream())
                 .toList();
@@ -177,20 +181,20 @@ final class DocumentWriter {
                 List.of());
     }
 
-    private List<DocumentSource.Document> read(List<List<String>> keys, Pace pace, long nowNanos)
+    private List<DocumentSource.Document> read(List<List<String>> keys, RateLimiter limiter, long nowNanos)
             throws SourceFault, BackfillRefused {
         if (keys.isEmpty()) {
             return List.of();
         }
         long begunNanos = System.nanoTime();
         List<DocumentSource.Document> documents = ports.source()
-                .read(keys.subList(0, Math.min(keys.size(), mostAtOnce(pace))), ports.largeTurn()::awaitFor);
+                .read(keys.subList(0, Math.min(keys.size(), mostAtOnce(limiter))), ports.largeTurn()::awaitFor);
         long bytes = documents.stream()
                 .mapToLong(
                         document -> document.found().orElse(document.absence()).renderedBytes())
                 .sum();
         size.took(documents.size(), bytes, System.nanoTime() - begunNanos);
-        pace.took(documents.size(), nowNanos);
+        limiter.record(documents.size(), nowNanos);
         progress.recovered();
         return documents;
     }

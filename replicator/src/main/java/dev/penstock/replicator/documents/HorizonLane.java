@@ -1,5 +1,6 @@
 package dev.penstock.replicator.documents;
 
+import dev.penstock.base.pacing.RateLimiter;
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.DocumentSource;
@@ -31,7 +32,7 @@ final class HorizonLane implements Lane {
     private final DocumentSource source;
     private final Progress progress;
     private final DocumentWriter writer;
-    private final Pace unlimited = new Pace();
+    private final RateLimiter unlimited = new RateLimiter();
     private List<List<String>> keys = List.of();
     private @Nullable Window window;
     private OptionalLong soonestNanos = OptionalLong.empty();

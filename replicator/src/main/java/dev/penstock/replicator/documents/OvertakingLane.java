@@ -1,5 +1,6 @@
 package dev.penstock.replicator.documents;
 
+import dev.penstock.base.pacing.RateLimiter;
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.DocumentSource;
@@ -21,7 +22,7 @@ final class OvertakingLane implements Lane {
     private final LogFollower follower;
     private final DocumentWriter writer;
     private final ChangeLane slowed;
-    private final Pace unlimited = new Pace();
+    private final RateLimiter unlimited = new RateLimiter();
     private Map<List<String>, Action> due = new HashMap<>();
     private int restarts;
     private long position;

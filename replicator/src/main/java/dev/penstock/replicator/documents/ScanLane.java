@@ -1,5 +1,6 @@
 package dev.penstock.replicator.documents;
 
+import dev.penstock.base.pacing.RateLimiter;
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.DocumentSource;
@@ -21,11 +22,16 @@ final class ScanLane implements Lane {
     private final DocumentSource source;
     private final Progress progress;
     private final DocumentWriter writer;
-    private final Pace ofBuilds;
-    private final Pace ofChanges;
+    private final RateLimiter ofBuilds;
+    private final RateLimiter ofChanges;
     private final Map<DocumentScan, Keys> readAhead = new HashMap<>();
 
-    ScanLane(DocumentSource source, Progress progress, DocumentWriter writer, Pace ofBuilds, Pace ofChanges) {
+    ScanLane(
+            DocumentSource source,
+            Progress progress,
+            DocumentWriter writer,
+            RateLimiter ofBuilds,
+            RateLimiter ofChanges) {
         this.source = source;
         this.progress = progress;
         this.writer = writer;
@@ -36,7 +42,7 @@ final class ScanLane implements Lane {
     @Override
     public long restNanos(DocumentPlan plan, long nowNanos) {
         return progress.scans().ready().stream()
-                .mapToLong(scan -> paceOf(scan).restNanos(nowNanos))
+                .mapToLong(scan -> limiterOf(scan).waitNanos(nowNanos))
                 .min()
                 .orElse(IDLE);
     }
@@ -45,13 +51,13 @@ final class ScanLane implements Lane {
     public void work(DocumentSource.Look look, long nowNanos) throws SourceFault, BackfillRefused {
         List<DocumentScan> ready = progress.scans().ready();
         DocumentScan scan = ready.stream()
-                .filter(one -> paceOf(one).restNanos(nowNanos) <= 0)
+                .filter(one -> limiterOf(one).waitNanos(nowNanos) <= 0)
                 .findFirst()
                 .orElseThrow();
         readAhead.keySet().retainAll(ready);
         Keys keys = keysOf(scan);
         Action action = scan.kind() == DocumentScan.Kind.BUILD ? Action.READ : Action.UPDATE;
-        DocumentWriter.Chunk chunk = writer.build(keys.next, key -> action, paceOf(scan), nowNanos);
+        DocumentWriter.Chunk chunk = writer.build(keys.next, key -> action, limiterOf(scan), nowNanos);
         Keys left = new Keys(keys.next.subList(chunk.keys(), keys.next.size()), keys.areLast);
         if (left.next.isEmpty() && left.areLast) {
             progress.scans().finished(scan);
@@ -76,7 +82,7 @@ final class ScanLane implements Lane {
         return new Keys(keys, keys.size() < KEYS_AT_ONCE);
     }
 
-    private Pace paceOf(DocumentScan scan) {
+    private RateLimiter limiterOf(DocumentScan scan) {
         return scan.kind() == DocumentScan.Kind.BUILD ? ofBuilds : ofChanges;
     }
 }

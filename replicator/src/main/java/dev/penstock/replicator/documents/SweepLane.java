@@ -1,5 +1,6 @@
 package dev.penstock.replicator.documents;
 
+import dev.penstock.base.pacing.RateLimiter;
 import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.DocumentSource;
@@ -20,18 +21,18 @@ final class SweepLane implements Lane {
     private final DocumentSource source;
     private final Progress progress;
     private final DocumentWriter writer;
-    private final Pace pace;
+    private final RateLimiter limiter;
 
-    SweepLane(DocumentSource source, Progress progress, DocumentWriter writer, Pace pace) {
+    SweepLane(DocumentSource source, Progress progress, DocumentWriter writer, RateLimiter limiter) {
         this.source = source;
         this.progress = progress;
         this.writer = writer;
-        this.pace = pace;
+        this.limiter = limiter;
     }
 
     @Override
     public long restNanos(DocumentPlan plan, long nowNanos) {
-        return progress.scans().dueSweep().isPresent() ? pace.restNanos(nowNanos) : IDLE;
+        return progress.scans().dueSweep().isPresent() ? limiter.waitNanos(nowNanos) : IDLE;
     }
 
     /** The cursor stays until its pages have no more such documents. */
@@ -51,7 +52,7 @@ final class SweepLane implements Lane {
             source.keys(DocumentSource.Roots.joinedTo(0, List.copyOf(keys)), keys.size())
                     .forEach(keys::remove);
         }
-        DocumentWriter.Chunk chunk = writer.build(List.copyOf(keys), key -> Action.READ, pace, nowNanos);
+        DocumentWriter.Chunk chunk = writer.build(List.copyOf(keys), key -> Action.READ, limiter, nowNanos);
         if (chunk.keys() == keys.size() && pages.size() < PAGES_AT_ONCE) {
             progress.scans().finished(sweep);
         } else if (chunk.keys() == keys.size()) {

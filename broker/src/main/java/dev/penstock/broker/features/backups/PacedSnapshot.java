@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.backups;
 
+import dev.penstock.base.pacing.RateLimiter;
 import dev.penstock.storage.backup.BackupSnapshot;
 import dev.penstock.storage.backup.Origin;
 import dev.penstock.storage.kv.ColumnFamily;
@@ -16,11 +17,13 @@ public final class PacedSnapshot implements BackupSnapshot {
         void forNanos(long nanos) throws InterruptedException;
     }
 
+    /** Time that was not used counts for this long at most, so a slow phase is not followed by a long burst. */
+    private static final long BURST_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final BackupSnapshot snapshot;
-    private final long bytesPerSecond;
+    private final RateLimiter limiter;
     private final LongSupplier nanoTime;
     private final Pause pause;
-    private long dueNanos;
 
     public PacedSnapshot(BackupSnapshot snapshot, long bytesPerSecond) {
         this(snapshot, bytesPerSecond, System::nanoTime, TimeUnit.NANOSECONDS::sleep);
@@ -28,20 +31,16 @@ public final class PacedSnapshot implements BackupSnapshot {
 
     PacedSnapshot(BackupSnapshot snapshot, long bytesPerSecond, LongSupplier nanoTime, Pause pause) {
         this.snapshot = snapshot;
-        this.bytesPerSecond = bytesPerSecond;
+        this.limiter = new RateLimiter(nanoTime.getAsLong()).withRate(bytesPerSecond);
         this.nanoTime = nanoTime;
         this.pause = pause;
-        this.dueNanos = nanoTime.getAsLong();
     }
 
-    /** Time that was not used counts for a second at most, so a slow phase is not followed by a long burst. */
     @Override
     public RowPage rows(ColumnFamily family, KeyRange range) throws IOException {
-        long second = TimeUnit.SECONDS.toNanos(1);
         long nowNanos = nanoTime.getAsLong();
-        long aheadNanos = Math.max(dueNanos - nowNanos, -second);
         try {
-            pause.forNanos(Math.max(0, aheadNanos));
+            pause.forNanos(limiter.waitNanos(nowNanos));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("the backup was interrupted", e);
@@ -50,7 +49,7 @@ public final class PacedSnapshot implements BackupSnapshot {
         long bytes = page.rows().stream()
                 .mapToLong(row -> row.key().length + row.value().length)
                 .sum();
-        dueNanos = nowNanos + aheadNanos + bytes * second / bytesPerSecond;
+        limiter.record(bytes, nowNanos - BURST_NANOS);
         return page;
     }
 

@@ -1,6 +1,7 @@
 package dev.penstock.broker.features.verification.compare;
 
 import dev.penstock.base.alerts.Words;
+import dev.penstock.base.pacing.RateLimiter;
 import dev.penstock.broker.features.destinations.CopyRecords;
 import dev.penstock.broker.features.destinations.copies.CopyStatus;
 import dev.penstock.broker.features.destinations.copies.Ownership;
@@ -54,7 +55,7 @@ public final class Census {
         if (status == null) {
             return warnings;
         }
-        Pace pace = new Pace(0, new AtomicLong());
+        Pace pace = new Pace(new RateLimiter());
         CompletableFuture.delayedExecutor(PREVIEW_MILLIS, TimeUnit.MILLISECONDS).execute(pace::stop);
         Ownership ownership = new Ownership(status);
         Scope scope = new Scope(

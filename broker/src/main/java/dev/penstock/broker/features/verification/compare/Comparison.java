@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.verification.compare;
 
+import dev.penstock.base.pacing.RateLimiter;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.SourceView;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
@@ -102,9 +103,8 @@ public final class Comparison {
         this.assignment = assignment;
         this.siblings = siblings;
         this.journal = new Journal(ports, sink, assignment, siblings, term);
-        this.pace = new Pace(
-                assignment.request().rate(),
-                assignment.is(Assignment.Kind.BACKGROUND) ? siblings.backgroundDueNanos : siblings.dueNanos);
+        RateLimiter shared = assignment.is(Assignment.Kind.BACKGROUND) ? siblings.backgroundLimiter : siblings.limiter;
+        this.pace = new Pace(shared.withRate(assignment.request().rate()));
         this.held = Set.copyOf(assignment.request().tables());
     }
 

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.verification.compare;
 
+import dev.penstock.base.pacing.RateLimiter;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -9,37 +10,30 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Pace {
 
     private static final int MAX_CHUNK_ROWS = 5_000;
+    private static final int CHUNKS_PER_SECOND = 10;
 
-    private final int rate;
+    private final RateLimiter limiter;
     private final CountDownLatch stopped = new CountDownLatch(1);
-    private final AtomicLong dueNanos;
     private final AtomicLong steps = new AtomicLong();
 
-    /**
-     * @param rate rows in a second, or 0 for no limit
-     * @param dueNanos is the same for all that share the rate
-     */
-    Pace(int rate, AtomicLong dueNanos) {
-        this.rate = rate;
-        this.dueNanos = dueNanos;
+    /** @param limiter counts rows */
+    Pace(RateLimiter limiter) {
+        this.limiter = limiter;
     }
 
     int chunkRows() {
-        return rate == 0 ? MAX_CHUNK_ROWS : Math.max(1, Math.min(MAX_CHUNK_ROWS, rate / 10));
+        return Math.min(MAX_CHUNK_ROWS, limiter.chunkSize(CHUNKS_PER_SECOND));
     }
 
     /** Waits until these rows have had their time. */
     void took(long rows) {
         owe(rows);
-        pause(rows == 0 || rate == 0 ? 0 : TimeUnit.NANOSECONDS.toMillis(dueNanos.get() - System.nanoTime()));
+        pause(rows == 0 ? 0 : TimeUnit.NANOSECONDS.toMillis(limiter.waitNanos(System.nanoTime())));
     }
 
     /** Makes the next rows wait for these. */
     void owe(long rows) {
-        if (rows > 0 && rate > 0) {
-            long now = System.nanoTime();
-            dueNanos.updateAndGet(due -> now + Math.max(0, due - now + TimeUnit.SECONDS.toNanos(rows) / rate));
-        }
+        limiter.recordEnded(rows, System.nanoTime());
     }
 
     /** Throws {@link CancellationException} if the comparison is to end. */

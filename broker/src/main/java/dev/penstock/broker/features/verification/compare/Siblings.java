@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.verification.compare;
 
+import dev.penstock.base.pacing.RateLimiter;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -7,15 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** What the comparisons of one sink share on one leader. Thread-safe. */
 public final class Siblings {
 
-    final AtomicLong dueNanos = new AtomicLong(System.nanoTime());
-    final AtomicLong backgroundDueNanos = new AtomicLong(System.nanoTime());
+    final RateLimiter limiter = new RateLimiter(System.nanoTime());
+    final RateLimiter backgroundLimiter = new RateLimiter(System.nanoTime());
 
     /** Keeps the stamps at the destination rising. */
     final Lock storing = new ReentrantLock();

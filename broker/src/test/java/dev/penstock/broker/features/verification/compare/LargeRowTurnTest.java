@@ -3,18 +3,18 @@ package dev.penstock.broker.features.verification.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.penstock.base.pacing.RateLimiter;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class LargeRowTurnTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final LargeRowTurn turn = new LargeRowTurn();
-    private final Pace first = new Pace(0, new AtomicLong());
-    private final Pace second = new Pace(0, new AtomicLong());
+    private final Pace first = new Pace(new RateLimiter());
+    private final Pace second = new Pace(new RateLimiter());
 
     @Test
     void shouldLetTheNextComparisonInWhenTheOuterChunkHasEnded() {
