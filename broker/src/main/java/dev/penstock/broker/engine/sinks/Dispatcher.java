@@ -167,8 +167,8 @@ final class Dispatcher {
     /** A backoff of the group replaces the webhook's own schedule. It is applied when the failure is stored. */
     private long retryDelayMillis(int deliveries, long retryAfterMillis, double random) {
         return limits.hasBackoff()
-                ? Math.min(Pace.MAX_RETRY_AFTER_MILLIS, retryAfterMillis)
-                : Pace.retryDelayMillis(deliveries, retryAfterMillis, random);
+                ? RetryDelay.requestedMillis(retryAfterMillis)
+                : RetryDelay.millis(deliveries, retryAfterMillis, random);
     }
 
     private void judge(Leases batch, Outcome gravest, long sentMillis, Now now) {

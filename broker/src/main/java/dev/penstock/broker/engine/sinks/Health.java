@@ -13,7 +13,7 @@ final class Health {
     private static final long RECORDED_AFTER_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
     /** No event waits this long to be sent again. */
-    private static final long QUIET_MILLIS = Pace.MAX_RETRY_AFTER_MILLIS + TimeUnit.HOURS.toMillis(1);
+    private static final long QUIET_MILLIS = RetryDelay.MAX_RETRY_AFTER_MILLIS + TimeUnit.HOURS.toMillis(1);
 
     private final long disableAfterMillis;
     private final List<Effect> effects;

@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.sinks;
 
+import dev.penstock.base.pacing.ExponentialBackoff;
 import dev.penstock.broker.engine.delivery.HeldEvent;
 import dev.penstock.broker.engine.sinks.log.Checkpoint;
 import dev.penstock.sinks.Outcome;
@@ -14,13 +15,11 @@ import java.util.Optional;
 /** The part of a {@link Follower} that decides when a refused event is sent again, and when it becomes a dead letter. */
 final class Hold {
 
-    private static final long FIRST_RETRY_MILLIS = 500;
-
-    /** A sink notices a repair within this time. */
-    private static final long MAX_RETRY_MILLIS = 4_000;
+    /** A sink notices a repair within the longest of these delays. */
+    private static final ExponentialBackoff BACKOFF = ExponentialBackoff.doubling(500, 4_000);
 
     /** Deliveries that count are further apart, so that ten of them leave some minutes for a repair. */
-    private static final long MAX_COUNTED_RETRY_MILLIS = 60_000;
+    private static final ExponentialBackoff COUNTED_BACKOFF = ExponentialBackoff.doubling(500, 60_000);
 
     private static final int MAX_KEY_BYTES = 200;
 
@@ -94,8 +93,8 @@ final class Hold {
         if (counts && message < waitedBelow) {
             return 0;
         }
-        int failures = counts ? counted : held.orElseThrow().deliveries();
-        return Math.min(
-                FIRST_RETRY_MILLIS << Math.min(failures - 1, 10), counts ? MAX_COUNTED_RETRY_MILLIS : MAX_RETRY_MILLIS);
+        return counts
+                ? COUNTED_BACKOFF.delayMillis(counted)
+                : BACKOFF.delayMillis(held.orElseThrow().deliveries());
     }
 }

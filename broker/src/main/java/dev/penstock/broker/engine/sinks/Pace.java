@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.sinks;
 
+import dev.penstock.base.pacing.ExponentialBackoff;
 import dev.penstock.sinks.Outcome;
 import java.util.concurrent.TimeUnit;
 
@@ -12,24 +13,14 @@ import java.util.concurrent.TimeUnit;
  */
 record Pace(int window, int failures, int pauses, long pausedUntilMillis) {
 
-    /** The longest delay of an event that a destination can ask for. */
-    static final long MAX_RETRY_AFTER_MILLIS = TimeUnit.HOURS.toMillis(12);
-
     /** A destination that fails only for some events does not fail this often in a row. */
     private static final int ALWAYS = 10;
 
-    private static final long FIRST_PAUSE_MILLIS = 250;
-    private static final long MAX_PAUSE_MILLIS = TimeUnit.SECONDS.toMillis(30);
+    private static final ExponentialBackoff BACKOFF = ExponentialBackoff.doubling(250, 30_000);
     private static final long HOUR_MILLIS = TimeUnit.HOURS.toMillis(1);
 
     static Pace full(int concurrency) {
         return new Pace(concurrency, 0, 0, Long.MIN_VALUE);
-    }
-
-    /** Returns the delay of a failed event. It doubles from a second up to an hour, of which jitter takes up to half. */
-    static long retryDelayMillis(int deliveries, long retryAfterMillis, double random) {
-        long backOff = Math.min(HOUR_MILLIS, 1_000L << (Math.min(deliveries, 30) - 1));
-        return Math.max(Math.round(backOff * (1 + random) / 2), Math.min(MAX_RETRY_AFTER_MILLIS, retryAfterMillis));
     }
 
     static boolean asksToWait(Outcome outcome) {
@@ -69,7 +60,7 @@ record Pace(int window, int failures, int pauses, long pausedUntilMillis) {
         if (window > 1 && asked == 0) {
             return new Pace(window / 2, failures + 1, pauses, pausedUntilMillis);
         }
-        long pause = Math.max(asked, Math.min(MAX_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(pauses, 10)));
+        long pause = Math.max(asked, BACKOFF.delayMillis(pauses + 1));
         return new Pace(Math.max(1, window / 2), failures + 1, pauses + 1, nowMillis + pause);
     }
 }

@@ -18,14 +18,14 @@ class RetryDelayTest {
         "2147483647, 1800000, 3600000"
     })
     void shouldDoubleUpToAnHour(int deliveries, long least, long most) {
-        assertThat(Pace.retryDelayMillis(deliveries, 0, 0)).isEqualTo(least);
-        assertThat(Pace.retryDelayMillis(deliveries, 0, 1)).isEqualTo(most);
+        assertThat(RetryDelay.millis(deliveries, 0, 0)).isEqualTo(least);
+        assertThat(RetryDelay.millis(deliveries, 0, 1)).isEqualTo(most);
     }
 
     @Test
     void shouldWaitAsLongAsTheEndpointAsks() {
-        assertThat(Pace.retryDelayMillis(1, 120_000, 0)).isEqualTo(120_000);
-        assertThat(Pace.retryDelayMillis(5, 120, 0)).isEqualTo(8_000);
-        assertThat(Pace.retryDelayMillis(1, Long.MAX_VALUE, 0)).isEqualTo(12 * 3_600_000L);
+        assertThat(RetryDelay.millis(1, 120_000, 0)).isEqualTo(120_000);
+        assertThat(RetryDelay.millis(5, 120, 0)).isEqualTo(8_000);
+        assertThat(RetryDelay.millis(1, Long.MAX_VALUE, 0)).isEqualTo(12 * 3_600_000L);
     }
 }

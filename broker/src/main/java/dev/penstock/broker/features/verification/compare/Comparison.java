@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.verification.compare;
 
+import dev.penstock.base.pacing.ExponentialBackoff;
 import dev.penstock.base.pacing.RateLimiter;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.SourceView;
@@ -41,7 +42,7 @@ public final class Comparison {
     /** A pass begins again after a migration or a lost connection, with a pause that doubles. */
     private static final int MAX_ATTEMPTS = 5;
 
-    private static final long FIRST_PAUSE_MILLIS = 1_000;
+    private static final ExponentialBackoff BACKOFF = ExponentialBackoff.doubling(1_000, 8_000);
 
     /** A pass is made again at once if its repairs may have made room for rows that were refused. */
     private static final int MAX_PASSES = 10;
@@ -154,7 +155,7 @@ public final class Comparison {
     /** Throws {@link CancellationException} if it was stopped. */
     public Result run() {
         for (int attempt = 1; !attempt(attempt == MAX_ATTEMPTS); attempt++) {
-            pace.pause(FIRST_PAUSE_MILLIS << (attempt - 1));
+            pace.pause(BACKOFF.delayMillis(attempt));
             joinsTargets &= attempt < 2;
         }
         Findings all = findings();
