@@ -39,7 +39,7 @@ final class ArchiveRunner implements SinkRunner {
     private boolean isBusy;
     private boolean isOutdated;
     private boolean isStopped;
-    private Pace pace = Pace.full(1);
+    private SendWindow sendWindow = SendWindow.full(1);
 
     ArchiveRunner(SinkParts parts, SinkCatalog catalog, SinkSpec spec, LargeEventTurn turn) {
         this.parts = parts;
@@ -67,7 +67,7 @@ final class ArchiveRunner implements SinkRunner {
 
     @Override
     public void endPause() {
-        pace = pace.unpaused();
+        sendWindow = sendWindow.unpaused();
         catalog.showPause(group, 0);
     }
 
@@ -83,7 +83,7 @@ final class ArchiveRunner implements SinkRunner {
     }
 
     private void step() {
-        if (isBusy || pace.isPaused(parts.now().millis())) {
+        if (isBusy || sendWindow.isPaused(parts.now().millis())) {
             return;
         }
         Archiver outdated = isOutdated ? archiver : null;
@@ -133,7 +133,7 @@ final class ArchiveRunner implements SinkRunner {
             parts.delivery().activities().archived(group, events, file.commits().latestMicros());
         });
         if (taken.written().isPresent() || !taken.hasMore()) {
-            pace = Pace.full(1);
+            sendWindow = SendWindow.full(1);
             health.works(spec);
             catalog.forgetFailure(group);
         }
@@ -148,8 +148,8 @@ final class ArchiveRunner implements SinkRunner {
         Now now = parts.now();
         report(began, 0, outcome);
         health.failed(spec, outcome, now.wallMillis());
-        pace = pace.failed(true, 0, now.millis());
-        catalog.showPause(group, pace.pausedUntilWallMillis(now));
+        sendWindow = sendWindow.failed(true, 0, now.millis());
+        catalog.showPause(group, sendWindow.pausedUntilWallMillis(now));
     }
 
     private Outcome outcomeOf(Throwable failure) {

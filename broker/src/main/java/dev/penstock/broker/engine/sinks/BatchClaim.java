@@ -6,7 +6,7 @@ import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.types.settings.SinkLimits;
 
 /**
- * The limits and the memory of one batch of a {@link Follower}.
+ * The limits and the memory of one batch of a {@link LogSinkStateMachine}.
  */
 final class BatchClaim implements Allowance, BatchMemory {
 

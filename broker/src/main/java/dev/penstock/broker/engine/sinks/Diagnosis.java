@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The part of a {@link Dispatcher} that tells bad events from an endpoint that is down or overloaded, and sets the pace. A
+ * The part of a {@link WebhookDispatcher} that tells bad events from an endpoint that is down or overloaded, and sets the send window. A
  * bad event can cause any failure, so it judges by what happens to other events:
  *
  * <ul>
@@ -31,9 +31,9 @@ final class Diagnosis {
     private static final int MAX_TRUST = 8;
 
     private final int concurrency;
-    private Pace load;
-    private Pace probes = Pace.full(1);
-    private Pace retries = Pace.full(1);
+    private SendWindow load;
+    private SendWindow probes = SendWindow.full(1);
+    private SendWindow retries = SendWindow.full(1);
 
     /** The number of first deliveries that have failed since the last success. */
     private int failures;
@@ -50,10 +50,10 @@ final class Diagnosis {
 
     Diagnosis(int concurrency) {
         this.concurrency = concurrency;
-        this.load = Pace.full(concurrency);
+        this.load = SendWindow.full(concurrency);
     }
 
-    /** Notes the gravest outcome of a batch, and returns whether it counts against the endpoint. */
+    /** Notes the worst outcome of a batch, and returns whether it counts against the endpoint. */
     boolean note(Leases batch, Outcome outcome, long sentMillis, long nowMillis) {
         boolean wasLikelyToFail = batch.isRetry() && retriesAreCostly();
         noteCost(batch.isRetry(), outcome.isAccepted(), nowMillis - sentMillis, nowMillis);
@@ -62,7 +62,7 @@ final class Diagnosis {
             return false;
         }
         boolean mayBeOverload = outcome.fault() == Fault.DESTINATION;
-        if (mayBeOverload && (Pace.asksToWait(outcome) || !outcome.counts())) {
+        if (mayBeOverload && (SendWindow.asksToWait(outcome) || !outcome.counts())) {
             load = load.failed(true, outcome.retryAfterMillis(), nowMillis);
             return true;
         }
@@ -93,7 +93,7 @@ final class Diagnosis {
         newestProbed = -1;
         workedMillis = Math.max(workedMillis, sentMillis);
         load = load.succeeded(concurrency);
-        probes = Pace.full(1);
+        probes = SendWindow.full(1);
         retries = probes;
     }
 
@@ -122,11 +122,11 @@ final class Diagnosis {
     }
 
     int window() {
-        return load.window();
+        return load.size();
     }
 
-    /** Returns the pace whose pause ends last. */
-    Pace pause() {
+    /** Returns the send window whose pause ends last. */
+    SendWindow pause() {
         return load.pausedUntilMillis() > probes.pausedUntilMillis() ? load : probes;
     }
 

@@ -6,7 +6,7 @@ import dev.penstock.sinks.SinkBatch;
 import dev.penstock.storage.model.Failure;
 import java.util.List;
 
-/** Something that a {@link Follower} or a {@link Dispatcher} wants its runner to do. */
+/** Something that a {@link LogSinkStateMachine} or a {@link WebhookDispatcher} wants its runner to do. */
 sealed interface Effect {
 
     record Read(Run run, BatchClaim claim) implements Effect {}
@@ -14,7 +14,7 @@ sealed interface Effect {
     record Write(Run run, Run.Batch batch) implements Effect {}
 
     /** Shows the end of a batch among the attempts and in the metrics. */
-    record Report(Run.Batch batch, Verdict verdict) implements Effect {}
+    record Report(Run.Batch batch, BatchOutcome batchOutcome) implements Effect {}
 
     record Store(Checkpoint checkpoint) implements Effect {}
 

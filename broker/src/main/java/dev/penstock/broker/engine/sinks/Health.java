@@ -6,7 +6,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The part of a {@link Follower} or a {@link Dispatcher} that records since when a destination fails, and decides when to disable the sink. */
+/**
+ * The part of a {@link LogSinkStateMachine} or a {@link WebhookDispatcher} that records since when a destination fails,
+ * and decides when to disable the sink.
+ */
 final class Health {
 
     /** Shorter outages are not written to the log. */

@@ -12,7 +12,7 @@ import dev.penstock.storage.model.TableName;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** The part of a {@link Follower} that decides when a refused event is sent again, and when it becomes a dead letter. */
+/** The part of a {@link LogSinkStateMachine} that decides when a refused event is sent again, and when it becomes a dead letter. */
 final class Hold {
 
     /** A sink notices a repair within the longest of these delays. */

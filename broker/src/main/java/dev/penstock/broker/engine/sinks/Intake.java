@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The part of a {@link Dispatcher} that decides how many messages to lease, and keeps them until they are sent. It leases
+ * The part of a {@link WebhookDispatcher} that decides how many messages to lease, and keeps them until they are sent. It leases
  * ahead while the destination is fast, and releases what is not sent soon.
  */
 final class Intake {

@@ -13,14 +13,14 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 
-/** Carries out the effects of a webhook's {@link Dispatcher}, and tells it what came of them. It calls the sink on the loop. */
+/** Carries out the effects of a webhook's {@link WebhookDispatcher}, and tells it what came of them. It calls the sink on the loop. */
 final class LeaseRunner implements SinkRunner {
 
     private final SinkParts parts;
     private final SinkCatalog catalog;
     private final String group;
     private final Steps steps;
-    private final Dispatcher dispatcher;
+    private final WebhookDispatcher dispatcher;
     private final Acknowledger acknowledger;
     private final SinkCalls sink = new SinkCalls();
     /** The thread that ends a receive removes it, so that events without memory do not wait for the loop. */
@@ -35,7 +35,7 @@ final class LeaseRunner implements SinkRunner {
         this.steps = new Steps(parts, catalog, group, this::step);
 
         PushMemory.Account account = memory.new Account(() -> steps.tell(() -> {}));
-        this.dispatcher = new Dispatcher(spec, account, connections, parts.disableAfterMillis());
+        this.dispatcher = new WebhookDispatcher(spec, account, connections, parts.disableAfterMillis());
         this.acknowledger = new Acknowledger(parts, group, (waiting, stored) -> {
             dispatcher.acknowledged(waiting, stored);
             step();

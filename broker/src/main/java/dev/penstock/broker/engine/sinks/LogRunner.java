@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries out the effects of a sink's {@link Follower}, and tells it what came of them. */
+/** Carries out the effects of a sink's {@link LogSinkStateMachine}, and tells it what came of them. */
 final class LogRunner implements SinkRunner {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogRunner.class);
@@ -26,7 +26,7 @@ final class LogRunner implements SinkRunner {
     private final SinkCatalog catalog;
     private final String group;
     private final Steps steps;
-    private final Follower follower;
+    private final LogSinkStateMachine stateMachine;
     private final SinkThread thread;
 
     private @Nullable SinkReader reader;
@@ -40,35 +40,35 @@ final class LogRunner implements SinkRunner {
         this.group = spec.group();
         this.steps = new Steps(parts, catalog, group, this::step);
         PushMemory.Account account = memory.new Account(() -> steps.tell(() -> {}));
-        this.follower = new Follower(spec, seen().orElseThrow(), account, parts.disableAfterMillis());
+        this.stateMachine = new LogSinkStateMachine(spec, seen().orElseThrow(), account, parts.disableAfterMillis());
         this.thread = new SinkThread(parts.threads().apply(group));
     }
 
     @Override
     public void follow(SinkSpec spec, long leaderTerm) {
-        if (!follower.isCurrent(spec) || term != leaderTerm) {
+        if (!stateMachine.isCurrent(spec) || term != leaderTerm) {
             term = leaderTerm;
             sinkIsOutdated = true;
-            follower.open(spec, parts.now());
+            stateMachine.open(spec, parts.now());
         }
         watchThread();
         if (thread.hangs()) {
-            follower.overdue(parts.now());
+            stateMachine.overdue(parts.now());
         }
         step();
     }
 
     @Override
     public void endPause() {
-        follower.endPause(parts.now());
+        stateMachine.endPause(parts.now());
     }
 
     @Override
     public boolean stop(boolean atOnce) {
-        follower.close();
+        stateMachine.close();
         step();
         watchThread();
-        ended = atOnce || follower.isIdle();
+        ended = atOnce || stateMachine.isIdle();
         if (ended) {
             catalog.showHanging(group, false);
             thread.shutDown();
@@ -83,7 +83,7 @@ final class LogRunner implements SinkRunner {
 
     void step() {
         if (!ended) {
-            for (Effect effect : follower.step(parts.now(), seen())) {
+            for (Effect effect : stateMachine.step(parts.now(), seen())) {
                 SinkParts.run(group, () -> perform(effect));
             }
             showHold();
@@ -91,21 +91,21 @@ final class LogRunner implements SinkRunner {
     }
 
     private void showHold() {
-        parts.delivery().holds().show(group, follower.held(), this::skip);
+        parts.delivery().holds().show(group, stateMachine.held(), this::skip);
     }
 
-    private Optional<Follower.Seen> seen() {
+    private Optional<LogSinkStateMachine.Seen> seen() {
         try (MachineView view = parts.state().openView()) {
             return view.group(group)
-                    .flatMap(found ->
-                            view.stream(found.streamId()).map(stream -> new Follower.Seen(found, stream.end())));
+                    .flatMap(found -> view.stream(found.streamId())
+                            .map(stream -> new LogSinkStateMachine.Seen(found, stream.end())));
         }
     }
 
     private CompletableFuture<Boolean> skip(long offset, boolean wholeTransaction) {
         CompletableFuture<Boolean> result = new CompletableFuture<>();
         parts.execute(group, () -> {
-            boolean skipped = follower.skip(offset, wholeTransaction, parts.now());
+            boolean skipped = stateMachine.skip(offset, wholeTransaction, parts.now());
             if (skipped) {
                 LOG.warn(
                         "Sink {} skips the {} at offset {}, as an operator has asked",
@@ -127,7 +127,7 @@ final class LogRunner implements SinkRunner {
         } else if (effect instanceof Effect.Write write) {
             write(write);
         } else if (effect instanceof Effect.Report report) {
-            report(report.batch(), report.verdict());
+            report(report.batch(), report.batchOutcome());
         } else if (effect instanceof Effect.Store store) {
             store(store.checkpoint());
         } else if (effect instanceof Effect.CloseSink) {
@@ -148,10 +148,10 @@ final class LogRunner implements SinkRunner {
         }
         CompletableFuture<?> unused = parts.delivery()
                 .log()
-                .read(view -> readerOf(read.run()).read(view, read.run().course, read.claim()))
-                .whenComplete((portion, failure) -> steps.tell(() -> {
+                .read(view -> readerOf(read.run()).read(view, read.run().readPlan, read.claim()))
+                .whenComplete((readResult, failure) -> steps.tell(() -> {
                     if (failure == null) {
-                        follower.read(read, portion, parts.now());
+                        stateMachine.read(read, readResult, parts.now());
                     } else {
                         readFailed(read, failure);
                     }
@@ -164,7 +164,7 @@ final class LogRunner implements SinkRunner {
             LOG.error("Cannot read the events of sink {}; it is tried again", group, ForeignText.forLog(failure));
             catalog.showFailure(group, Failure.of("the leader cannot read its events, and has logged the cause"));
         }
-        follower.readFailed(read, parts.now());
+        stateMachine.readFailed(read, parts.now());
     }
 
     /** A reader's thread calls it. There is only one read at a time. */
@@ -182,23 +182,23 @@ final class LogRunner implements SinkRunner {
     private void write(Effect.Write write) {
         Run.Batch batch = write.batch();
         SinkBatch events = new SinkBatch(
-                batch.portion.events(),
+                batch.readResult.events(),
                 write.run().group.generation(),
                 batch.deliveries,
                 SinkBatch.Origin.NONE,
                 0,
                 batch.claim,
                 SourceTables.NONE,
-                batch.portion.sequence());
+                batch.readResult.sequence());
         CompletableFuture<?> unused = thread.send(write.run().spec, term, events, batch.sentMillis)
-                .thenAccept(outcomes -> steps.tell(() -> follower.sent(write, outcomes, parts.now())));
+                .thenAccept(outcomes -> steps.tell(() -> stateMachine.sent(write, outcomes, parts.now())));
     }
 
-    private void report(Run.Batch batch, Verdict verdict) {
-        List<SinkEvent> events = batch.portion.events();
+    private void report(Run.Batch batch, BatchOutcome batchOutcome) {
+        List<SinkEvent> events = batch.readResult.events();
         Now now = parts.now();
         long millis = now.millis() - batch.sentMillis;
-        int rejected = verdict.outcome().counts() ? 1 : 0;
+        int rejected = batchOutcome.outcome().counts() ? 1 : 0;
         catalog.sent(
                 group,
                 new Attempt(
@@ -207,16 +207,16 @@ final class LogRunner implements SinkRunner {
                         events.stream().map(SinkEvent::id).toList(),
                         events.stream().map(SinkEvent::offset).toList(),
                         batch.deliveries,
-                        verdict.written(),
+                        batchOutcome.written(),
                         rejected,
-                        events.size() - verdict.written(),
-                        verdict.outcome()));
-        long[] commitMicros = events.subList(0, verdict.written()).stream()
+                        events.size() - batchOutcome.written(),
+                        batchOutcome.outcome()));
+        long[] commitMicros = events.subList(0, batchOutcome.written()).stream()
                 .mapToLong(SinkEvent::commitMicros)
                 .toArray();
         parts.delivery()
                 .activities()
-                .written(group, verdict.written() + rejected, batch.deliveries > 1 ? 1 : 0, commitMicros);
+                .written(group, batchOutcome.written() + rejected, batch.deliveries > 1 ? 1 : 0, commitMicros);
     }
 
     private void store(Checkpoint checkpoint) {
@@ -225,7 +225,7 @@ final class LogRunner implements SinkRunner {
                     if (failure != null) {
                         LOG.debug("Cannot store the position of sink {}", group, ForeignText.forLog(failure));
                     }
-                    steps.tell(() -> follower.stored(checkpoint, failure == null && stored));
+                    steps.tell(() -> stateMachine.stored(checkpoint, failure == null && stored));
                 });
     }
 }

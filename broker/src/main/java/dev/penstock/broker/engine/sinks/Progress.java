@@ -1,8 +1,8 @@
 package dev.penstock.broker.engine.sinks;
 
 import dev.penstock.broker.engine.sinks.log.Checkpoint;
-import dev.penstock.broker.engine.sinks.log.Course;
-import dev.penstock.broker.engine.sinks.log.Portion;
+import dev.penstock.broker.engine.sinks.log.ReadPlan;
+import dev.penstock.broker.engine.sinks.log.ReadResult;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.RedrivenOffset;
 import java.util.Arrays;
@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The part of a {@link Follower} that knows what the sink has finished in one generation of its group, and when to store that. */
+/** The part of a {@link LogSinkStateMachine} that knows what the sink has finished in one generation of its group, and when to store that. */
 final class Progress {
 
     /** The next leader repeats about this much of the work. */
@@ -24,7 +24,7 @@ final class Progress {
 
     private final int groupId;
     private final long generation;
-    private final NavigableMap<Long, Course.Skip> skips = new TreeMap<>();
+    private final NavigableMap<Long, ReadPlan.Skip> skips = new TreeMap<>();
     private final Set<Long> redriven = new TreeSet<>();
 
     /** The destination has confirmed all events below this stored offset. */
@@ -46,31 +46,31 @@ final class Progress {
         return group.id() == groupId && group.generation() == generation;
     }
 
-    Course course(long run, boolean redrives, long boundary) {
-        return new Course(
+    ReadPlan readPlan(long run, boolean redrives, long boundary) {
+        return new ReadPlan(
                 run,
                 redrives,
                 confirmed,
                 boundary,
-                dead.map(Checkpoint.Dead::message).orElse(Course.NONE),
+                dead.map(Checkpoint.Dead::message).orElse(ReadPlan.NONE),
                 List.copyOf(skips.values()));
     }
 
-    /** Notes that the destination has the first events of a portion. */
-    void confirm(Run run, Portion portion, int written) {
+    /** Notes that the destination has the first events of a read. */
+    void confirm(Run run, ReadResult readResult, int written) {
         hasWritten |= written > 0;
-        if (portion.sequence().redriven()) {
-            redriven.addAll(portion.superseded());
-            Arrays.stream(portion.messages(), 0, written).forEach(redriven::add);
-        } else if (written == portion.events().size()) {
-            confirmed = portion.leavesOpen() ? confirmed : portion.rest().position();
-            if (written > 0 && !portion.leavesOpen()) {
+        if (readResult.sequence().redriven()) {
+            redriven.addAll(readResult.superseded());
+            Arrays.stream(readResult.messages(), 0, written).forEach(redriven::add);
+        } else if (written == readResult.events().size()) {
+            confirmed = readResult.leavesOpen() ? confirmed : readResult.rest().position();
+            if (written > 0 && !readResult.leavesOpen()) {
                 lastWritten = Optional.of(new Checkpoint.Confirmed(
-                        portion.events().get(written - 1).offset() + 1,
+                        readResult.events().get(written - 1).offset() + 1,
                         run.spec.writing().orElseThrow().place()));
             }
-        } else if (!portion.sequence().continues()) {
-            confirmed = portion.messages()[written];
+        } else if (!readResult.sequence().continues()) {
+            confirmed = readResult.messages()[written];
         }
     }
 
@@ -86,7 +86,7 @@ final class Progress {
         if (RedrivenOffset.isRedriven(message)) {
             redriven.add(message);
         } else {
-            skips.put(message, new Course.Skip(message, wholeTransaction));
+            skips.put(message, new ReadPlan.Skip(message, wholeTransaction));
         }
     }
 
@@ -99,7 +99,7 @@ final class Progress {
     }
 
     /** Gives an event of the log another attempt, because a redriven dead letter or a new setting may be what it lacks. */
-    void pardon() {
+    void cancelDeadLetter() {
         dead = dead.filter(event -> RedrivenOffset.isRedriven(event.message()));
     }
 

@@ -1,7 +1,7 @@
 package dev.penstock.broker.engine.sinks;
 
-import dev.penstock.broker.engine.sinks.log.Course;
-import dev.penstock.broker.engine.sinks.log.Portion;
+import dev.penstock.broker.engine.sinks.log.ReadPlan;
+import dev.penstock.broker.engine.sinks.log.ReadResult;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.types.settings.SinkLimits;
 import dev.penstock.sinks.types.settings.SinkSettings;
@@ -12,22 +12,22 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The batches of a {@link Follower} from one position on, until one fails or the sink is changed. It keeps those in flight in their order,
- * and at most one that is prepared.
+ * The batches of a {@link LogSinkStateMachine} from one position on, until one fails or the sink is changed. It keeps those in flight
+ * in their order, and at most one that is prepared.
  */
 final class Run {
 
-    /** A portion on its way from the log to the destination. */
+    /** The result of a read, until the destination has responded to it. */
     static final class Batch {
-        final Portion portion;
+        final ReadResult readResult;
         final BatchClaim claim;
         int deliveries;
         long sentMillis;
         /** Empty until the sink has answered. */
         List<Outcome> outcomes = List.of();
 
-        Batch(Portion portion, BatchClaim claim) {
-            this.portion = portion;
+        Batch(ReadResult readResult, BatchClaim claim) {
+            this.readResult = readResult;
             this.claim = claim;
         }
     }
@@ -37,13 +37,13 @@ final class Run {
     /** Batches grow only while each takes less than this part of the timeout. */
     private static final int QUICK_PART = 20;
 
-    final Course course;
+    final ReadPlan readPlan;
     final SinkSpec spec;
     final GroupState group;
     final ArrayDeque<Batch> inFlight = new ArrayDeque<>();
 
     private @Nullable Batch prepared;
-    private Portion.Rest rest = new Portion.Rest(0, 0, 0);
+    private ReadResult.Rest rest = new ReadResult.Rest(0, 0, 0);
     private int maxEvents;
     private long readMillis;
     private long activeMillis;
@@ -54,8 +54,8 @@ final class Run {
     private boolean hasSucceeded;
     private boolean inTransaction;
 
-    Run(Course course, SinkSpec spec, GroupState group) {
-        this.course = course;
+    Run(ReadPlan readPlan, SinkSpec spec, GroupState group) {
+        this.readPlan = readPlan;
         this.spec = spec;
         this.group = group;
         this.maxEvents = spec.limits().events();
@@ -77,7 +77,7 @@ final class Run {
     void fail(Batch batch, Outcome outcome) {
         end();
         failed = true;
-        inTransaction = batch.portion.sequence().continues()
+        inTransaction = batch.readResult.sequence().continues()
                 && (outcome.fault() == Outcome.Fault.NEEDS_REPAIR || outcome.fault() == Outcome.Fault.DESTINATION);
     }
 
@@ -92,7 +92,7 @@ final class Run {
         maxEvents = grows
                 ? Math.min(
                         MAX_GROWN_EVENTS,
-                        Math.max(maxEvents, 2 * batch.portion.events().size()))
+                        Math.max(maxEvents, 2 * batch.readResult.events().size()))
                 : limits.events();
     }
 
@@ -113,7 +113,7 @@ final class Run {
     }
 
     boolean isCaughtUp() {
-        return !ending && prepared == null && inFlight.isEmpty() && rest.waitMillis() == Portion.Rest.CAUGHT_UP;
+        return !ending && prepared == null && inFlight.isEmpty() && rest.waitMillis() == ReadResult.Rest.CAUGHT_UP;
     }
 
     /** Returns whether the sink has got a part of a transaction, and not its end. */
@@ -147,7 +147,7 @@ final class Run {
         if (streamEnd > rest.seenEnd() || rest.waitMillis() == 0) {
             return Long.MIN_VALUE;
         }
-        return rest.waitMillis() == Portion.Rest.CAUGHT_UP ? Long.MAX_VALUE : readMillis + rest.waitMillis();
+        return rest.waitMillis() == ReadResult.Rest.CAUGHT_UP ? Long.MAX_VALUE : readMillis + rest.waitMillis();
     }
 
     private boolean hasFreeSlot() {
@@ -158,33 +158,33 @@ final class Run {
         reading = true;
     }
 
-    void endRead(Optional<Portion> portion, BatchClaim claim, long nowMillis) {
+    void endRead(Optional<ReadResult> readResult, BatchClaim claim, long nowMillis) {
         reading = false;
-        if (ending || portion.isEmpty()) {
+        if (ending || readResult.isEmpty()) {
             claim.memory.giveBack();
             end();
             return;
         }
-        Portion.Rest next = portion.get().rest();
+        ReadResult.Rest next = readResult.get().rest();
         if (next.waitMillis() == 0 || next.seenEnd() > rest.seenEnd()) {
             activeMillis = nowMillis;
         }
         rest = next;
         readMillis = nowMillis;
-        prepared = new Batch(portion.get(), claim);
+        prepared = new Batch(readResult.get(), claim);
     }
 
     /** Takes the prepared batch if its turn has come. One without events waits for all before it, because it moves the position. */
     Optional<Batch> takePrepared(long nowMillis) {
         Batch next = prepared;
-        if (next == null || !(next.portion.events().isEmpty() ? inFlight.isEmpty() : hasFreeSlot())) {
+        if (next == null || !(next.readResult.events().isEmpty() ? inFlight.isEmpty() : hasFreeSlot())) {
             return Optional.empty();
         }
         prepared = null;
         transactionMillis = inTransaction ? transactionMillis : nowMillis;
-        inTransaction = next.portion.leavesOpen();
+        inTransaction = next.readResult.leavesOpen();
         next.sentMillis = nowMillis;
-        ending = course.redrives() || next.portion.rest().position() >= course.stop();
+        ending = readPlan.redrives() || next.readResult.rest().position() >= readPlan.stop();
         return Optional.of(next);
     }
 }

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The part of a {@link Dispatcher} that finds the bad message of a failed batch. The messages come again in ever smaller
+ * The part of a {@link WebhookDispatcher} that finds the bad message of a failed batch. The messages come again in ever smaller
  * batches, and use up a delivery only when they fail alone. What it forgets is found again in the same way.
  */
 final class Suspects {
@@ -57,10 +57,10 @@ final class Suspects {
         }
         boolean ofBatch = batchSize > 1 && outcome.counts() && outcome.fault().compareTo(Outcome.Fault.UNKNOWN) >= 0;
         // An endpoint that asks for fewer requests must not get more of them.
-        if (!ofBatch || (Pace.asksToWait(outcome) && !isLast(message))) {
+        if (!ofBatch || (SendWindow.asksToWait(outcome) && !isLast(message))) {
             return false;
         }
-        maxEventsByOffset.put(offset(message), Pace.asksToWait(outcome) ? 1 : (batchSize + PARTS - 1) / PARTS);
+        maxEventsByOffset.put(offset(message), SendWindow.asksToWait(outcome) ? 1 : (batchSize + PARTS - 1) / PARTS);
         if (maxEventsByOffset.size() > MAX_REMEMBERED) {
             maxEventsByOffset.remove(maxEventsByOffset.keySet().iterator().next());
         }

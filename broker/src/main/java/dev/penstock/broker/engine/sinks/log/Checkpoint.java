@@ -15,7 +15,7 @@ public record Checkpoint(
         int groupId,
         long generation,
         long position,
-        List<Course.Skip> skipped,
+        List<ReadPlan.Skip> skipped,
         List<Long> redriven,
         Optional<Dead> dead,
         Optional<Confirmed> confirmed) {

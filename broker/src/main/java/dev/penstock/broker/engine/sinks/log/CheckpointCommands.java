@@ -97,12 +97,12 @@ public final class CheckpointCommands {
                 .dead()
                 .filter(dead -> dead.message() >= earliest)
                 .map(dead ->
-                        recording(giveUp(dead, batches), Stream.of(new Course.Skip(dead.message(), false)), batches))
+                        recording(giveUp(dead, batches), Stream.of(new ReadPlan.Skip(dead.message(), false)), batches))
                 .orElse(List.of());
     }
 
     /** Adds the command that brings {@link Written} up to date. */
-    private List<Command> recording(List<Command> commands, Stream<Course.Skip> leftOut, BatchCache batches) {
+    private List<Command> recording(List<Command> commands, Stream<ReadPlan.Skip> leftOut, BatchCache batches) {
         if (commands.isEmpty()) {
             return commands;
         }
@@ -159,7 +159,7 @@ public final class CheckpointCommands {
     /** A skipped event is granted and discarded, so that its trace does not call it acknowledged. */
     private List<Command> advance() {
         long[] skipped = checkpoint.skipped().stream()
-                .mapToLong(Course.Skip::message)
+                .mapToLong(ReadPlan.Skip::message)
                 .filter(offset -> offset >= group.readPosition())
                 .toArray();
         List<Command> commands = new ArrayList<>();

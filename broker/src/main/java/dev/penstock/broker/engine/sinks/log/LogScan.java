@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Picks the events of one run from the log, and finds out where their transactions end. It renders nothing. */
+/** Selects the events of one run from the log, and finds out where their transactions end. It renders nothing. */
 final class LogScan {
 
     /** One read looks at this much of the log, so that a filter which matches nothing does not occupy a reader. */
@@ -35,39 +35,39 @@ final class LogScan {
         }
     }
 
-    final Course course;
+    final ReadPlan readPlan;
 
     private final BatchCache batches;
     private final GroupFilter filter;
     private final boolean wholeTransactions;
-    private final List<Pick> picks = new ArrayList<>();
+    private final List<SelectedEvent> selectedEvents = new ArrayList<>();
     private final Set<Long> skippedEvents = new HashSet<>();
     private final Set<Transaction> skippedTransactions = new HashSet<>();
 
     private Leftovers leftovers;
-    private long pickedBytes;
+    private long selectedBytes;
     private long scanned;
     private long seenEnd;
     private long delayMillis;
     private boolean continues;
-    /** The transaction of the last pick, until its end is found. */
+    /** The transaction of the last selected event, until its end is found. */
     private @Nullable Transaction open;
 
     LogScan(
             MachineView view,
             GroupState group,
-            Course course,
+            ReadPlan readPlan,
             BatchCache batches,
             GroupFilter filter,
             Writing writing) {
-        this.course = course;
+        this.readPlan = readPlan;
         this.batches = batches;
         this.filter = filter;
         this.wholeTransactions = writing.wholeTransactions();
         this.leftovers = new Leftovers(view, group);
         long earliest = view.stream(group.streamId()).orElseThrow().earliest();
-        this.scanned = Math.max(Math.max(course.from(), earliest), view.lowWatermark(group));
-        for (Course.Skip skip : course.skips()) {
+        this.scanned = Math.max(Math.max(readPlan.from(), earliest), view.lowWatermark(group));
+        for (ReadPlan.Skip skip : readPlan.skips()) {
             skippedEvents.add(skip.message());
             batches.event(view, group, skip.message())
                     .filter(event -> skip.wholeTransaction() && !standsAlone(event.batch(), event.index()))
@@ -82,21 +82,21 @@ final class LogScan {
 
     /** Returns the stored offset of the first event that is neither taken nor passed over. */
     long position() {
-        return picks.isEmpty() ? scanned : picks.get(0).message();
+        return selectedEvents.isEmpty() ? scanned : selectedEvents.get(0).message();
     }
 
-    /** Returns whether the first pick belongs to a transaction of which some events are taken. */
+    /** Returns whether the first selected event belongs to a transaction of which some events are taken. */
     boolean continues() {
         return continues;
     }
 
     /**
-     * Reads on, and returns the picks that can be sent. The last pick of an unfinished transaction is not among them, because it must carry
-     * the end of that transaction if no other follows.
+     * Reads on, and returns the events that can be sent. The last one selected of an unfinished transaction is not among them, because it
+     * must carry the end of that transaction if no other follows.
      *
      * @param nowMillis log time
      */
-    List<Pick> next(MachineView view, GroupState group, Allowance allowance, long nowMillis) {
+    List<SelectedEvent> next(MachineView view, GroupState group, Allowance allowance, long nowMillis) {
         seenEnd = view.stream(group.streamId()).orElseThrow().end();
         if (scanned < group.readPosition() && leftovers.readPosition != group.readPosition()) {
             leftovers = new Leftovers(view, group);
@@ -113,27 +113,28 @@ final class LogScan {
                 scan(view, group, batch, versions);
             }
         }
-        if (scanned >= course.stop() || (scanned == seenEnd && sourceHasPassed(view, group))) {
+        if (scanned >= readPlan.stop() || (scanned == seenEnd && sourceHasPassed(view, group))) {
             endTransaction();
         }
-        return picks.subList(0, sendable());
+        return selectedEvents.subList(0, sendable());
     }
 
     private boolean hasUnread() {
-        return scanned < Math.min(seenEnd, course.stop());
+        return scanned < Math.min(seenEnd, readPlan.stop());
     }
 
     private int sendable() {
-        return picks.size() - (open == null ? 0 : 1);
+        return selectedEvents.size() - (open == null ? 0 : 1);
     }
 
     private boolean wantsMore(Allowance allowance) {
-        return sendable() == 0 || (sendable() < allowance.maxEvents() && allowance.fits(picks.size(), pickedBytes));
+        return sendable() == 0
+                || (sendable() < allowance.maxEvents() && allowance.fits(selectedEvents.size(), selectedBytes));
     }
 
     private void scan(MachineView view, GroupState group, LogBatch batch, @Nullable RowVersions versions) {
         boolean[] subjects = filter.subjects(batch);
-        for (long end = Math.min(batch.endOffset(), course.stop()); scanned < end; scanned++) {
+        for (long end = Math.min(batch.endOffset(), readPlan.stop()); scanned < end; scanned++) {
             int i = (int) (scanned - batch.baseOffset());
             if (open != null && !open.has(batch, i)) {
                 endTransaction();
@@ -146,8 +147,8 @@ final class LogScan {
                     : filter.matches(subjects, batch, i) && (versions == null || !versions.isSuperseded(batch, i));
             if (wanted && !isSkipped(batch, i)) {
                 open = wholeTransactions && !standsAlone(batch, i) ? new Transaction(batch, i) : null;
-                picks.add(new Pick(scanned, batch.columns().valueBytes(i), open == null));
-                pickedBytes += batch.columns().valueBytes(i);
+                selectedEvents.add(new SelectedEvent(scanned, batch.columns().valueBytes(i), open == null));
+                selectedBytes += batch.columns().valueBytes(i);
             }
         }
         if (batch.header().endsTransaction()) {
@@ -172,29 +173,32 @@ final class LogScan {
 
     /** A gap within a transaction cuts it off. The next batch does not continue it, so the sink rolls back the parts that it has got. */
     private void abandonTransaction() {
-        while (!picks.isEmpty() && !picks.get(picks.size() - 1).ends()) {
-            pickedBytes -= picks.remove(picks.size() - 1).valueBytes();
+        while (!selectedEvents.isEmpty()
+                && !selectedEvents.get(selectedEvents.size() - 1).ends()) {
+            selectedBytes -= selectedEvents.remove(selectedEvents.size() - 1).valueBytes();
         }
-        continues &= !picks.isEmpty();
+        continues &= !selectedEvents.isEmpty();
         open = null;
     }
 
     private void endTransaction() {
         if (open != null) {
-            picks.set(picks.size() - 1, picks.get(picks.size() - 1).ending());
+            selectedEvents.set(
+                    selectedEvents.size() - 1,
+                    selectedEvents.get(selectedEvents.size() - 1).ending());
             open = null;
         }
     }
 
-    /** Removes the first picks, which have become a batch. */
-    Portion.Rest take(int count) {
-        List<Pick> taken = picks.subList(0, count);
-        for (Pick pick : taken) {
-            continues = !pick.ends();
-            pickedBytes -= pick.valueBytes();
+    /** Removes the first selected events, which have become a batch. */
+    ReadResult.Rest take(int count) {
+        List<SelectedEvent> taken = selectedEvents.subList(0, count);
+        for (SelectedEvent selected : taken) {
+            continues = !selected.ends();
+            selectedBytes -= selected.valueBytes();
         }
         taken.clear();
-        return new Portion.Rest(position(), seenEnd, waitMillis());
+        return new ReadResult.Rest(position(), seenEnd, waitMillis());
     }
 
     private long waitMillis() {
@@ -205,6 +209,6 @@ final class LogScan {
             // An operator may shorten the delay meanwhile.
             return Math.min(delayMillis, UNFINISHED_MILLIS);
         }
-        return open == null ? Portion.Rest.CAUGHT_UP : UNFINISHED_MILLIS;
+        return open == null ? ReadResult.Rest.CAUGHT_UP : UNFINISHED_MILLIS;
     }
 }

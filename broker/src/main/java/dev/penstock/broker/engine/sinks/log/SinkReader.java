@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Prepares the batches of one sink, for one generation and plan version of its group. One thread at a time calls it. */
 public final class SinkReader {
 
-    private record Rendered(List<SinkEvent> events, Optional<Portion.Unfit> unfit) {
+    private record Rendered(List<SinkEvent> events, Optional<ReadResult.Unfit> unfit) {
         static final Rendered NOTHING = new Rendered(List.of(), Optional.empty());
     }
 
@@ -51,34 +51,36 @@ public final class SinkReader {
         return group.generation() == planned.generation() && group.planVersion() == planned.planVersion();
     }
 
-    /** Returns the next portion of a run, or nothing if the run must end because its group has changed or retention has overtaken it. */
-    public Optional<Portion> read(MachineView view, Course course, Allowance allowance) {
+    /** Returns the next events of a run, or nothing if the run must end because its group has changed or retention has overtaken it. */
+    public Optional<ReadResult> read(MachineView view, ReadPlan readPlan, Allowance allowance) {
         return view.group(planned.id())
                 .filter(this::isFor)
-                .flatMap(group -> course.redrives()
-                        ? Optional.of(readRedriven(view, group, course, allowance))
-                        : readLog(view, group, course, allowance));
+                .flatMap(group -> readPlan.redrives()
+                        ? Optional.of(readRedriven(view, group, readPlan, allowance))
+                        : readLog(view, group, readPlan, allowance));
     }
 
-    private Optional<Portion> readLog(MachineView view, GroupState group, Course course, Allowance allowance) {
-        LogScan current = scan != null && scan.course.run() == course.run()
+    private Optional<ReadResult> readLog(MachineView view, GroupState group, ReadPlan readPlan, Allowance allowance) {
+        LogScan current = scan != null && scan.readPlan.run() == readPlan.run()
                 ? scan
-                : new LogScan(view, group, course, log.batches(), filter, writing);
+                : new LogScan(view, group, readPlan, log.batches(), filter, writing);
         scan = current;
         redrives = null;
         if (current.position() < view.stream(group.streamId()).orElseThrow().earliest()) {
             return Optional.empty();
         }
-        List<Pick> picks = current.next(view, group, allowance, log.state().logTimeMillis());
-        Rendered rendered = render(view, group, firstBatch(picks, course, current.continues(), allowance), allowance);
-        List<Pick> taken = picks.subList(0, rendered.events.size());
+        List<SelectedEvent> selectedEvents =
+                current.next(view, group, allowance, log.state().logTimeMillis());
+        Rendered rendered =
+                render(view, group, firstBatch(selectedEvents, readPlan, current.continues(), allowance), allowance);
+        List<SelectedEvent> taken = selectedEvents.subList(0, rendered.events.size());
         long[] messages = messages(taken);
-        Sequence sequence = sequence(course, current.continues(), taken);
-        return Optional.of(new Portion(
+        Sequence sequence = sequence(readPlan, current.continues(), taken);
+        return Optional.of(new ReadResult(
                 rendered.events, messages, sequence, current.take(messages.length), List.of(), rendered.unfit));
     }
 
-    private Portion readRedriven(MachineView view, GroupState group, Course course, Allowance allowance) {
+    private ReadResult readRedriven(MachineView view, GroupState group, ReadPlan readPlan, Allowance allowance) {
         RedriveScan current = redrives != null && !redrives.open(view, group, 1).isEmpty()
                 ? redrives
                 : new RedriveScan(view, group, log.batches(), filter, writing);
@@ -87,9 +89,9 @@ public final class SinkReader {
                 current.search(view, group) ? current.open(view, group, allowance.maxEvents()) : List.of();
         List<RedrivenLetter> certain =
                 letters.stream().takeWhile(one -> one.doubt().isEmpty()).toList();
-        List<Pick> picks = certain.stream()
+        List<SelectedEvent> selectedEvents = certain.stream()
                 .filter(one -> !one.isSuperseded())
-                .map(one -> new Pick(one.message(), one.valueBytes, true))
+                .map(one -> new SelectedEvent(one.message(), one.valueBytes, true))
                 .toList();
         Rendered rendered = certain.isEmpty() && !letters.isEmpty()
                 ? unfit(
@@ -98,13 +100,13 @@ public final class SinkReader {
                         letters.get(0).message(),
                         DeadLetter.REJECTED,
                         letters.get(0).doubt().orElseThrow())
-                : render(view, group, firstBatch(picks, course, false, allowance), allowance);
-        List<Pick> taken = picks.subList(0, rendered.events.size());
-        return new Portion(
+                : render(view, group, firstBatch(selectedEvents, readPlan, false, allowance), allowance);
+        List<SelectedEvent> taken = selectedEvents.subList(0, rendered.events.size());
+        return new ReadResult(
                 rendered.events,
                 messages(taken),
-                sequence(course, false, taken),
-                new Portion.Rest(course.from(), 0, 0),
+                sequence(readPlan, false, taken),
+                new ReadResult.Rest(readPlan.from(), 0, 0),
                 certain.stream()
                         .filter(RedrivenLetter::isSuperseded)
                         .map(RedrivenLetter::message)
@@ -112,64 +114,69 @@ public final class SinkReader {
                 rendered.unfit);
     }
 
-    private static long[] messages(List<Pick> picks) {
-        return picks.stream().mapToLong(Pick::message).toArray();
+    private static long[] messages(List<SelectedEvent> selectedEvents) {
+        return selectedEvents.stream().mapToLong(SelectedEvent::message).toArray();
     }
 
-    private static Sequence sequence(Course course, boolean continues, List<Pick> picks) {
-        BitSet ends = new BitSet(picks.size());
-        for (int i = 0; i < picks.size(); i++) {
-            ends.set(i, picks.get(i).ends());
+    private static Sequence sequence(ReadPlan readPlan, boolean continues, List<SelectedEvent> selectedEvents) {
+        BitSet ends = new BitSet(selectedEvents.size());
+        for (int i = 0; i < selectedEvents.size(); i++) {
+            ends.set(i, selectedEvents.get(i).ends());
         }
-        return new Sequence(course.run(), continues, ends, course.redrives(), false);
+        return new Sequence(readPlan.run(), continues, ends, readPlan.redrives(), false);
     }
 
-    /** Returns the first picks that make a batch, as far as their stored sizes tell. */
-    private static List<Pick> firstBatch(List<Pick> picks, Course course, boolean continues, Allowance allowance) {
+    /** Returns the first selected events that make a batch, as far as their stored sizes tell. */
+    private static List<SelectedEvent> firstBatch(
+            List<SelectedEvent> selectedEvents, ReadPlan readPlan, boolean continues, Allowance allowance) {
         int count = 0;
         long bytes = 0;
-        for (Pick pick : picks) {
-            bytes += pick.valueBytes();
-            if (count > 0 && (pick.message() == course.boundary() || !allowance.fits(count + 1, bytes))) {
+        for (SelectedEvent selected : selectedEvents) {
+            bytes += selected.valueBytes();
+            if (count > 0 && (selected.message() == readPlan.boundary() || !allowance.fits(count + 1, bytes))) {
                 break;
             }
             count++;
-            if (count == allowance.maxEvents() || (continues && pick.ends())) {
+            if (count == allowance.maxEvents() || (continues && selected.ends())) {
                 break;
             }
         }
-        return picks.subList(0, wholeOrPart(picks, count));
+        return selectedEvents.subList(0, wholeOrPart(selectedEvents, count));
     }
 
-    /** Returns how many of the first picks make whole transactions. */
-    private static int whole(List<Pick> picks, int count) {
+    /** Returns how many of the first selected events make whole transactions. */
+    private static int whole(List<SelectedEvent> selectedEvents, int count) {
         int whole = count;
-        while (whole > 0 && !picks.get(whole - 1).ends()) {
+        while (whole > 0 && !selectedEvents.get(whole - 1).ends()) {
             whole--;
         }
         return whole;
     }
 
-    private static int wholeOrPart(List<Pick> picks, int count) {
-        int whole = whole(picks, count);
+    private static int wholeOrPart(List<SelectedEvent> selectedEvents, int count) {
+        int whole = whole(selectedEvents, count);
         return whole > 0 ? whole : count;
     }
 
-    /** Renders as many of the picks as still fit after their transform. */
-    private Rendered render(MachineView view, GroupState group, List<Pick> picks, Allowance allowance) {
-        if (picks.isEmpty()
+    /** Renders as many of the selected events as still fit after their transform. */
+    private Rendered render(
+            MachineView view, GroupState group, List<SelectedEvent> selectedEvents, Allowance allowance) {
+        if (selectedEvents.isEmpty()
                 || !allowance.claim(
-                        picks.size(), picks.stream().mapToLong(Pick::valueBytes).sum())) {
+                        selectedEvents.size(),
+                        selectedEvents.stream()
+                                .mapToLong(SelectedEvent::valueBytes)
+                                .sum())) {
             return Rendered.NOTHING;
         }
         EventRenderer renderer = EventRenderer.forGroup(view, group, transforms);
-        List<SinkEvent> events = new ArrayList<>(picks.size());
+        List<SinkEvent> events = new ArrayList<>(selectedEvents.size());
         long valueBytes = 0;
         long size = 0;
         GroupEvent stored = null;
         try {
-            for (Pick pick : picks) {
-                stored = event(view, group, pick.message(), stored);
+            for (SelectedEvent selected : selectedEvents) {
+                stored = event(view, group, selected.message(), stored);
                 RenderedEvent rendered = renderer.render(stored);
                 SinkEvent event = sinkEvent(rendered);
                 long more = Math.max(0, rendered.bytes() - EventRenderer.ENVELOPE_BYTES);
@@ -183,13 +190,18 @@ public final class SinkReader {
                 countFilterFailure(stored);
             }
         } catch (TransformFailed failed) {
-            if (whole(picks, events.size()) == 0) {
+            if (whole(selectedEvents, events.size()) == 0) {
                 return unfit(
-                        view, group, picks.get(events.size()).message(), DeadLetter.TRANSFORM_FAILED, failed.reason());
+                        view,
+                        group,
+                        selectedEvents.get(events.size()).message(),
+                        DeadLetter.TRANSFORM_FAILED,
+                        failed.reason());
             }
         }
         return allowance.claim(events.size(), valueBytes)
-                ? new Rendered(List.copyOf(events.subList(0, wholeOrPart(picks, events.size()))), Optional.empty())
+                ? new Rendered(
+                        List.copyOf(events.subList(0, wholeOrPart(selectedEvents, events.size()))), Optional.empty())
                 : Rendered.NOTHING;
     }
 
@@ -202,7 +214,7 @@ public final class SinkReader {
 
     private Rendered unfit(MachineView view, GroupState group, long message, String kind, String error) {
         SinkEvent event = sinkEvent(EventRenderer.metadata(event(view, group, message, null)));
-        return new Rendered(List.of(), Optional.of(new Portion.Unfit(message, event, kind, error)));
+        return new Rendered(List.of(), Optional.of(new ReadResult.Unfit(message, event, kind, error)));
     }
 
     private void countFilterFailure(GroupEvent event) {

@@ -19,7 +19,7 @@ import java.util.function.DoubleSupplier;
  * Makes all decisions for one webhook: what to lease, what to send and when, and what becomes of each message. It does no IO
  * and reads no clock. Its runner tells it what has happened, and then calls {@link #step} to get the effects.
  */
-final class Dispatcher {
+final class WebhookDispatcher {
 
     private static final long BACK_OFF_MILLIS = 500;
 
@@ -48,7 +48,7 @@ final class Dispatcher {
     private long receiveAgainMillis = Long.MIN_VALUE;
     private boolean open;
 
-    Dispatcher(SinkSpec spec, PushMemory.Account memory, ConnectionLimit connections, long disableAfterMillis) {
+    WebhookDispatcher(SinkSpec spec, PushMemory.Account memory, ConnectionLimit connections, long disableAfterMillis) {
         this.spec = spec;
         this.memory = memory;
         this.connections = connections;
@@ -109,7 +109,7 @@ final class Dispatcher {
         settle(batch, all, random);
         // An outcome for an earlier revision says nothing about the present destination.
         if (isCurrent(batch.spec)) {
-            judge(batch, Collections.max(all, Comparator.comparing(Outcome::fault)), sentMillis, now);
+            applyOutcome(batch, Collections.max(all, Comparator.comparing(Outcome::fault)), sentMillis, now);
         }
     }
 
@@ -171,21 +171,21 @@ final class Dispatcher {
                 : RetryDelay.millis(deliveries, retryAfterMillis, random);
     }
 
-    private void judge(Leases batch, Outcome gravest, long sentMillis, Now now) {
-        if (gravest.fault() == Fault.BATCH_SIZE) {
+    private void applyOutcome(Leases batch, Outcome worst, long sentMillis, Now now) {
+        if (worst.fault() == Fault.BATCH_SIZE) {
             limit = limit.refused(batch.batchBytes, now.millis());
             return;
         }
         boolean wasInDoubt = diagnosis.isInDoubt();
-        if (diagnosis.note(batch, gravest, sentMillis, now.millis())) {
-            if (health.failed(spec, gravest, now.wallMillis())) {
+        if (diagnosis.note(batch, worst, sentMillis, now.millis())) {
+            if (health.failed(spec, worst, now.wallMillis())) {
                 backOff(now);
                 intake.release();
             }
-        } else if (!gravest.isAccepted()) {
+        } else if (!worst.isAccepted()) {
             effects.add(new Effect.BlameEvents());
         }
-        if (gravest.fault().compareTo(Fault.INVALID_EVENT) <= 0) {
+        if (worst.fault().compareTo(Fault.INVALID_EVENT) <= 0) {
             intake.batchTook(now.millis() - sentMillis);
             limit = limit.accepted(now.millis());
             health.works(spec);
@@ -201,14 +201,14 @@ final class Dispatcher {
         group.ifPresent(found -> limits = DeliveryLimits.of(found.config()));
         if (open) {
             health.look(spec, now.wallMillis());
-            Pace pace = diagnosis.pause();
-            if (shownPauseMillis != pace.pausedUntilMillis()) {
-                shownPauseMillis = pace.pausedUntilMillis();
-                effects.add(new Effect.ShowPause(pace.pausedUntilWallMillis(now)));
+            SendWindow sendWindow = diagnosis.pause();
+            if (shownPauseMillis != sendWindow.pausedUntilMillis()) {
+                shownPauseMillis = sendWindow.pausedUntilMillis();
+                effects.add(new Effect.ShowPause(sendWindow.pausedUntilWallMillis(now)));
             }
-            if (pace.isPaused(now.millis())) {
+            if (sendWindow.isPaused(now.millis())) {
                 intake.release();
-                effects.add(new Effect.StepAt(pace.pausedUntilMillis()));
+                effects.add(new Effect.StepAt(sendWindow.pausedUntilMillis()));
             } else {
                 intake.releaseStale(group, now.millis());
                 sendAndReceive(now);

@@ -5,9 +5,9 @@ package dev.penstock.broker.engine.sinks.log;
  *
  * @param ends whether it is known to be the last that the sink gets of its transaction
  */
-record Pick(long message, int valueBytes, boolean ends) {
+record SelectedEvent(long message, int valueBytes, boolean ends) {
 
-    Pick ending() {
-        return new Pick(message, valueBytes, true);
+    SelectedEvent ending() {
+        return new SelectedEvent(message, valueBytes, true);
     }
 }

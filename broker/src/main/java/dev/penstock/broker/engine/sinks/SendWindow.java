@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * @param failures the number of failures in a row
  * @param pauses the number of pauses in a row
  */
-record Pace(int window, int failures, int pauses, long pausedUntilMillis) {
+record SendWindow(int size, int failures, int pauses, long pausedUntilMillis) {
 
     /** A destination that fails only for some events does not fail this often in a row. */
     private static final int ALWAYS = 10;
@@ -19,8 +19,8 @@ record Pace(int window, int failures, int pauses, long pausedUntilMillis) {
     private static final ExponentialBackoff BACKOFF = ExponentialBackoff.doubling(250, 30_000);
     private static final long HOUR_MILLIS = TimeUnit.HOURS.toMillis(1);
 
-    static Pace full(int concurrency) {
-        return new Pace(concurrency, 0, 0, Long.MIN_VALUE);
+    static SendWindow full(int concurrency) {
+        return new SendWindow(concurrency, 0, 0, Long.MIN_VALUE);
     }
 
     static boolean asksToWait(Outcome outcome) {
@@ -38,29 +38,29 @@ record Pace(int window, int failures, int pauses, long pausedUntilMillis) {
     }
 
     /** Keeps the window, because the destination has not yet shown that it works. */
-    Pace unpaused() {
-        return new Pace(window, failures, 0, Long.MIN_VALUE);
+    SendWindow unpaused() {
+        return new SendWindow(size, failures, 0, Long.MIN_VALUE);
     }
 
-    Pace halved() {
-        return new Pace(Math.max(1, window / 2), failures, pauses, pausedUntilMillis);
+    SendWindow halved() {
+        return new SendWindow(Math.max(1, size / 2), failures, pauses, pausedUntilMillis);
     }
 
-    Pace succeeded(int concurrency) {
-        return new Pace(Math.min(concurrency, window + 1), 0, 0, pausedUntilMillis);
+    SendWindow succeeded(int concurrency) {
+        return new SendWindow(Math.min(concurrency, size + 1), 0, 0, pausedUntilMillis);
     }
 
     /** @param overloaded whether this failure alone shows that the destination has too much to do */
-    Pace failed(boolean overloaded, long retryAfterMillis, long nowMillis) {
+    SendWindow failed(boolean overloaded, long retryAfterMillis, long nowMillis) {
         // A batch that ends during a pause was sent before it, and so says nothing new.
         if (isPaused(nowMillis) || (!overloaded && failures + 1 < ALWAYS)) {
-            return new Pace(window, failures + 1, pauses, pausedUntilMillis);
+            return new SendWindow(size, failures + 1, pauses, pausedUntilMillis);
         }
         long asked = Math.min(HOUR_MILLIS, retryAfterMillis);
-        if (window > 1 && asked == 0) {
-            return new Pace(window / 2, failures + 1, pauses, pausedUntilMillis);
+        if (size > 1 && asked == 0) {
+            return new SendWindow(size / 2, failures + 1, pauses, pausedUntilMillis);
         }
         long pause = Math.max(asked, BACKOFF.delayMillis(pauses + 1));
-        return new Pace(Math.max(1, window / 2), failures + 1, pauses + 1, nowMillis + pause);
+        return new SendWindow(Math.max(1, size / 2), failures + 1, pauses + 1, nowMillis + pause);
     }
 }

@@ -1,6 +1,6 @@
 package dev.penstock.broker.engine.sinks;
 
-import dev.penstock.broker.engine.sinks.log.Portion;
+import dev.penstock.broker.engine.sinks.log.ReadResult;
 import dev.penstock.sinks.Outcome;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -9,29 +9,29 @@ import java.util.stream.IntStream;
  * What the outcomes of a batch mean for a sink that follows the log.
  *
  * @param written how many of the first events the destination has; after a failure these are whole transactions
- * @param blamed the index of the event that the outcome is about
+ * @param failedIndex the index of the event that the outcome is about
  * @param outcome the first one that is neither accepted nor deferred, or else the first deferred one, or else the first one
  */
-record Verdict(int written, int blamed, Outcome outcome) {
+record BatchOutcome(int written, int failedIndex, Outcome outcome) {
 
-    static Verdict of(Portion portion, List<Outcome> outcomes) {
+    static BatchOutcome of(ReadResult readResult, List<Outcome> outcomes) {
         int accepted = 0;
         while (accepted < outcomes.size() && outcomes.get(accepted).isAccepted()) {
             accepted++;
         }
         if (accepted == outcomes.size()) {
-            return new Verdict(accepted, 0, outcomes.get(0));
+            return new BatchOutcome(accepted, 0, outcomes.get(0));
         }
-        int blamed = IntStream.range(accepted, outcomes.size())
+        int failedIndex = IntStream.range(accepted, outcomes.size())
                 .filter(i -> !outcomes.get(i).isAccepted() && !isDeferred(outcomes.get(i)))
                 .findFirst()
                 .orElse(accepted);
-        Outcome outcome = outcomes.get(blamed);
-        boolean tooLargeAlone =
-                outcome.fault() == Outcome.Fault.BATCH_SIZE && portion.events().size() == 1;
-        return new Verdict(
-                portion.sequence().startOfTransaction(accepted),
-                blamed,
+        Outcome outcome = outcomes.get(failedIndex);
+        boolean tooLargeAlone = outcome.fault() == Outcome.Fault.BATCH_SIZE
+                && readResult.events().size() == 1;
+        return new BatchOutcome(
+                readResult.sequence().startOfTransaction(accepted),
+                failedIndex,
                 tooLargeAlone ? Outcome.invalid(outcome.failure()) : outcome);
     }
 
@@ -43,7 +43,7 @@ record Verdict(int written, int blamed, Outcome outcome) {
         return isDeferred(outcome);
     }
 
-    /** Returns whether the destination works, but does not take the blamed event. */
+    /** Returns whether the destination works, but does not take the failed event. */
     boolean isRefusal() {
         return outcome.counts() || outcome.fault() == Outcome.Fault.NEEDS_REPAIR;
     }

@@ -4,55 +4,56 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class PaceTest {
+class SendWindowTest {
 
     private static final long NONE = 0;
 
     @Test
-    void shouldKeepThePaceWhileOnlySomeRequestsFail() {
-        Pace pace = Pace.full(16);
+    void shouldKeepItsSizeWhileOnlySomeRequestsFail() {
+        SendWindow window = SendWindow.full(16);
         for (int i = 0; i < 9; i++) {
-            pace = pace.failed(false, NONE, 0);
+            window = window.failed(false, NONE, 0);
         }
 
-        assertThat(pace.window()).isEqualTo(16);
-        assertThat(pace.failed(false, NONE, 0).window())
+        assertThat(window.size()).isEqualTo(16);
+        assertThat(window.failed(false, NONE, 0).size())
                 .as("after ten in a row")
                 .isEqualTo(8);
     }
 
     @Test
     void shouldHalveForAnOverloadedEndpointAndGrowBack() {
-        Pace pace = Pace.full(4).failed(true, NONE, 0);
-        assertThat(pace.window()).isEqualTo(2);
+        SendWindow window = SendWindow.full(4).failed(true, NONE, 0);
+        assertThat(window.size()).isEqualTo(2);
 
-        assertThat(pace.succeeded(4).succeeded(4).succeeded(4).window()).isEqualTo(4);
+        assertThat(window.succeeded(4).succeeded(4).succeeded(4).size()).isEqualTo(4);
     }
 
     @Test
     void shouldPauseLongerEachTimeButNotForRequestsFromBefore() {
-        Pace one = Pace.full(1);
+        SendWindow one = SendWindow.full(1);
 
-        Pace first = one.failed(true, NONE, 0);
+        SendWindow first = one.failed(true, NONE, 0);
         assertThat(first.pausedUntilMillis()).isEqualTo(250);
         assertThat(first.failed(true, NONE, 100).pausedUntilMillis()).isEqualTo(250);
         assertThat(first.failed(true, NONE, 250).pausedUntilMillis()).isEqualTo(750);
 
-        Pace pace = first;
+        SendWindow window = first;
         for (int i = 0; i < 40; i++) {
-            pace = pace.failed(true, NONE, pace.pausedUntilMillis());
+            window = window.failed(true, NONE, window.pausedUntilMillis());
         }
-        assertThat(pace.pausedUntilMillis() - 40 * 30_000L).isLessThan(0);
-        assertThat(pace.failed(true, NONE, pace.pausedUntilMillis()).pausedUntilMillis() - pace.pausedUntilMillis())
+        assertThat(window.pausedUntilMillis() - 40 * 30_000L).isLessThan(0);
+        assertThat(window.failed(true, NONE, window.pausedUntilMillis()).pausedUntilMillis()
+                        - window.pausedUntilMillis())
                 .isEqualTo(30_000);
     }
 
     @Test
     void shouldLeaveAnEndpointAloneForAsLongAsItAsks() {
-        Pace pace = Pace.full(16).failed(true, 60_000, 1_000);
+        SendWindow window = SendWindow.full(16).failed(true, 60_000, 1_000);
 
-        assertThat(pace.isPaused(60_999)).isTrue();
-        assertThat(pace.isPaused(61_000)).isFalse();
+        assertThat(window.isPaused(60_999)).isTrue();
+        assertThat(window.isPaused(61_000)).isFalse();
     }
 
     @Test

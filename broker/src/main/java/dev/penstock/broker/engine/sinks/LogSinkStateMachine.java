@@ -3,8 +3,8 @@ package dev.penstock.broker.engine.sinks;
 import dev.penstock.broker.engine.delivery.HeldEvent;
 import dev.penstock.broker.engine.sinks.Run.Batch;
 import dev.penstock.broker.engine.sinks.log.Checkpoint;
-import dev.penstock.broker.engine.sinks.log.Course;
-import dev.penstock.broker.engine.sinks.log.Portion;
+import dev.penstock.broker.engine.sinks.log.ReadPlan;
+import dev.penstock.broker.engine.sinks.log.ReadResult;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.types.settings.SinkSettings;
 import dev.penstock.storage.model.DeadLetter;
@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>Two runs never overlap, and at most one position is being stored.
  *   <li>A run begins only from a stored position, and when its {@link Restart} is due.
- *   <li>Only an outcome for the present settings changes the sink's health, pace or hold.
+ *   <li>Only an outcome for the present settings changes the sink's health, send window or hold.
  * </ul>
  */
-final class Follower {
+final class LogSinkStateMachine {
 
     /** Keeps a sink that only defers its events from occupying a processor. */
     private static final long DEFERRED_MILLIS = 10;
@@ -44,11 +44,11 @@ final class Follower {
     private Seen seen;
     private Progress progress;
     private Hold hold = new Hold();
-    private Pace pace = Pace.full(1);
+    private SendWindow sendWindow = SendWindow.full(1);
     private BatchLimit limit = BatchLimit.full(1);
     private @Nullable Run run;
     private long runs;
-    private long boundary = Course.NONE;
+    private long boundary = ReadPlan.NONE;
     private Restart restart = Restart.READY;
     private boolean open;
     private boolean storing;
@@ -58,7 +58,7 @@ final class Follower {
     /** The memory that the sink has asked for in vain. Each batch gets it until the sink has finished a transaction. */
     private long reservedBytes;
 
-    Follower(SinkSpec spec, Seen seen, PushMemory.Account memory, long disableAfterMillis) {
+    LogSinkStateMachine(SinkSpec spec, Seen seen, PushMemory.Account memory, long disableAfterMillis) {
         this.spec = spec;
         this.seen = seen;
         this.memory = memory;
@@ -68,11 +68,11 @@ final class Follower {
 
     /** Begins, or goes on with changed settings. Any change but a record of its health may have repaired the sink. */
     void open(SinkSpec changed, Now now) {
-        if (!open || !changed.onlyRecordsHealth(spec, pace.isPaused(now.millis()))) {
+        if (!open || !changed.onlyRecordsHealth(spec, sendWindow.isPaused(now.millis()))) {
             health.reset(changed);
-            pace = Pace.full(1);
+            sendWindow = SendWindow.full(1);
             limit = BatchLimit.full(changed.limits().bytes());
-            progress.pardon();
+            progress.cancelDeadLetter();
             endPause(now);
         }
         endRun();
@@ -100,7 +100,7 @@ final class Follower {
     }
 
     void endPause(Now now) {
-        setPace(pace.unpaused(), now);
+        setSendWindow(sendWindow.unpaused(), now);
         restart = Restart.READY;
     }
 
@@ -123,8 +123,8 @@ final class Follower {
         }
     }
 
-    /** @param portion is empty if the run cannot go on */
-    void read(Effect.Read read, Optional<Portion> portion, Now now) {
+    /** @param readResult is empty if the run cannot go on */
+    void read(Effect.Read read, Optional<ReadResult> readResult, Now now) {
         memory.stopWaiting();
         eventBytes = read.claim()
                 .memory
@@ -132,12 +132,12 @@ final class Follower {
                 .filter(refusal -> refusal.events() == 1)
                 .map(PushMemory.Refusal::bytes)
                 .orElse(0L);
-        read.run().endRead(portion, read.claim(), now.millis());
+        read.run().endRead(readResult, read.claim(), now.millis());
     }
 
     void readFailed(Effect.Read read, Now now) {
         read(read, Optional.empty(), now);
-        setPace(pace.failed(true, 0, now.millis()), now);
+        setSendWindow(sendWindow.failed(true, 0, now.millis()), now);
     }
 
     void stored(Checkpoint checkpoint, boolean succeeded) {
@@ -157,28 +157,28 @@ final class Follower {
             Batch batch = of.inFlight.remove();
             batch.claim.memory.giveBack();
             if (!of.hasFailed()) {
-                settle(of, batch, Verdict.of(batch.portion, batch.outcomes), now);
+                settle(of, batch, BatchOutcome.of(batch.readResult, batch.outcomes), now);
             }
         }
     }
 
-    private void settle(Run of, Batch batch, Verdict verdict, Now now) {
-        effects.add(new Effect.Report(batch, verdict));
-        confirm(of, batch.portion, verdict.written());
-        if (verdict.outcome().isAccepted()) {
+    private void settle(Run of, Batch batch, BatchOutcome batchOutcome, Now now) {
+        effects.add(new Effect.Report(batch, batchOutcome));
+        confirm(of, batch.readResult, batchOutcome.written());
+        if (batchOutcome.outcome().isAccepted()) {
             of.succeeded(batch, now.millis());
         } else {
-            of.fail(batch, verdict.outcome());
+            of.fail(batch, batchOutcome.outcome());
         }
         // An outcome for an earlier revision says nothing about the present destination.
         if (isCurrent(of.spec)) {
-            judge(of, batch, verdict, now);
+            applyOutcome(of, batch, batchOutcome, now);
         }
     }
 
-    private void confirm(Run of, Portion portion, int written) {
-        progress.confirm(of, portion, written);
-        if (written > 0 && !portion.leavesOpen()) {
+    private void confirm(Run of, ReadResult readResult, int written) {
+        progress.confirm(of, readResult, written);
+        if (written > 0 && !readResult.leavesOpen()) {
             reservedBytes = 0;
         }
         if (progress.hasFinished(hold.message())) {
@@ -186,59 +186,62 @@ final class Follower {
         }
     }
 
-    private void judge(Run of, Batch batch, Verdict verdict, Now now) {
-        Outcome outcome = verdict.outcome();
+    private void applyOutcome(Run of, Batch batch, BatchOutcome batchOutcome, Now now) {
+        Outcome outcome = batchOutcome.outcome();
         if (outcome.isAccepted()) {
             limit = limit.accepted(now.millis());
             // The first parts of a transaction that always fails at its end are no sign of health.
-            if (!batch.portion.leavesOpen()) {
-                works(now);
+            if (!batch.readResult.leavesOpen()) {
+                markHealthy(now);
             }
-        } else if (verdict.isRefusal()) {
-            works(now);
-            refused(of, batch.portion, verdict, now);
-        } else if (verdict.isDeferred()) {
-            if (verdict.written() > 0 && !batch.portion.leavesOpen()) {
-                works(now);
+        } else if (batchOutcome.isRefusal()) {
+            markHealthy(now);
+            refused(of, batch.readResult, batchOutcome, now);
+        } else if (batchOutcome.isDeferred()) {
+            if (batchOutcome.written() > 0 && !batch.readResult.leavesOpen()) {
+                markHealthy(now);
             }
             batch.claim.memory.refusal.ifPresent(refusal -> reservedBytes = refusal.bytes());
-            restart = new Restart.Delayed(now.millis() + (verdict.written() == 0 ? DEFERRED_MILLIS : 0));
+            restart = new Restart.Delayed(now.millis() + (batchOutcome.written() == 0 ? DEFERRED_MILLIS : 0));
         } else if (outcome.fault() == Outcome.Fault.BATCH_SIZE) {
             limit = limit.refused(
-                    batch.portion.events().stream().mapToLong(batch.claim::size).sum(), now.millis());
+                    batch.readResult.events().stream()
+                            .mapToLong(batch.claim::size)
+                            .sum(),
+                    now.millis());
             if (outcome.retryAfterMillis() > 0) {
-                setPace(pace.failed(true, outcome.retryAfterMillis(), now.millis()), now);
+                setSendWindow(sendWindow.failed(true, outcome.retryAfterMillis(), now.millis()), now);
             }
         } else {
             hold.end();
-            setPace(pace.failed(true, outcome.retryAfterMillis(), now.millis()), now);
+            setSendWindow(sendWindow.failed(true, outcome.retryAfterMillis(), now.millis()), now);
             health.failed(spec, outcome, now.wallMillis());
         }
     }
 
-    private void works(Now now) {
-        setPace(pace.succeeded(1), now);
+    private void markHealthy(Now now) {
+        setSendWindow(sendWindow.succeeded(1), now);
         health.works(spec);
     }
 
-    private void refused(Run of, Portion portion, Verdict verdict, Now now) {
-        int start = portion.sequence().startOfTransaction(verdict.blamed());
-        if (start > verdict.written()) {
-            boundary = portion.messages()[start];
+    private void refused(Run of, ReadResult readResult, BatchOutcome batchOutcome, Now now) {
+        int start = readResult.sequence().startOfTransaction(batchOutcome.failedIndex());
+        if (start > batchOutcome.written()) {
+            boundary = readResult.messages()[start];
             return;
         }
-        String kind = verdict.outcome().fault() == Outcome.Fault.INVALID_EVENT
+        String kind = batchOutcome.outcome().fault() == Outcome.Fault.INVALID_EVENT
                 ? DeadLetter.REJECTED
                 : DeadLetter.MAX_DELIVERIES;
         hold.refused(
-                portion.messages()[verdict.blamed()],
-                portion.events().get(verdict.blamed()),
-                verdict.outcome(),
+                readResult.messages()[batchOutcome.failedIndex()],
+                readResult.events().get(batchOutcome.failedIndex()),
+                batchOutcome.outcome(),
                 now.wallMillis());
-        holdOrGiveUp(of, verdict.outcome(), kind, now);
+        holdOrDeadLetter(of, batchOutcome.outcome(), kind, now);
     }
 
-    private void holdOrGiveUp(Run of, Outcome outcome, String kind, Now now) {
+    private void holdOrDeadLetter(Run of, Outcome outcome, String kind, Now now) {
         int maxDeliveries = SinkSettings.maxDeliveries(seen.group.config());
         if (progress.isSkipped(hold.message())) {
             hold.end();
@@ -260,7 +263,7 @@ final class Follower {
             endRun();
         }
         if (group.redriven() > 0) {
-            progress.pardon();
+            progress.cancelDeadLetter();
         }
         if (run != null) {
             advance(run, now);
@@ -285,15 +288,15 @@ final class Follower {
         }
 
         if (progress.isStored()
-                && isDue(Math.max(restart.dueMillis(seen.streamEnd, now), pace.pausedUntilMillis()), now)) {
-            run = new Run(progress.course(++runs, seen.group.redriven() > 0, boundary), spec, seen.group);
+                && isDue(Math.max(restart.dueMillis(seen.streamEnd, now), sendWindow.pausedUntilMillis()), now)) {
+            run = new Run(progress.readPlan(++runs, seen.group.redriven() > 0, boundary), spec, seen.group);
             restart = Restart.READY;
             advance(run, now);
         }
     }
 
     private void advance(Run current, Now now) {
-        if (seen.group.redriven() > 0 && !current.course.redrives() && !current.isInTransaction()) {
+        if (seen.group.redriven() > 0 && !current.readPlan.redrives() && !current.isInTransaction()) {
             endRun();
         }
         current.takePrepared(now.millis()).ifPresent(batch -> send(current, batch, now));
@@ -317,20 +320,20 @@ final class Follower {
     }
 
     private void send(Run current, Batch batch, Now now) {
-        Portion portion = batch.portion;
-        if (!portion.events().isEmpty()) {
-            batch.deliveries = hold.deliveries(portion.messages()[0]);
+        ReadResult readResult = batch.readResult;
+        if (!readResult.events().isEmpty()) {
+            batch.deliveries = hold.deliveries(readResult.messages()[0]);
             current.inFlight.add(batch);
             effects.add(new Effect.Write(current, batch));
             return;
         }
         batch.claim.memory.giveBack();
-        confirm(current, portion, 0);
-        portion.unfit().ifPresent(unfit -> {
+        confirm(current, readResult, 0);
+        readResult.unfit().ifPresent(unfit -> {
             Outcome outcome = Outcome.invalid(unfit.error());
             current.end();
             hold.refused(unfit.message(), unfit.event(), outcome, now.wallMillis());
-            holdOrGiveUp(current, outcome, unfit.kind(), now);
+            holdOrDeadLetter(current, outcome, unfit.kind(), now);
         });
     }
 
@@ -364,8 +367,8 @@ final class Follower {
         return millis <= now.millis();
     }
 
-    private void setPace(Pace changed, Now now) {
-        pace = changed;
+    private void setSendWindow(SendWindow changed, Now now) {
+        sendWindow = changed;
         effects.add(new Effect.ShowPause(changed.pausedUntilWallMillis(now)));
     }
 }

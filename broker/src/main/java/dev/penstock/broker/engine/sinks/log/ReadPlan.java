@@ -13,7 +13,7 @@ import java.util.List;
  * @param boundary a batch ends before this message, so that the events before a refused one are written without it
  * @param stop the run ends before this stored offset, even within a transaction
  */
-public record Course(long run, boolean redrives, long from, long boundary, long stop, List<Skip> skips) {
+public record ReadPlan(long run, boolean redrives, long from, long boundary, long stop, List<Skip> skips) {
 
     /** Stands for no boundary or no stop. */
     public static final long NONE = Long.MAX_VALUE;

@@ -10,9 +10,9 @@ import java.util.Optional;
  *
  * @param messages the message of each event
  * @param superseded the messages of redriven dead letters that are settled without being written
- * @param unfit the next event, if it cannot be sent; the portion has no events then
+ * @param unfit the next event, if it cannot be sent; the result has no events then
  */
-public record Portion(
+public record ReadResult(
         List<SinkEvent> events,
         long[] messages,
         Sequence sequence,
@@ -21,9 +21,9 @@ public record Portion(
         Optional<Unfit> unfit) {
 
     /**
-     * Describes the log after the portion.
+     * Describes the log after these events.
      *
-     * @param position this portion and those before it have all events of the sink below this stored offset
+     * @param position this result and those before it have all events of the sink below this stored offset
      * @param seenEnd the end of the stream at the time of the read
      * @param waitMillis when to read again even if the stream does not grow, or {@link #CAUGHT_UP}
      */
@@ -37,7 +37,7 @@ public record Portion(
      */
     public record Unfit(long message, SinkEvent event, String kind, String error) {}
 
-    /** Returns whether a transaction of the source goes on after this portion. */
+    /** Returns whether a transaction of the source goes on after these events. */
     public boolean leavesOpen() {
         return events.isEmpty() ? sequence.continues() : !sequence.endsTransaction(events.size() - 1);
     }
