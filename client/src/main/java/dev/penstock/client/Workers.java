@@ -32,7 +32,7 @@ final class Workers {
     private final LastDeliveries lastDeliveries;
     private final LongSupplier nanoTime;
     private final Consumer<Throwable> onFailure;
-    private final Pace pace = new Pace();
+    private final ReceiveSizer sizer = new ReceiveSizer();
     private final Set<Worker> all = ConcurrentHashMap.newKeySet();
     private final AtomicInteger occupied = new AtomicInteger();
     private volatile int stalled;
@@ -64,19 +64,19 @@ final class Workers {
 
     /** Returns the number of messages that they can begin soon. */
     int demand(int batch) {
-        return pace.size(options.concurrency() - occupied.get(), options.concurrency() - stalled, batch);
+        return sizer.size(options.concurrency() - occupied.get(), options.concurrency() - stalled, batch);
     }
 
     int credit(int batch) {
-        return pace.credit(options.concurrency() - stalled, batch);
+        return sizer.credit(options.concurrency() - stalled, batch);
     }
 
     boolean areQuick() {
-        return pace.isQuick();
+        return sizer.isQuick();
     }
 
     boolean areInstant() {
-        return pace.isInstant(options.concurrency() - stalled);
+        return sizer.isInstant(options.concurrency() - stalled);
     }
 
     /** Gives the running handlers a moment to end, and returns whether they have. One thread at a time. */
@@ -240,7 +240,7 @@ final class Workers {
             call = null;
             // Handlers often leave the interrupt status set, which would end the next request.
             boolean unused = Thread.interrupted();
-            pace.handled(begun.ageNanos(nanoTime.getAsLong()));
+            sizer.handled(begun.ageNanos(nanoTime.getAsLong()));
             isGivenUp = state == Call.State.OVER;
             // An interrupted handler may return without having done its work.
             if (isGivenUp || state == Call.State.STOPPED) {

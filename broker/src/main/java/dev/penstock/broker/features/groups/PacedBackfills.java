@@ -29,14 +29,14 @@ public final class PacedBackfills {
     private static final long COUNTING_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     /** @param version a new leader, a seek and a change of the group each begin another measurement */
-    private record Pace(List<Long> version, DeliveryLimits limits, WaitingEvents waiting, ChunkSizes sizes) {}
+    private record Measurement(List<Long> version, DeliveryLimits limits, WaitingEvents waiting, ChunkSizes sizes) {}
 
     private final AppliedState state;
     private final Activities activities;
     private final BatchCache batches;
     private final LargeEventTurn turn;
     private final LongSupplier nanoTime;
-    private final Map<Integer, Pace> byGroup = new HashMap<>();
+    private final Map<Integer, Measurement> byGroup = new HashMap<>();
 
     public PacedBackfills(
             AppliedState state, Activities activities, BatchCache batches, LargeEventTurn turn, LongSupplier nanoTime) {
@@ -65,21 +65,21 @@ public final class PacedBackfills {
         long nowNanos = nanoTime.getAsLong();
         ConsumerWork work = activities.of(group.name()).work();
         List<Long> version = List.of(view.appliedTerm(), group.generation(), group.planVersion());
-        Pace pace = byGroup.get(group.id());
-        if (pace == null || !pace.version.equals(version)) {
+        Measurement measurement = byGroup.get(group.id());
+        if (measurement == null || !measurement.version.equals(version)) {
             GroupFilter filter = GroupFilter.ifReadable(group).orElse(null);
             if (filter == null) {
                 return 0;
             }
-            pace = new Pace(
+            measurement = new Measurement(
                     version,
                     DeliveryLimits.of(group.config()),
                     new WaitingEvents(group, filter, work),
                     new ChunkSizes(work, nowNanos));
             byGroup.keySet().removeIf(id -> view.group(id).isEmpty());
-            byGroup.put(group.id(), pace);
+            byGroup.put(group.id(), measurement);
         }
-        int allowed = pace.sizes.allowed(backfill);
+        int allowed = measurement.sizes.allowed(backfill);
         if (allowed > 0) {
             return allowed;
         }
@@ -88,12 +88,13 @@ public final class PacedBackfills {
                 view.stream(group.streamId()).orElseThrow(),
                 batches,
                 () -> nanoTime.getAsLong() - nowNanos >= COUNTING_NANOS);
-        WaitingEvents.Count count = pace.waiting.count(log, group, work, pace.limits, state.logTimeMillis());
+        WaitingEvents.Count count =
+                measurement.waiting.count(log, group, work, measurement.limits, state.logTimeMillis());
         UnaryOperator<BackfillState> stored =
                 one -> view.backfill(one.streamId(), one.id()).orElse(one);
-        int rows = pace.sizes.next(backfill, stored, count, work, pace.limits, nowNanos);
-        if (pace.sizes.isAdding(stored, nowNanos)) {
-            pace.waiting.grows();
+        int rows = measurement.sizes.next(backfill, stored, count, work, measurement.limits, nowNanos);
+        if (measurement.sizes.isAdding(stored, nowNanos)) {
+            measurement.waiting.grows();
         }
         return rows;
     }

@@ -24,9 +24,10 @@ record Agenda(Sides sides, Scope scope, List<List<Scope.Unit>> passes) implement
     private static final int MAX_ATTEMPTS = 5;
 
     /** Waits for the sink, and records what the targets of a repair have. */
-    static Agenda make(Comparison.Ports ports, Assignment assignment, Journal journal, Pace pace, Findings findings) {
-        CopyStatus copy = caughtUp(ports, assignment, journal, new CatchUp(ports, pace, findings));
-        Sides sides = new Sides(ports, journal.sink(), copy, pace);
+    static Agenda make(
+            Comparison.Ports ports, Assignment assignment, Journal journal, Throttle throttle, Findings findings) {
+        CopyStatus copy = caughtUp(ports, assignment, journal, new CatchUp(ports, throttle, findings));
+        Sides sides = new Sides(ports, journal.sink(), copy, throttle);
         try {
             Scope scope = new Scope(copy, assignment);
             if (assignment.request().repair() && journal.record(looks(sides, scope, journal))) {

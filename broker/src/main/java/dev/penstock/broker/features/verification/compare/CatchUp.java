@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 
 /** Waits until a sink has dealt with everything that was committed before the call, for as long as it makes progress. */
-record CatchUp(Comparison.Ports ports, Pace pace, Findings findings) {
+record CatchUp(Comparison.Ports ports, Throttle throttle, Findings findings) {
 
     private static final long STEP_MILLIS = 2_000;
 
@@ -50,7 +50,7 @@ record CatchUp(Comparison.Ports ports, Pace pace, Findings findings) {
     }
 
     private GroupWaits.Result step(StoredSink sink, Optional<WaitCursor> cursor) {
-        pace.pause(0);
+        throttle.pause(0);
         try {
             return ports.waits().awaitPassed(sink.name(), STEP_MILLIS, cursor).join();
         } catch (CompletionException e) {

@@ -55,21 +55,21 @@ public final class Census {
         if (status == null) {
             return warnings;
         }
-        Pace pace = new Pace(new RateLimiter());
-        CompletableFuture.delayedExecutor(PREVIEW_MILLIS, TimeUnit.MILLISECONDS).execute(pace::stop);
+        Throttle throttle = new Throttle(new RateLimiter());
+        CompletableFuture.delayedExecutor(PREVIEW_MILLIS, TimeUnit.MILLISECONDS).execute(throttle::stop);
         Ownership ownership = new Ownership(status);
         Scope scope = new Scope(
                 status,
                 new Assignment(Assignment.Kind.VERIFICATION, new VerificationField.Request(0, false, 0, 0, List.of())));
         List<String> occupied = List.of();
-        try (Sides sides = new Sides(ports, sink, status, pace)) {
+        try (Sides sides = new Sides(ports, sink, status, throttle)) {
             for (Scope.Unit unit : scope.units(sides.tables, sides.expected::home, true)) {
                 occupied = sides.targets(unit).entrySet().stream()
                         .filter(one -> !ownership.mayWrite(one.getKey())
                                 && ownership.find(one.getKey(), one.getValue(), sides.copy) == Ownership.Found.OCCUPIED)
                         .map(Map.Entry::getKey)
                         .toList();
-                pace.pause(0);
+                throttle.pause(0);
                 count(sides, unit, occupied, new Findings()).stream()
                         .filter(count -> count.unknown > 0)
                         .forEach(count -> warnings.add(
@@ -120,7 +120,7 @@ public final class Census {
                                     sides.expected.placesOfUnmatched(chunk.rows()))
                             .forEach(known::touch);
                     findings.read(chunk.rows().size());
-                    sides.pace.took(chunk.rows().size());
+                    sides.throttle.acquire(chunk.rows().size());
                 });
             }
             Targets targets = new Targets();
@@ -147,7 +147,7 @@ public final class Census {
         AtomicLong rows = new AtomicLong();
         AtomicLong unknown = new AtomicLong();
         sides.copy.list(target, Optional.empty(), id -> {
-            sides.pace.pause(0);
+            sides.throttle.pause(0);
             Copy.Place place = new Copy.Place(target, id);
             if (sides.copy.isKeyless(target) || known.add(new Copy.Place("\0" + target, id), 1) == 1) {
                 rows.incrementAndGet();

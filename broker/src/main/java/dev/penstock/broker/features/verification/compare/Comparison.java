@@ -74,7 +74,7 @@ public final class Comparison {
     private final Assignment assignment;
     private final Siblings siblings;
     private final Journal journal;
-    private final Pace pace;
+    private final Throttle throttle;
     private final Findings ended = new Findings();
     private volatile Findings outline = new Findings();
     private volatile Findings current = new Findings();
@@ -105,7 +105,7 @@ public final class Comparison {
         this.siblings = siblings;
         this.journal = new Journal(ports, sink, assignment, siblings, term);
         RateLimiter shared = assignment.is(Assignment.Kind.BACKGROUND) ? siblings.backgroundLimiter : siblings.limiter;
-        this.pace = new Pace(shared.withRate(assignment.request().rate()));
+        this.throttle = new Throttle(shared.withRate(assignment.request().rate()));
         this.held = Set.copyOf(assignment.request().tables());
     }
 
@@ -145,17 +145,17 @@ public final class Comparison {
 
     /** Counts its chunks, and the rounds of its waits, which have time limits of their own. */
     public long steps() {
-        return pace.steps();
+        return throttle.steps();
     }
 
     public void stop() {
-        pace.stop();
+        throttle.stop();
     }
 
     /** Throws {@link CancellationException} if it was stopped. */
     public Result run() {
         for (int attempt = 1; !attempt(attempt == MAX_ATTEMPTS); attempt++) {
-            pace.pause(BACKOFF.delayMillis(attempt));
+            throttle.pause(BACKOFF.delayMillis(attempt));
             joinsTargets &= attempt < 2;
         }
         Findings all = findings();
@@ -177,7 +177,7 @@ public final class Comparison {
         try {
             boolean isOutdated = true;
             while (isOutdated) {
-                try (Agenda agenda = Agenda.make(ports, assignment, journal, pace, current)) {
+                try (Agenda agenda = Agenda.make(ports, assignment, journal, throttle, current)) {
                     outline = agenda.outline();
                     if (done.isEmpty()) {
                         disprovable = agenda.scope().copy().record().notes().stream()
@@ -192,7 +192,7 @@ public final class Comparison {
             }
             return postponed.isEmpty() || isLast;
         } catch (RuntimeException e) {
-            pace.pause(0);
+            throttle.pause(0);
             NotCompared failure = NotCompared.of(e);
             if (failure.mayPass && !isLast) {
                 current.doing("begins again, because " + failure.reason());
@@ -233,7 +233,7 @@ public final class Comparison {
                 continue;
             }
             // In the background even an empty table counts as a second of work.
-            pace.took(
+            throttle.acquire(
                     assignment.is(Assignment.Kind.BACKGROUND)
                             ? assignment.request().rate()
                             : 0);
@@ -250,7 +250,7 @@ public final class Comparison {
                 units.forEach(unit -> conclude(agenda, unit, current.of(unit)));
                 ended.addAll(current);
             } catch (IOException | RuntimeException e) {
-                pace.pause(0);
+                throttle.pause(0);
                 usesRanges &= !(e instanceof OpenRanges.Undecided);
                 postponed.addAll(failed(agenda, units, NotCompared.of(e), isLast) ? targets : List.of());
                 return false;

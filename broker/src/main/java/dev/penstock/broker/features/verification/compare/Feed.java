@@ -76,7 +76,7 @@ final class Feed {
         }
         String activity = findings.activity();
         findings.doing(wait.reason());
-        sides.pace.pause(TimeUnit.NANOSECONDS.toMillis(wait.restNanos()));
+        sides.throttle.pause(TimeUnit.NANOSECONDS.toMillis(wait.restNanos()));
         findings.doing(activity);
     }
 
@@ -100,7 +100,7 @@ final class Feed {
     void follow() {
         sides.requireSameSink();
         log.readTo(Long.MAX_VALUE, events -> {
-            sides.pace.pause(0);
+            sides.throttle.pause(0);
             List<Step> steps = new ArrayList<>();
             long bytes = 0;
             for (ChangeEvent event : events) {

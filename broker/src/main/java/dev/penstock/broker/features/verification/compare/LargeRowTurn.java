@@ -18,10 +18,10 @@ public final class LargeRowTurn {
     private final ReentrantLock turn = new ReentrantLock(true);
 
     /** Waits for the turn, unless this thread has it already. Throws {@link CancellationException} if the comparison is to end. */
-    void take(Pace pace) {
+    void take(Throttle throttle) {
         try {
             for (long waited = 0; !turn.tryLock(LOOK_MILLIS, TimeUnit.MILLISECONDS); waited += LOOK_MILLIS) {
-                pace.pause(0);
+                throttle.pause(0);
                 if (waited >= TimeUnit.SECONDS.toMillis(MAX_WAIT_SECONDS)) {
                     throw NotCompared.forNow(
                             "the leader compares one row above 1 MiB at a time, and other comparisons have taken "

@@ -21,7 +21,7 @@ final class OtherWriters {
     private final Comparison.Ports ports;
     private final Sides own;
     private final Ledger ledger;
-    private final Pace pace;
+    private final Throttle throttle;
     private final Findings findings;
     private final Map<String, Set<String>> relatives = new HashMap<>();
     private final List<Feed> feeds = new ArrayList<>();
@@ -30,7 +30,7 @@ final class OtherWriters {
         this.ports = own.ports;
         this.own = own;
         this.ledger = ledger;
-        this.pace = own.pace;
+        this.throttle = own.throttle;
         this.findings = findings;
     }
 
@@ -62,7 +62,7 @@ final class OtherWriters {
                             .map(target -> "its target " + target + " has rows in common with another one"))
                     .ifPresentOrElse(reason -> refusals.add(reason, ""), () -> scan(feed, table, targets, refusals));
         }
-        new CatchUp(ports, pace, findings).await(sink);
+        new CatchUp(ports, throttle, findings).await(sink);
     }
 
     /** Returns the targets of this pass in which the rows of another one can lie. */
@@ -87,7 +87,7 @@ final class OtherWriters {
     private void scan(Feed feed, TableVersion table, Targets targets, ExpectedRows.Refusals refusals) {
         Set<String> written = new HashSet<>();
         feed.sides.source.scan(table, TableScan.Part.ALL, () -> feed.prepareRead(table, findings), refusals, chunk -> {
-            pace.took(chunk.rows().size());
+            throttle.acquire(chunk.rows().size());
             feed.sides.expected.of(chunk.rows(), refusals).stream()
                     .flatMap(Optional::stream)
                     .map(Copy.Row::place)

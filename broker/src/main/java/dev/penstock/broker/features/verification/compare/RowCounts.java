@@ -177,7 +177,7 @@ final class RowCounts {
                         differs(place, row.difference(), writes, writer -> writer.write(row));
                     }
                 }
-                work.sides().pace.took(work.isPaced(table) ? chunk.rows().size() : 0);
+                work.sides().throttle.acquire(work.isPaced(table) ? chunk.rows().size() : 0);
             });
         }
 

@@ -24,7 +24,7 @@ final class Sides implements AutoCloseable {
     final StoredSink sink;
     final CopyStatus status;
     final CopyPlan plan;
-    final Pace pace;
+    final Throttle throttle;
     final Copy copy;
     final ExpectedRows expected;
     final SourceRows source;
@@ -36,15 +36,15 @@ final class Sides implements AutoCloseable {
 
     private final Map<List<Object>, Optional<Sides>> others = new HashMap<>();
 
-    Sides(Comparison.Ports ports, StoredSink sink, CopyStatus status, Pace pace) {
+    Sides(Comparison.Ports ports, StoredSink sink, CopyStatus status, Throttle throttle) {
         this.ports = ports;
         this.sink = sink;
         this.status = status;
         this.plan = status.plan();
-        this.pace = pace;
+        this.throttle = throttle;
         this.copy = ports.sinks().destinations().copy(sink).orElseThrow();
         this.expected = new ExpectedRows(ports, sink, plan, copy);
-        this.source = new SourceRows(ports, sink, pace);
+        this.source = new SourceRows(ports, sink, throttle);
         plan.tables().forEach(table -> names.put(table.tableId(), plan.nameOf(table)));
         // Below feature level 7 only the source knows which tables are still published.
         SourceView.Published published = ports.sources().published(sink.stream());
@@ -71,7 +71,7 @@ final class Sides implements AutoCloseable {
                                 first -> ports.sinks()
                                         .copies()
                                         .status(other.group())
-                                        .map(its -> new Sides(ports, other, its, pace)))
+                                        .map(its -> new Sides(ports, other, its, throttle)))
                         .stream())
                 .toList();
     }

@@ -54,13 +54,13 @@ final class SourceRows implements AutoCloseable {
 
     private final Comparison.Ports ports;
     private final StoredSink sink;
-    private final Pace pace;
+    private final Throttle throttle;
     private @Nullable TableScan scan;
 
-    SourceRows(Comparison.Ports ports, StoredSink sink, Pace pace) {
+    SourceRows(Comparison.Ports ports, StoredSink sink, Throttle throttle) {
         this.ports = ports;
         this.sink = sink;
-        this.pace = pace;
+        this.throttle = throttle;
     }
 
     long estimate(List<TableVersion> tables) {
@@ -134,7 +134,7 @@ final class SourceRows implements AutoCloseable {
             List<String> cursor = part.after();
             for (boolean complete = false; !complete; ) {
                 chunks.beforeRead();
-                DocumentPages.Page page = pages.after(cursor, pace.chunkRows());
+                DocumentPages.Page page = pages.after(cursor, throttle.chunkRows());
                 page.oversized()
                         .forEach(document -> refusals.add(
                                 "a document is larger than the limit of an event", new String(document.key(), UTF_8)));
@@ -165,7 +165,7 @@ final class SourceRows implements AutoCloseable {
 
         @Override
         public int maxRows() {
-            return isBulk() ? next.maxLines() : pace.chunkRows();
+            return isBulk() ? next.maxLines() : throttle.chunkRows();
         }
 
         @Override
@@ -179,7 +179,7 @@ final class SourceRows implements AutoCloseable {
             if (isBulk()) {
                 next.acceptLines(rows);
             } else if (rows.hasLarge()) {
-                ports.largeRows().take(pace);
+                ports.largeRows().take(throttle);
                 try {
                     render(rows);
                 } finally {
@@ -218,7 +218,7 @@ final class SourceRows implements AutoCloseable {
 
         @Override
         public boolean awaitLock() {
-            pace.pause(LOCK_PAUSE_MILLIS);
+            throttle.pause(LOCK_PAUSE_MILLIS);
             return ++lockPauses < MAX_LOCK_PAUSES;
         }
     }

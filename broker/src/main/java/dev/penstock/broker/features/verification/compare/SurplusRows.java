@@ -47,7 +47,7 @@ record SurplusRows(Work work, String target, Scope.Unit unit) {
         Ledger ledger = work.ledger();
         try (IdQueue unknown = new IdQueue(work.sides().ports.scratch())) {
             work.copy().list(target, unit.ranges(), id -> {
-                work.sides().pace.pause(0);
+                work.sides().throttle.pause(0);
                 if (ledger.balance(new Copy.Place(target, id)) == 0) {
                     unknown.add(id);
                 }

@@ -103,13 +103,13 @@ final class TableWalk implements SourceRows.Reader {
         isWalking = false;
         settle();
         if (!work.isPaced(table)) {
-            work.sides().pace.owe(rows);
+            work.sides().throttle.record(rows);
         }
         if (unit.searches() && !resumedAt.isEmpty()) {
             work.findings().doing("notes which rows of " + table.name().text() + " were compared earlier");
             work.scan(table, part.between(List.of(), resumedAt), () -> {}, chunk -> {
                 List<Suspect> unused = place(chunk.rows(), 1);
-                work.sides().pace.took(chunk.rows().size());
+                work.sides().throttle.acquire(chunk.rows().size());
             });
         }
     }
@@ -150,7 +150,7 @@ final class TableWalk implements SourceRows.Reader {
         }
         new LogTail(log, cursor.offset(), (one, isSelected) -> one.tableId() == table.tableId())
                 .readTo(log.next(), events -> {
-                    work.sides().pace.pause(0);
+                    work.sides().throttle.pause(0);
                     events.stream()
                             .filter(event -> unsure.size() < MAX_KEYS / 2 && RowStates.movesValues(event, table))
                             .forEach(event -> unsure.add(RowStates.key(event, table)));
@@ -197,7 +197,7 @@ final class TableWalk implements SourceRows.Reader {
 
     @Override
     public int maxLines() {
-        return load.isEmpty() ? 0 : isLimited() ? work.sides().pace.chunkRows() : MAX_LINES;
+        return load.isEmpty() ? 0 : isLimited() ? work.sides().throttle.chunkRows() : MAX_LINES;
     }
 
     /** The default rate is meant for comparisons, which cost far more for each row. */
@@ -252,7 +252,7 @@ final class TableWalk implements SourceRows.Reader {
         rows += count;
         key = count == 0 ? key : last;
         work.findings().read(count);
-        work.sides().pace.took(isPaced ? count : 0);
+        work.sides().throttle.acquire(isPaced ? count : 0);
         if (work.journal().isDue() || unsure.size() >= KEYS_PER_READ) {
             checkpoint();
         }

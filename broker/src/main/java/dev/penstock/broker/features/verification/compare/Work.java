@@ -34,7 +34,7 @@ record Work(
     }
 
     void catchUp() {
-        new CatchUp(sides().ports, sides().pace, findings).await(sides().sink);
+        new CatchUp(sides().ports, sides().throttle, findings).await(sides().sink);
     }
 
     void follow() {

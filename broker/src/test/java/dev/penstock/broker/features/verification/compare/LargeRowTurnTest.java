@@ -13,8 +13,8 @@ class LargeRowTurnTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final LargeRowTurn turn = new LargeRowTurn();
-    private final Pace first = new Pace(new RateLimiter());
-    private final Pace second = new Pace(new RateLimiter());
+    private final Throttle first = new Throttle(new RateLimiter());
+    private final Throttle second = new Throttle(new RateLimiter());
 
     @Test
     void shouldLetTheNextComparisonInWhenTheOuterChunkHasEnded() {

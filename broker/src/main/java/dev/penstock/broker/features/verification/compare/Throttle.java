@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Keeps a comparison at its rate, and ends it on request. Any thread may call {@link #stop} and {@link #steps}. */
-final class Pace {
+final class Throttle {
 
     private static final int MAX_CHUNK_ROWS = 5_000;
     private static final int CHUNKS_PER_SECOND = 10;
@@ -17,7 +17,7 @@ final class Pace {
     private final AtomicLong steps = new AtomicLong();
 
     /** @param limiter counts rows */
-    Pace(RateLimiter limiter) {
+    Throttle(RateLimiter limiter) {
         this.limiter = limiter;
     }
 
@@ -26,13 +26,13 @@ final class Pace {
     }
 
     /** Waits until these rows have had their time. */
-    void took(long rows) {
-        owe(rows);
+    void acquire(long rows) {
+        record(rows);
         pause(rows == 0 ? 0 : TimeUnit.NANOSECONDS.toMillis(limiter.waitNanos(System.nanoTime())));
     }
 
     /** Makes the next rows wait for these. */
-    void owe(long rows) {
+    void record(long rows) {
         limiter.recordEnded(rows, System.nanoTime());
     }
 

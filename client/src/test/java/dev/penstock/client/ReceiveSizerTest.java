@@ -7,13 +7,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class PaceTest {
+class ReceiveSizerTest {
 
-    private final Pace pace = new Pace();
+    private final ReceiveSizer sizer = new ReceiveSizer();
 
     private void handled(int messages, long millis) {
         for (int i = 0; i < messages; i++) {
-            pace.handled(TimeUnit.MILLISECONDS.toNanos(millis));
+            sizer.handled(TimeUnit.MILLISECONDS.toNanos(millis));
         }
     }
 
@@ -22,7 +22,7 @@ class PaceTest {
     void shouldAskForWhatTheHandlersCanBeginSoon(int messages, long millis, int size) {
         handled(messages, millis);
 
-        assertThat(pace.size(3, 4, 1_000)).isEqualTo(size);
+        assertThat(sizer.size(3, 4, 1_000)).isEqualTo(size);
     }
 
     @ParameterizedTest
@@ -30,19 +30,19 @@ class PaceTest {
     void shouldAllowMoreReceivesOnlyIfTheLargestAreTooSmall(int messages, long millis, int batch, int credit) {
         handled(messages, millis);
 
-        assertThat(pace.credit(4, batch)).isEqualTo(credit);
+        assertThat(sizer.credit(4, batch)).isEqualTo(credit);
     }
 
     @Test
     void shouldIgnoreRareSlowMessagesAndFollowMoreOfThem() {
         handled(100, 1);
         handled(2, 60_000);
-        assertThat(pace.size(1, 1, 1_000)).isEqualTo(250);
+        assertThat(sizer.size(1, 1, 1_000)).isEqualTo(250);
 
         handled(1, 60_000);
-        assertThat(pace.size(1, 1, 1_000)).isEqualTo(1);
+        assertThat(sizer.size(1, 1, 1_000)).isEqualTo(1);
 
         handled(30, 1);
-        assertThat(pace.size(1, 1, 1_000)).isEqualTo(250);
+        assertThat(sizer.size(1, 1, 1_000)).isEqualTo(250);
     }
 }

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /** Sizes a consumer's receives by the time that its handlers have taken of late. Thread-safe. */
-final class Pace {
+final class ReceiveSizer {
 
     /** A receive asks for the work of this time, which is ten round trips to a distant cluster. */
     private static final long WORK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
