@@ -33,7 +33,7 @@ const diskCell = ({id, disk}) => (disk && disk.total_bytes > 0
 const nodesCard = ({nodes}) => card({flush: true}, table('Nodes', nodes, ({id}) => id, [
     {title: 'Node', cell: ({id, http}) => [h('strong', isolated(id)), h('span.hint', isolated(http))]},
     {title: 'Role', cell: (node) => badge(nodeStatus(node))},
-    {title: 'Version', cell: ({version, role}) => version ?? (role === 'down' ? UNKNOWN : '0.1.0')},
+    {title: 'Version', cell: ({version}) => version ?? UNKNOWN},
     {title: 'Up for', kind: 'number', cell: (node) => seconds(node.uptime_seconds)},
     {title: 'Lag in entries', kind: 'number', cell: (node) => count(node.lag_entries)},
     {title: 'Disk', cell: diskCell},

@@ -53,8 +53,8 @@ function workerLink({kind, name}) {
     return address && nameLink(address, `${kind} ${name}`);
 }
 
-/** During an upgrade an older node may answer, which sends no workers. @param {Partial<Api.Cluster>} cluster */
-const dueCard = ({workers = []}) => workers.length > 0 && card({title: 'Oldest due work', flush: true},
+/** @param {Api.Cluster} cluster */
+const dueCard = ({workers}) => workers.length > 0 && card({title: 'Oldest due work', flush: true},
     table('Oldest due work', workers.slice(0, LISTED), ({kind, name}) => `${kind} ${name}`, [
         {title: 'Worker', cell: workerLink},
         {title: 'Has waited', kind: 'number', cell: ({lag_seconds: lag}) => (lag === 0 ? 'nothing is due' : seconds(lag))},

@@ -77,10 +77,6 @@ final class Parser {
         return required;
     }
 
-    boolean hasSqlSyntax() {
-        return sql.isUsed();
-    }
-
     List<String> quotedNames() {
         return sql.quotedNames();
     }

@@ -1,7 +1,6 @@
 package dev.penstock.expressions;
 
 import dev.penstock.storage.model.DocumentTree;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.TableName;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -67,8 +66,8 @@ public final class SqlCondition {
                 || attempt(() -> read(text, stored.columns()::contains)).equals(Optional.of(stored));
     }
 
-    /** Returns whether the condition is what a node below {@link Feature#SQL_CONDITIONS} makes of this text. */
-    public static boolean isFilterOf(DocumentTree.Condition stored, String text) {
+    /** Returns whether the condition is what was stored for this text below feature level 9. */
+    private static boolean isFilterOf(DocumentTree.Condition stored, String text) {
         return ofFilter(text).equals(Optional.of(stored));
     }
 

@@ -14,16 +14,11 @@ final class SqlSyntax {
     private final Tokens tokens;
     private final boolean allowed;
     private final Set<String> quotedNames = new LinkedHashSet<>();
-    private boolean used;
 
     SqlSyntax(SourceText source, Tokens tokens, Purpose purpose) {
         this.source = source;
         this.tokens = tokens;
         this.allowed = purpose == Purpose.FILTER;
-    }
-
-    boolean isUsed() {
-        return used;
     }
 
     /** Returns whether the current token is this sign or keyword of SQL, and may follow the operand. */
@@ -32,7 +27,6 @@ final class SqlSyntax {
             return false;
         }
         refuseQuotedName(operand);
-        used = true;
         return true;
     }
 

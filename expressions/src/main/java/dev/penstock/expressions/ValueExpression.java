@@ -105,7 +105,7 @@ public final class ValueExpression {
         }
     }
 
-    /** Whether the expression names the context of a transaction, which nodes of an earlier feature level cannot read. */
+    /** Whether the expression names the context of a transaction. */
     public boolean readsContext() {
         return members.keySet().stream().anyMatch(Fragment::isOfContext);
     }

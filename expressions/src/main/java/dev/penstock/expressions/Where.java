@@ -42,7 +42,6 @@ public final class Where {
     private final Set<String> oldValues;
     private final Set<String> allColumns = new TreeSet<>();
     private final List<String> quotedNames;
-    private final boolean sqlSyntax;
 
     private Where(Expression expression, List<String> conditions, Parser parser) {
         this.expression = expression;
@@ -54,7 +53,6 @@ public final class Where {
         List.of(Fragment.RECORD, Fragment.CHANGES, Fragment.KEY)
                 .forEach(part -> allColumns.addAll(names(parser, part)));
         this.quotedNames = parser.quotedNames();
-        this.sqlSyntax = parser.hasSqlSyntax();
     }
 
     static void requireShort(String text) {
@@ -155,29 +153,9 @@ public final class Where {
         return read;
     }
 
-    /** Whether the expression has arithmetic, concatenation, {@code ? :}, an object, a list or a function. */
-    public boolean computes() {
-        return computes(expression);
-    }
-
-    private static boolean computes(Expression part) {
-        return part instanceof Computed
-                || ShapeEvaluation.operands(part).stream().anyMatch(Where::computes);
-    }
-
-    /** Whether the expression has {@code =}, {@code <>}, {@code IS}, {@code BETWEEN} or {@code IN (…)}. */
-    public boolean hasSqlSyntax() {
-        return sqlSyntax;
-    }
-
     /** Returns the texts in double quotes, as they are written, that it tests against constants as if they were columns. */
     public List<String> quotedNames() {
         return quotedNames;
-    }
-
-    /** Whether the expression names the context of a transaction, which nodes of an earlier feature level cannot read. */
-    public boolean readsContext() {
-        return members.keySet().stream().anyMatch(Fragment::isOfContext);
     }
 
     public RowCondition rowCondition() {

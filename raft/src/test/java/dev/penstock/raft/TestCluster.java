@@ -322,7 +322,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     private static SkipReport report(FailedEntries entries) {
-        return new SkipReport(true, skips(entries, false), skips(entries, true), -1);
+        return new SkipReport(skips(entries, false), skips(entries, true), -1);
     }
 
     private static Set<EntryId> skips(FailedEntries entries, boolean agreed) {

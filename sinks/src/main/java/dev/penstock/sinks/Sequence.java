@@ -13,15 +13,14 @@ import java.util.BitSet;
  * @param continues whether the first event belongs to the transaction that the batch before has left open
  * @param ends the indexes of the events that are the last which the sink gets of their transactions; nobody changes it
  * @param redriven whether the events are redriven dead letters, which lie below the position and must not move it
- * @param upgrading whether a leader of version 0.2.0 can still take over, which needs the position in the form that it knows
  */
-public record Sequence(long run, boolean continues, BitSet ends, boolean redriven, boolean upgrading) {
+public record Sequence(long run, boolean continues, BitSet ends, boolean redriven) {
 
     /** Returns the sequence of a batch in which each event is a transaction of its own. */
     public static Sequence ofSingleEvents(int events) {
         BitSet ends = new BitSet(events);
         ends.set(0, events);
-        return new Sequence(0, false, ends, false, false);
+        return new Sequence(0, false, ends, false);
     }
 
     public boolean endsTransaction(int index) {

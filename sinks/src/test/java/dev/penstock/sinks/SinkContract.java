@@ -52,7 +52,7 @@ public abstract class SinkContract {
     /** Begins a new run after each failure, as the runner does. */
     private List<Outcome> send(Supplier<Sink> sinks, int from, int count, boolean continues, BitSet ends) {
         SinkBatch batch =
-                new SinkBatch(events.range(from, count), 1, 1).with(new Sequence(run, continues, ends, false, false));
+                new SinkBatch(events.range(from, count), 1, 1).with(new Sequence(run, continues, ends, false));
         List<Outcome> outcomes = calls.send("contract", sinks, term, batch).join();
         run += outcomes.stream().allMatch(Outcome::isAccepted) ? 0 : 1;
         return outcomes;

@@ -1,9 +1,9 @@
 package dev.penstock.base.alerts;
 
 import dev.penstock.base.ports.LeaderView.Role;
+import dev.penstock.base.status.MemberView;
 import dev.penstock.base.status.NodeStatus;
 import dev.penstock.base.status.Progress;
-import dev.penstock.storage.model.FeatureSupport;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -19,8 +19,7 @@ import java.util.TreeMap;
  * @param featureLevel of the cluster, as that node has applied it
  * @param nodes the nodes that answer, by id; it always has {@code self}
  */
-public record ClusterView(String clusterId, String self, long wallMillis, int featureLevel, Map<String, Seen> nodes)
-        implements FeatureSupport {
+public record ClusterView(String clusterId, String self, long wallMillis, int featureLevel, Map<String, Seen> nodes) {
 
     /** A node that has not applied what was committed this long ago is not in step. Under full load it takes far less. */
     public static final int IN_STEP_SECONDS = 8;
@@ -51,12 +50,9 @@ public record ClusterView(String clusterId, String self, long wallMillis, int fe
     }
 
     private static boolean leadsMajority(NodeStatus node) {
-        return node.raft().role() == Role.LEADER
-                && node.membership()
-                        .map(members ->
-                                members.voters().size() - members.silent().size()
-                                        >= majorityOf(members.voters().size()))
-                        .orElse(true);
+        MemberView members = node.membership();
+        int voters = members.voters().size();
+        return node.raft().role() == Role.LEADER && voters - members.silent().size() >= majorityOf(voters);
     }
 
     public Optional<NodeStatus> leaderStatus() {
@@ -87,8 +83,8 @@ public record ClusterView(String clusterId, String self, long wallMillis, int fe
     /** Raft's voters as the leader knows them, else as this node does. A node that has no log yet takes its peers. */
     public List<String> voters() {
         return leaderStatus()
-                .flatMap(NodeStatus::membership)
-                .or(() -> status(self).flatMap(NodeStatus::membership))
+                .or(() -> status(self))
+                .map(NodeStatus::membership)
                 .map(members -> members.voters().isEmpty() ? members.peers() : members.voters())
                 .orElse(List.of(self));
     }

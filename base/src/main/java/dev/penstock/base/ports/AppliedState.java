@@ -42,7 +42,7 @@ public interface AppliedState extends FeatureSupport {
         }
     }
 
-    /** The identity of the cluster's data; empty in a new cluster for a moment, and in an older one until its upgrade is finished. */
+    /** The identity of the cluster's data; empty until a leader has stored it. */
     default Optional<ClusterHistory> history() {
         try (MachineView view = openView()) {
             return view.history();

@@ -5,7 +5,6 @@ import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.TaggedFields;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The settings of a source, whether it is added or stands in the configuration. A new one is a constant in {@link #ALL}: CONTRIBUTING.md
@@ -74,13 +73,6 @@ public final class CaptureSettings {
         int at = text.indexOf(BIGINT_SEPARATOR);
         TaggedFields fields = with(source.settings(), NUMERIC, at < 0 ? text : text.substring(0, at));
         return at < 0 ? fields : with(fields, BIGINT, text.substring(at + BIGINT_SEPARATOR.length()));
-    }
-
-    /** Returns the text that stands for the settings below {@link Feature#TAGGED_SETTINGS}. */
-    public static String releasedText(TaggedFields fields) {
-        Optional<String> bigint = BIGINT.in(fields);
-        return NUMERIC.in(fields).orElseThrow()
-                + (bigint.equals(BIGINT.defaultValue()) ? "" : BIGINT_SEPARATOR + bigint.orElseThrow());
     }
 
     /** Returns the change that gives each known setting its value in these fields, and leaves unknown fields alone. */

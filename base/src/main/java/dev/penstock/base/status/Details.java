@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The part of a node's status that version 0.1.0 lacks.
+ * What a node reports about its machine, its ports and its members.
  *
  * @param wallMillis the time on its clock
  * @param caughtUp whether it has applied all that was committed before its start

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /**
  * What a node's applied state holds.
  *
- * @param streams in the order of their creation; version 0.1.0 reports only the first one, with the id 0 and no name
+ * @param streams in the order of their creation
  * @param sources by name, the configured one first
  * @param skipped terms of the entries that operators had the cluster skip, by index
  */

@@ -27,7 +27,7 @@ public final class Statuses {
     private long term = 3;
     private Optional<String> leader = Optional.of("n1");
     private long applied = 120;
-    private Program program = new Program(Optional.of(new Build("0.2.0", "1a2b3c4d")), 5, 5, 60_000);
+    private Program program = new Program(new Build("0.2.0", "1a2b3c4d"), 5, 5, 60_000);
     private DiskReport disk = new DiskReport(100 * GIB, 60 * GIB, GIB, GIB, false, OptionalLong.empty());
     private DiskSpeed speed = DiskSpeed.FAST;
     private HttpReport http = new HttpReport(CertificateEnd.NONE, false, List.of(), 0);
@@ -36,7 +36,6 @@ public final class Statuses {
     private CertificateEnd raftCertificate = CertificateEnd.NONE;
     private boolean member = true;
     private boolean keysReadable = true;
-    private boolean released;
     private List<String> peers = THREE;
     private List<String> moved = List.of();
     private List<String> silent = List.of();
@@ -80,13 +79,6 @@ public final class Statuses {
 
     public Statuses level(int level, int formedAt, long upMillis) {
         program = new Program(program.build(), level, formedAt, upMillis);
-        return this;
-    }
-
-    /** A node of version 0.1.0. */
-    public Statuses released(int level) {
-        program = new Program(Optional.empty(), level, 1, 0);
-        released = true;
         return this;
     }
 
@@ -199,11 +191,6 @@ public final class Statuses {
                 new MemberView(member, peers, moved, THREE, silent, unreachable),
                 obstacles);
         return new NodeStatus(
-                new Progress(role, term, leader, applied, applied),
-                program,
-                !disk.full(),
-                log,
-                sources,
-                released ? Optional.empty() : Optional.of(details));
+                new Progress(role, term, leader, applied, applied), program, !disk.full(), log, sources, details);
     }
 }

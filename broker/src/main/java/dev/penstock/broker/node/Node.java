@@ -265,7 +265,6 @@ public final class Node implements AutoCloseable {
         HistoryCopy copy = new HistoryCopy(
                 services.sampler.history(),
                 services.ports,
-                services.ports,
                 network.peers()::others,
                 network.client(),
                 Clock.systemUTC());

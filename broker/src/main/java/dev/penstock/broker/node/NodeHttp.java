@@ -224,7 +224,7 @@ final class NodeHttp implements AutoCloseable {
         routes.add(
                 new StatsApi(services.sampler.history(), groups, services.ports, readers, Clock.systemUTC()).route());
         ClusterKeyUses uses = new ClusterKeyUses(
-                services.keyRing.uses(), services.ports, network.peers()::others, network.client(), network.handlers());
+                services.keyRing.uses(), network.peers()::others, network.client(), network.handlers());
         routes.addAll(new KeyApi(
                         services.keys,
                         NodeSettings.keys(config),
@@ -268,8 +268,7 @@ final class NodeHttp implements AutoCloseable {
                 services.sinks.service(),
                 services.keys,
                 NodeSettings.masterKey(config),
-                stream,
-                services::formedAtLevel);
+                stream);
     }
 
     /** A leader that others have replaced steps down within the longest election timeout. */

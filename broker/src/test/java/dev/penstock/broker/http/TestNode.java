@@ -340,7 +340,7 @@ public final class TestNode implements AutoCloseable {
         routes.addAll(new KeyApi(
                         keys,
                         KEYS,
-                        new ClusterKeyUses(ring.uses(), keyLog, () -> peers, peerClient, peerHandlers),
+                        new ClusterKeyUses(ring.uses(), () -> peers, peerClient, peerHandlers),
                         readers,
                         Optional.empty())
                 .routes());
@@ -357,8 +357,7 @@ public final class TestNode implements AutoCloseable {
                         sinks.service,
                         keys,
                         masterKey,
-                        main,
-                        () -> 1)
+                        main)
                 .routes(trail));
         routes.addAll(new SinkRoutes(
                         groups.runsSinks

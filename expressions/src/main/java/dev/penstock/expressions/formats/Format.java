@@ -1,6 +1,5 @@
 package dev.penstock.expressions.formats;
 
-import dev.penstock.storage.model.Feature;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -24,14 +23,6 @@ public enum Format implements MessageShape {
     /** Returns whether those who read this format expect the old values of all columns. */
     public boolean promisesOldValues() {
         return this == DEBEZIUM || this == DEBEZIUM_SCHEMA || this == DEBEZIUM_LEGACY || this == SEQUIN;
-    }
-
-    /** Returns the feature with which all nodes know this format. */
-    public Feature feature() {
-        return switch (this) {
-            case NATIVE, ROW, CLOUDEVENTS, DEBEZIUM -> Feature.TRANSFORMS;
-            case DEBEZIUM_SCHEMA, DEBEZIUM_LEGACY, SEQUIN -> Feature.MORE_FORMATS;
-        };
     }
 
     public static Optional<Format> named(String word) {

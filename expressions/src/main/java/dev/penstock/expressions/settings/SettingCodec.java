@@ -7,8 +7,6 @@ import dev.penstock.base.secrets.MasterKey;
 import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.SettingValues;
-import dev.penstock.expressions.ValueExpression;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.FeatureSupport;
 import dev.penstock.storage.model.TaggedFields;
 import java.nio.charset.StandardCharsets;
@@ -87,22 +85,19 @@ public final class SettingCodec {
         return masterKey;
     }
 
-    /** Throws {@link Refused} if some node would not understand this value. */
-    public static void requireLevel(FeatureSupport cluster, Setting<?> setting, String json) {
-        int level = setting.equals(GroupSettings.TRANSFORM)
-                ? GroupSettings.transformOf(json).feature().level()
-                : Math.max(setting.level(), readsContext(setting, json) ? Feature.CONTEXTS.level() : 0);
-        if (cluster.featureLevel() < level) {
+    /** Throws {@link Refused} if some node would not understand this setting. */
+    public static void requireLevel(FeatureSupport cluster, Setting<?> setting) {
+        if (!cluster.supports(setting.feature())) {
             throw new Refused(
                     ErrorCode.UPGRADE_UNFINISHED,
                     "'" + setting.name()
                             + "' can be set when the upgrade of the cluster is finished, because it needs feature level "
-                            + level);
+                            + setting.level());
         }
     }
 
     private byte[] encode(Setting<?> setting, String json, String owner, TaggedFields stored) {
-        requireLevel(cluster, setting, json);
+        requireLevel(cluster, setting);
         if (!setting.isSecret()) {
             return json.getBytes(StandardCharsets.UTF_8);
         }
@@ -115,17 +110,6 @@ public final class SettingCodec {
                         "the leader has no master key to encrypt '" + setting.name() + "' with; configure the same"
                                 + " cluster.master_key on all nodes and restart them one by one"))
                 .encryptSetting(owner, setting.tag(), json, random);
-    }
-
-    /** Looks at a setting that is an expression, or that has an expression for each name. */
-    private static boolean readsContext(Setting<?> setting, String json) {
-        Object value = setting.parse(json);
-        if (value instanceof String text && setting.type().label().equals("EXPRESSION")) {
-            return !text.isEmpty() && ValueExpression.compileText(text).readsContext();
-        }
-        return value instanceof Map<?, ?> named
-                && named.values().stream()
-                        .anyMatch(one -> one instanceof ValueExpression expression && expression.readsContext());
     }
 
     private Optional<String> open(Setting<?> secret, String owner, TaggedFields stored) {

@@ -5,7 +5,6 @@ import dev.penstock.expressions.formats.Format;
 import dev.penstock.expressions.formats.MessageContext;
 import dev.penstock.expressions.formats.MessageShape;
 import dev.penstock.storage.json.MalformedJsonException;
-import dev.penstock.storage.model.Feature;
 
 /**
  * What a reader gets of each event: first the rules for columns are applied, then the shape makes a message of the result.
@@ -23,15 +22,6 @@ public record Transform(ColumnRules columns, MessageShape shape, boolean allowsU
 
     public Transform(ColumnRules columns, MessageShape shape, boolean allowsUnknown) {
         this(columns, shape, allowsUnknown, ContextRule.UNSTATED);
-    }
-
-    /** Returns the feature with which all nodes can read this transform. */
-    public Feature feature() {
-        if (context.isStated()
-                || (shape instanceof MessageShape.Body body && body.expression().readsContext())) {
-            return Feature.CONTEXTS;
-        }
-        return shape instanceof Format format ? format.feature() : Feature.TRANSFORMS;
     }
 
     public boolean isNone() {

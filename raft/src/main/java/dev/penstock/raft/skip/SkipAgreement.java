@@ -9,7 +9,7 @@ import java.util.TreeSet;
 /**
  * Decides whether a node may skip an entry that apply fails on. All nodes must skip it, or none: so it is skipped once
  * operators asked a majority of the cluster to, and by every node from then on. A node that has applied the entry
- * proves that it can be applied, and a node of an earlier version can never skip it: neither may be ignored. Pure.
+ * proves that it can be applied, which must not be ignored. Pure.
  */
 final class SkipAgreement {
 
@@ -41,7 +41,6 @@ final class SkipAgreement {
     Decision decide(EntryId entry, boolean wanted, Map<String, SkipReport> reports) {
         Set<String> reported = new TreeSet<>(wanted ? Set.of(nodeId) : Set.of());
         List<String> missing = new ArrayList<>();
-        List<String> old = new ArrayList<>();
         List<String> applied = new ArrayList<>();
         for (String peer : new TreeSet<>(configured)) {
             SkipReport report = reports.getOrDefault(peer, SkipReport.NONE);
@@ -51,9 +50,6 @@ final class SkipAgreement {
                 reported.add(peer);
             } else if (!peer.equals(nodeId)) {
                 missing.add(peer);
-            }
-            if (!report.knowsSkips()) {
-                old.add(peer);
             }
             if (report.appliedIndex() >= entry.index()) {
                 applied.add(peer);
@@ -68,10 +64,6 @@ final class SkipAgreement {
                     + " has applied it. Run the version of that node here and take the skip"
                     + " back (penstock cluster skip-entry --withdraw); if it is the same, replace this node (empty data"
                     + " directory, --join).");
-        }
-        if (!old.isEmpty()) {
-            return new Decision.Wait("node " + String.join(", ", old)
-                    + " runs a version that cannot skip entries: upgrade it, then this node goes on");
         }
         if (reported.size() <= configured.size() / 2) {
             return new Decision.Wait("node " + String.join(", ", reported)

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 class SkipAgreementTest {
 
     private static final EntryId ENTRY = new EntryId(3, 70);
-    private static final SkipReport TOLD = new SkipReport(true, Set.of(ENTRY), Set.of(), -1);
-    private static final SkipReport NOT_REPORTED = new SkipReport(true, Set.of(), Set.of(), 69);
+    private static final SkipReport TOLD = new SkipReport(Set.of(ENTRY), Set.of(), -1);
+    private static final SkipReport NOT_REPORTED = new SkipReport(Set.of(), Set.of(), 69);
 
     private final SkipAgreement agreement = new SkipAgreement("n1", Set.of("n1", "n2", "n3"));
 
@@ -34,7 +34,7 @@ class SkipAgreementTest {
                         Decision.Wait.class,
                         wait -> assertThat(wait.why()).contains("node n1 was told", "one of n2, n3"));
         // Another entry of the same index was never committed.
-        SkipReport other = new SkipReport(true, Set.of(new EntryId(2, 70)), Set.of(), -1);
+        SkipReport other = new SkipReport(Set.of(new EntryId(2, 70)), Set.of(), -1);
         assertThat(decide(true, Map.of("n2", other))).isInstanceOf(Decision.Wait.class);
         // While another node may skip it, this one must not apply it.
         assertThat(decide(false, Map.of("n2", TOLD))).isInstanceOf(Decision.Wait.class);
@@ -42,7 +42,7 @@ class SkipAgreementTest {
 
     @Test
     void shouldFollowANodeThatHasSkippedIt() {
-        SkipReport skipped = new SkipReport(true, Set.of(), Set.of(ENTRY), 5_000);
+        SkipReport skipped = new SkipReport(Set.of(), Set.of(ENTRY), 5_000);
 
         assertThat(decide(false, Map.of("n3", skipped))).isEqualTo(new Decision.Skip());
     }
@@ -50,23 +50,16 @@ class SkipAgreementTest {
     @Test
     void shouldTryAgainWhereNobodyGotAReply() {
         assertThat(decide(false, Map.of())).isEqualTo(new Decision.Apply());
-        assertThat(decide(false, Map.of("n2", SkipReport.EARLIER_VERSION))).isEqualTo(new Decision.Apply());
+        assertThat(decide(false, Map.of("n2", NOT_REPORTED))).isEqualTo(new Decision.Apply());
     }
 
     @Test
     void shouldNotSkipWhatAnotherNodeHasApplied() {
-        SkipReport applied = new SkipReport(true, Set.of(), Set.of(), 70);
+        SkipReport applied = new SkipReport(Set.of(), Set.of(), 70);
 
         assertThat(decide(true, Map.of("n2", TOLD, "n3", applied)))
                 .isInstanceOfSatisfying(
                         Decision.Refuse.class,
                         refuse -> assertThat(refuse.message()).contains("node n3 has applied it"));
-    }
-
-    @Test
-    void shouldWaitForTheUpgradeOfANodeThatCannotSkip() {
-        assertThat(decide(true, Map.of("n2", TOLD, "n3", SkipReport.EARLIER_VERSION)))
-                .isInstanceOfSatisfying(
-                        Decision.Wait.class, wait -> assertThat(wait.why()).contains("node n3 runs a version"));
     }
 }

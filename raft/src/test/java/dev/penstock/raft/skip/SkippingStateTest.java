@@ -72,7 +72,7 @@ class SkippingStateTest {
                     .hasMessageContaining("n2, n3");
 
             // then: with another node it is skipped, for good
-            open(directory, Map.of("n3", new SkipReport(true, Set.of(POISON), Set.of(), -1)))
+            open(directory, Map.of("n3", new SkipReport(Set.of(POISON), Set.of(), -1)))
                     .close();
             ReplicatedState skipping = open(directory, Map.of());
             assertThat(skipping.apply(1, 2, entry(new Command.RaiseFeatureLevel(999)))
@@ -99,7 +99,7 @@ class SkippingStateTest {
         }
 
         SkipReport report() {
-            return new SkipReport(true, skips(false), skips(true), -1);
+            return new SkipReport(skips(false), skips(true), -1);
         }
 
         private Set<EntryId> skips(boolean agreed) {

@@ -5,7 +5,6 @@ import dev.penstock.replicator.feed.SnapshotGate;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.ChangeEvent;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +37,7 @@ final class BackfillRun {
     BackfillRun(BackfillState of, ReplicatedLog log) {
         this.table = new TableName(of.schema(), of.table());
         this.log = log;
-        this.progress = Checkpoint.progressOf(of, log.featureLevel());
+        this.progress = Checkpoint.progressOf(of);
         this.offset = log.endOffset();
     }
 
@@ -107,8 +106,7 @@ final class BackfillRun {
         offset = log.endOffset();
         Checkpoint next = new Checkpoint(
                 lookedFor.isEmpty() ? rows.cursor() : Checkpoint.of(work.of).rows(),
-                Optional.of(new Checkpoint.Basis(present, moved.firstOffset().orElse(offset), progress))
-                        .filter(basis -> log.supports(Feature.BACKFILL_CHECKPOINTS)));
+                Optional.of(new Checkpoint.Basis(present, moved.firstOffset().orElse(offset), progress)));
         return new ReplicatedLog.Chunk(
                 work.of.id(),
                 work.of.chunks(),

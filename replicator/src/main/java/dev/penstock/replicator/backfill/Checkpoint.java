@@ -1,7 +1,6 @@
 package dev.penstock.replicator.backfill;
 
 import dev.penstock.storage.model.BackfillState;
-import dev.penstock.storage.model.Feature;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -26,8 +25,8 @@ public record Checkpoint(String rows, Optional<Basis> basis) {
     public record Basis(String terms, long offset, long progress) {}
 
     /** Returns a number that rises only while a backfill comes nearer to its end, and that falls when it begins again. */
-    public static long progressOf(BackfillState state, int featureLevel) {
-        boolean isAtStart = Feature.BACKFILL_CHECKPOINTS.isIn(featureLevel) && state.cursor().length == 0;
+    public static long progressOf(BackfillState state) {
+        boolean isAtStart = state.cursor().length == 0;
         return of(state).basis().map(Basis::progress).orElse(isAtStart ? 0 : state.chunks());
     }
 

@@ -63,8 +63,7 @@ public final class ChunkWriter {
         }
         Optional<TableVersion> version = versions.ofBackfill(rows.of().relation(), rows.keyColumns(), place, nowNanos);
         // A version that is newer than the read may have partitions that its snapshot lacks.
-        if (versions.areStored()
-                && version.filter(one -> one.number() <= work.read.lastVersion).isEmpty()) {
+        if (version.filter(one -> one.number() <= work.read.lastVersion).isEmpty()) {
             return Optional.empty();
         }
         String terms = terms(rows, version, place);

@@ -60,8 +60,7 @@ record ReadRows(RowReader.Rows of, List<ChangeEvent> events, String cursor, bool
                             rows.types(),
                             forms,
                             new JsonBytes(limit.maxBytes()))
-                    .omittingIf(limit::omitsValues)
-                    .notingBoundsIf(limit::allowsArrayBounds);
+                    .omittingIf(limit::omitsValues);
             List<ChangeEvent> events = new ArrayList<>();
             long bytes = 0;
             for (var tuple :

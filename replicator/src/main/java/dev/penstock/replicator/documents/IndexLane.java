@@ -4,7 +4,6 @@ import dev.penstock.replicator.feed.BackfillRefused;
 import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.DocumentSource;
 import dev.penstock.replicator.feed.SourceFault;
-import dev.penstock.storage.model.Feature;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +34,6 @@ final class IndexLane implements Lane {
     public void work(DocumentSource.Look look, long nowNanos) throws SourceFault, BackfillRefused {
         checked = look.plan();
         checkedNanos = nowNanos;
-        progress.noteIndex(ports.log().supports(Feature.TIMER_CONTROL)
-                && ports.source().isDueQueryCostly()
-                && !ports.source().hasDueIndex());
+        progress.noteIndex(ports.source().isDueQueryCostly() && !ports.source().hasDueIndex());
     }
 }

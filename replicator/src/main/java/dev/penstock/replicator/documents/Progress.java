@@ -13,7 +13,6 @@ import dev.penstock.storage.model.DocumentProgress;
 import dev.penstock.storage.model.DocumentScan;
 import dev.penstock.storage.model.DocumentShape;
 import dev.penstock.storage.model.DocumentState;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.LinkPage;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
@@ -120,9 +119,9 @@ final class Progress {
         return scans.all().stream().anyMatch(scan -> scan.kind() == DocumentScan.Kind.BUILD);
     }
 
-    /** Returns whether the cluster can store the states of documents, and this definition has none yet. */
+    /** Returns whether this definition has no stored states of documents yet. */
     boolean lacksStates() {
-        return known.set() == 0 && ports.log().supports(Feature.SENT_DOCUMENTS);
+        return known.set() == 0;
     }
 
     void built() {
@@ -140,7 +139,7 @@ final class Progress {
 
     /** Notes that the next change to be read has this commit time. An unfinished scan stands for earlier ones. */
     void pass(long commitMicros) {
-        if (scans.all().isEmpty() && ports.log().supports(Feature.TIMER_CONTROL)) {
+        if (scans.all().isEmpty()) {
             timer = timer.map(one -> one.passing(commitMicros));
         }
     }

@@ -244,7 +244,7 @@ final class ChangeAssembler {
         }
         if (message.transactional()) {
             boolean isEvent = context.read(message);
-            // A context takes an ordinal too, so that positions and ids are the same at every feature level.
+            // A context takes an ordinal too, as it has in the positions that every release has stored.
             if (advance(nowNanos) && isEvent) {
                 addMessage(message, at, commitMicros, xid, nowNanos);
             }

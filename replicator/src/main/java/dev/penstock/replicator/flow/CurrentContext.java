@@ -3,9 +3,7 @@ package dev.penstock.replicator.flow;
 import dev.penstock.replicator.pgoutput.PgOutputMessage;
 import dev.penstock.replicator.render.ContextRenderer;
 import dev.penstock.storage.model.ChangeEvent;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.TransactionContext;
-import java.util.function.IntSupplier;
 
 /**
  * The context that the next changes of the open transaction get. Postgres always sends a transaction from its beginning, so a new
@@ -13,12 +11,7 @@ import java.util.function.IntSupplier;
  */
 final class CurrentContext {
 
-    private final IntSupplier featureLevel;
     private byte[] stored = ChangeEvent.ABSENT;
-
-    CurrentContext(IntSupplier featureLevel) {
-        this.featureLevel = featureLevel;
-    }
 
     void clear() {
         stored = ChangeEvent.ABSENT;
@@ -29,7 +22,7 @@ final class CurrentContext {
      * programs that were written against a release may read them.
      */
     boolean read(PgOutputMessage.Logical message) {
-        if (!isSetBy(message.prefix())) {
+        if (!TransactionContext.isPrefix(message.prefix())) {
             return true;
         }
         set(
@@ -42,10 +35,6 @@ final class CurrentContext {
 
     ChangeEvent addTo(ChangeEvent event) {
         return stored.length == 0 ? event : event.withContext(stored);
-    }
-
-    private boolean isSetBy(String prefix) {
-        return TransactionContext.isPrefix(prefix) && Feature.CONTEXTS.isIn(featureLevel.getAsInt());
     }
 
     private void set(String prefix, byte[] context) {

@@ -73,7 +73,7 @@ final class Markers {
 
     /** Takes note of a table that is announced beyond the end of the log, before its change. */
     void announced(TableRenderer table, Lsn commitLsn, int xid, long nowNanos) throws SourceFault {
-        if (walEnd.isAfter(commitLsn) && versions.areStored() && log.retraces()) {
+        if (walEnd.isAfter(commitLsn) && log.retraces()) {
             News news = versions.newsOf(table, xid);
             if (news == News.EVENTS || (news == News.VERSIONS && mayLackVersions)) {
                 diverge(nowNanos);

@@ -72,7 +72,7 @@ final class MigrationWatch {
 
     /** @param passed the stream has delivered all transactions up to here */
     void step(Lsn passed, long nowNanos) {
-        if (!versions.areStored() || !batches.mayCloseVersions()) {
+        if (!batches.mayCloseVersions()) {
             return;
         }
         takeMark();

@@ -114,8 +114,7 @@ final class RelationCache {
         tables.put(
                 relation.oid(),
                 new TableRenderer(relation, key.primaryKey(), key.deferrable(), types, forms, out)
-                        .omittingIf(limit::omitsValues)
-                        .notingBoundsIf(limit::allowsArrayBounds));
+                        .omittingIf(limit::omitsValues));
         mark(composed, relation, relation.columns().stream().anyMatch(column -> hasAttributes(column.type())));
         mark(partitioned, relation, key.partitioned());
     }

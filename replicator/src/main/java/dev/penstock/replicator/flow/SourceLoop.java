@@ -7,13 +7,11 @@ import dev.penstock.replicator.feed.SourceProbe;
 import dev.penstock.replicator.feed.SourceServer;
 import dev.penstock.replicator.feed.SourceSession;
 import dev.penstock.replicator.flow.SourceStatus.State;
-import dev.penstock.replicator.log.EventLimit;
 import dev.penstock.replicator.log.Outcomes;
 import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.storage.json.JsonBytes;
 import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.Failure;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.ForeignText;
 import dev.penstock.storage.model.SourceState;
 import java.time.Clock;
@@ -137,7 +135,7 @@ final class SourceLoop {
     }
 
     CompletableFuture<Void> refreshTables() {
-        if (status().state() != SourceStatus.State.STREAMING || !log.supports(Feature.TABLE_VERSIONS)) {
+        if (status().state() != SourceStatus.State.STREAMING) {
             return CompletableFuture.completedFuture(null);
         }
         CompletableFuture<Void> done = watches.migrations().requests().add();
@@ -308,17 +306,11 @@ final class SourceLoop {
      * decides the response.
      */
     private long checkRetry() {
-        if (closing || (gapRequest.open().isEmpty() && !mayOmitNow())) {
+        if (closing || gapRequest.open().isEmpty()) {
             return CHECK_NANOS;
         }
         phase = Phase.CONNECT;
         return 0;
-    }
-
-    /** A source that has stopped before the end of an upgrade may leave out values after it. */
-    private boolean mayOmitNow() {
-        return status().detail().code() == Failure.Code.VALUES_NOT_OMITTED
-                && EventLimit.of(config, log).omitsValues();
     }
 
     private long accept() throws SourceFault {

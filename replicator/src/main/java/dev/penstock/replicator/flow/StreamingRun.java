@@ -128,7 +128,7 @@ final class StreamingRun {
                 backfills,
                 versions,
                 new Markers(log, batches, pendingAppends, backfills, documents, versions, migrations, opened.walEnd()),
-                new CurrentContext(log::featureLevel),
+                new CurrentContext(),
                 log::messageMarks);
         this.idleAdvance = new IdleSlotAdvance(log, wake, nowNanos);
         this.reporter = new StatusReporter(feed, flushed, watches.silence(), limits.walSenderTimeoutMillis());

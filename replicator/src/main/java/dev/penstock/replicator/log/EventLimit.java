@@ -6,7 +6,6 @@ import dev.penstock.storage.json.Omissions;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventSubject;
 import dev.penstock.storage.model.Failure;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.TableName;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -33,12 +32,7 @@ public record EventLimit(int maxBytes, Optional<Boolean> setting, ReplicatedLog 
 
     /** Reads the log's state, so it is asked only when a change is too large. */
     public boolean omitsValues() {
-        return log.supports(Feature.LARGE_VALUES)
-                && setting.orElseGet(() -> log.largeValues().omitsByDefault());
-    }
-
-    public boolean allowsArrayBounds() {
-        return log.supports(Feature.ARRAY_BOUNDS);
+        return setting.orElseGet(() -> log.largeValues().omitsByDefault());
     }
 
     /** Has the log note the values that an event lacks, for the alert. It is called before the event is proposed. */

@@ -254,7 +254,7 @@ public interface ReplicatedLog extends FeatureSupport {
         record Refused(String detail) implements AppendOutcome {}
     }
 
-    /** Returns the marks to store with a logical message, which depend on its queue and on the feature level. */
+    /** Returns the marks to store with a logical message, which depend on its queue. */
     default Map<String, String> messageMarks(String prefix, QueueMessage message) {
         return Map.of();
     }

@@ -131,7 +131,7 @@ final class OmittedColumns {
      * Returns the fragment {@code unparsed} with the members that say what the event lacks.
      *
      * @param old the sizes of the old values that are left out, by column
-     * @param allowed is false where nodes may not know the member {@code omitted}
+     * @param allowed is false for a source that leaves no values out, whose events lack the member {@code omitted}
      */
     byte[] marked(byte[] unparsed, Map<String, Long> old, BooleanSupplier allowed) {
         if (chosen.isEmpty() && old.isEmpty()) {

@@ -49,8 +49,6 @@ public final class TableRenderer {
 
     private final OmittedColumns omitted;
     private BooleanSupplier mayOmit = () -> false;
-    private BooleanSupplier mayNoteBounds = () -> true;
-    private boolean notesBounds;
 
     /** Transaction of the current event; 0 for an existing row, which is as the catalog shows it. */
     private int xid;
@@ -83,12 +81,6 @@ public final class TableRenderer {
     /** @param allowed tells whether a row that is too large loses its largest values; otherwise its rendering fails */
     public TableRenderer omittingIf(BooleanSupplier allowed) {
         mayOmit = allowed;
-        return this;
-    }
-
-    /** @param allowed tells whether rows get the bounds of their arrays, which keys and their hashes never have */
-    public TableRenderer notingBoundsIf(BooleanSupplier allowed) {
-        mayNoteBounds = allowed;
         return this;
     }
 
@@ -202,7 +194,7 @@ public final class TableRenderer {
         Tuple old = fitting(change.old());
         begin();
         int[] sent = sent(old, change.oldIsKey());
-        object(old, null, omitted.without(sent), notesBounds);
+        object(old, null, omitted.without(sent), true);
         int recordEnd = out.length();
         // With an identity index the primary key may be missing: then only the index identifies the row.
         boolean shownKnown = isSent(old, keys.shown());
@@ -276,7 +268,6 @@ public final class TableRenderer {
     }
 
     private void begin() {
-        notesBounds = notesBounds || mayNoteBounds.getAsBoolean();
         out.clear();
         unparsed.clear();
         omittedOld.clear();
@@ -364,7 +355,7 @@ public final class TableRenderer {
             if (holder == null) {
                 unchanged++;
             } else if (!omitted.has(i)) {
-                column(i, holder, first, notesBounds);
+                column(i, holder, first, true);
                 first = false;
             }
         }
@@ -393,7 +384,7 @@ public final class TableRenderer {
             if (known && !row.isUnchanged(i) && !old.isUnchanged(i) && !row.sameValue(i, old)) {
                 int before = out.length();
                 try {
-                    column(i, old, false, notesBounds);
+                    column(i, old, false, true);
                 } catch (EventTooLargeException tooLittleRoom) {
                     out.truncate(before);
                     omittedOld.put(relation.columns().get(i).name(), (long) old.textBytes(i));

@@ -2,7 +2,6 @@ package dev.penstock.replicator.versions;
 
 import dev.penstock.replicator.feed.DocumentPlan;
 import dev.penstock.replicator.feed.JoinedTable;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.TableColumn;
 import dev.penstock.storage.model.TableName;
@@ -39,10 +38,9 @@ final class DerivedTables {
                         || !was.key().equals(plan.root().key()));
     }
 
-    Migration compare(DocumentPlan plan, int number, Lsn lsn, long micros, int featureLevel) {
-        boolean hasOldValues = Feature.SENT_DOCUMENTS.isIn(featureLevel);
+    Migration compare(DocumentPlan plan, int number, Lsn lsn, long micros) {
         Map<Integer, Long> joined = plan.tables().stream()
-                .filter(table -> !table.isRoot() && Feature.JOINED_TABLES.isIn(featureLevel))
+                .filter(table -> !table.isRoot())
                 .collect(Collectors.toMap(JoinedTable::index, table -> Integer.toUnsignedLong(table.oid())));
         Optional<TableVersion> before = live(plan.name());
         List<Integer> replaces = before.map(TableVersion::replaces)
@@ -60,10 +58,8 @@ final class DerivedTables {
                         List.of(),
                         plan.columns(),
                         key,
-                        hasOldValues ? TableVersion.ReplicaIdentity.FULL : TableVersion.ReplicaIdentity.DEFAULT,
-                        hasOldValues
-                                ? plan.columns().stream().map(TableColumn::name).toList()
-                                : key,
+                        TableVersion.ReplicaIdentity.FULL,
+                        plan.columns().stream().map(TableColumn::name).toList(),
                         0,
                         replaces,
                         TableOrigin.derived(lsn, micros, rootOf(plan), joined)));

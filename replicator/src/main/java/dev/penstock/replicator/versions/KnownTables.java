@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,7 +31,6 @@ final class KnownTables {
     }
 
     private final String systemId;
-    private final BooleanSupplier storesTerms;
     private final Map<Integer, TableVersion> current = new TreeMap<>();
 
     /** The newest preview of each table. */
@@ -53,8 +51,7 @@ final class KnownTables {
 
     private int lastNumber;
 
-    KnownTables(String systemId, StreamTables stored, BooleanSupplier storesTerms) {
-        this.storesTerms = storesTerms;
+    KnownTables(String systemId, StreamTables stored) {
         this.systemId = systemId;
         stored.all().forEach(one -> add(one.version()));
     }
@@ -132,7 +129,6 @@ final class KnownTables {
                                 last,
                                 lastNumber + 1,
                                 catalog,
-                                storesTerms.getAsBoolean(),
                                 truncatedBy.getOrDefault(seen.relation().oid(), 0))
                         .make(tableId, replaces));
     }
@@ -159,8 +155,7 @@ final class KnownTables {
 
     /** Returns whether a table that is not published needs a version that says so. */
     boolean hasLeft(TableShape table, CatalogView view) {
-        return storesTerms.getAsBoolean()
-                && at(view, table.oid()).filter(TableVersion::isPublished).isPresent();
+        return at(view, table.oid()).filter(TableVersion::isPublished).isPresent();
     }
 
     void truncated(int oid, int xid) {

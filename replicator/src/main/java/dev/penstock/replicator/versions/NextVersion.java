@@ -37,13 +37,7 @@ final class NextVersion {
     private final TableOrigin.Terms terms;
 
     /** @param truncatedBy the transaction of the last truncate that the stream has sent for the table, or 0 */
-    NextVersion(
-            Sighting seen,
-            Optional<TableVersion> last,
-            int number,
-            long catalog,
-            boolean storesTerms,
-            int truncatedBy) {
+    NextVersion(Sighting seen, Optional<TableVersion> last, int number, long catalog, int truncatedBy) {
         this.truncatedBy = truncatedBy;
         this.seen = seen;
         this.last = last;
@@ -51,7 +45,7 @@ final class NextVersion {
         this.catalog = catalog;
         this.comparable = last.filter(version -> version.origin().catalog() == catalog);
         this.lastOrigin = comparable.map(TableVersion::origin).orElse(TableOrigin.NONE);
-        this.terms = storesTerms ? seen.terms(lastOrigin.terms()) : TableOrigin.Terms.UNKNOWN;
+        this.terms = seen.terms(lastOrigin.terms());
     }
 
     static TableVersion dropped(TableVersion last, int number, Lsn lsn, long micros) {

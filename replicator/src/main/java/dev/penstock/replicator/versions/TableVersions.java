@@ -10,7 +10,6 @@ import dev.penstock.replicator.log.ReplicatedLog;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.render.TableRenderer;
 import dev.penstock.storage.model.EventSubject;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.TableName;
@@ -58,11 +57,7 @@ public final class TableVersions {
         this.log = log;
         this.session = session;
         this.batches = batches;
-        this.known = new KnownTables(systemId, log.tables(), () -> log.supports(Feature.VERSION_TERMS));
-    }
-
-    public boolean areStored() {
-        return log.supports(Feature.TABLE_VERSIONS);
+        this.known = new KnownTables(systemId, log.tables());
     }
 
     /** Returns the number of the newest version that was made, which the log may not have yet. */
@@ -80,7 +75,7 @@ public final class TableVersions {
     /** Gives a newly announced table its version, before a change that the log does not have yet. The caller adds that change next. */
     public void before(TableRenderer table, SourcePosition at, long commitMicros, int xid, long nowNanos)
             throws SourceFault {
-        if (table.version() == TableVersion.NONE && areStored()) {
+        if (table.version() == TableVersion.NONE) {
             Relation relation = table.relation();
             CatalogView view = session.describeAfter(xid, relation);
             Sighting seen = new Sighting(relation, table.keyColumns(), view, at.commitLsn(), commitMicros, xid);
@@ -113,14 +108,11 @@ public final class TableVersions {
     }
 
     /**
-     * Returns the version for rows of a backfill at their marker, if versions are stored. Returns nothing if the table has needed a new one: the
+     * Returns the version for rows of a backfill at their marker. Returns nothing if the table has needed a new one: the
      * rows have to wait until that is stored.
      */
     public Optional<TableVersion> ofBackfill(Relation relation, List<String> key, Marker marker, long nowNanos)
             throws SourceFault {
-        if (!areStored()) {
-            return Optional.empty();
-        }
         CatalogView view = session.describeAfter(marker.xid, relation);
         if (!view.snapshot().sees(marker.xid)) {
             session.awaitSeen(marker.xid, MARKER_SEEN_NANOS);
@@ -153,8 +145,8 @@ public final class TableVersions {
     /** Gives a table of documents the version that its plan calls for. */
     public void derive(DocumentPlan plan, Marker marker, long nowNanos) {
         known.derived().replacedBy(plan).ifPresent(this::dropDerived);
-        Migration migration = known.derived()
-                .compare(plan, known.lastNumber() + 1, marker.at.commitLsn(), marker.commitMicros, log.featureLevel());
+        Migration migration =
+                known.derived().compare(plan, known.lastNumber() + 1, marker.at.commitLsn(), marker.commitMicros);
         if (migration.needsVersion()) {
             apply(migration, Optional.of(marker), nowNanos);
         }

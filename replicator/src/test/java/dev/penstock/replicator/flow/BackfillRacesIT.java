@@ -13,7 +13,6 @@ import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.BackfillState.Phase;
 import dev.penstock.storage.model.ChangeEvent;
-import dev.penstock.storage.model.Feature;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -151,7 +150,6 @@ class BackfillRacesIT extends PostgresTestBase {
 
     /** Stops a backfill of three rows after its first one, moves the last row to the front, and lets another leader go on. */
     private void moveARowBehindTheCursor(String key, boolean isTrimmed) throws Exception {
-        source.log.featureLevel = Feature.LATEST_LEVEL;
         source.sql(
                 "create table t as select %s as k, n from generate_series(1, 3) n".formatted(key.replace("?", "n")),
                 "alter table t add primary key (k)");
@@ -188,7 +186,7 @@ class BackfillRacesIT extends PostgresTestBase {
         moveARowBehindTheCursor("?", true);
 
         assertThat(valuesRead("n")).containsExactly("1", "3", "1", "2");
-        assertThat(Checkpoint.progressOf(source.log.backfills().get(0), Feature.LATEST_LEVEL))
+        assertThat(Checkpoint.progressOf(source.log.backfills().get(0)))
                 .as("the repeated row counts once")
                 .isEqualTo(3);
     }

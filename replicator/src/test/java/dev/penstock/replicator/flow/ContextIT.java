@@ -82,16 +82,6 @@ class ContextIT extends PostgresTestBase {
     }
 
     @Test
-    void shouldStoreNoContextButTheSameOrdinalsBeforeTheUpgradeIsFinished() throws SQLException {
-        source.log.featureLevel = 5;
-        source.stream("x.t");
-
-        source.sql("begin", by("ann"), INSERT, "commit");
-
-        assertThat(described(source.events(2))).containsExactly("0 message", "1 insert");
-    }
-
-    @Test
     void shouldFindTheContextWhenANewLeaderResumesWithinTheTransaction() throws SQLException {
         AtomicBoolean takesOneBatch = new AtomicBoolean(true);
         FakeReplicatedLog log = new FakeReplicatedLog("main", FakeReplicatedLog.DIRECT) {

@@ -133,7 +133,7 @@ class FakeReplicatedLog implements ReplicatedLog {
         return endOffset - schemaEvents;
     }
 
-    volatile int featureLevel = Feature.CONTEXTS.level();
+    volatile int featureLevel = Feature.LATEST_LEVEL;
 
     /** No backfill gets a chunk with this number. */
     volatile long pausesAtChunk = -1;

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableChange;
 import dev.penstock.storage.model.TableColumn;
@@ -183,7 +182,6 @@ class MigrationCasesIT extends PostgresTestBase {
 
     @Test
     void shouldTellOfPartitionsThatBringOrTakeRowsButNotOfNewOnes() throws SQLException {
-        source.log.featureLevel = Feature.VERSION_TERMS.level();
         source.sql(
                 "create table r (id int primary key) partition by list (id)",
                 "create table one partition of r for values in (1)",
@@ -237,7 +235,6 @@ class MigrationCasesIT extends PostgresTestBase {
 
     @Test
     void shouldTellOfAPartitionThatWasAwayForAMoment() throws SQLException {
-        source.log.featureLevel = Feature.VERSION_TERMS.level();
         publishPartitions();
 
         whileAway(
@@ -306,26 +303,20 @@ class MigrationCasesIT extends PostgresTestBase {
     }
 
     @Test
-    void shouldBeginWhenTheFeatureLevelRisesAndGiveBackfilledRowsTheirVersion() throws SQLException {
-        source.log.featureLevel = Feature.TABLE_VERSIONS.level() - 1;
+    void shouldGiveBackfilledRowsTheirVersion() throws SQLException {
         source.sql(
                 "create table t (id int primary key, v varchar(9))",
                 "grant usage on schema x to public",
                 "grant select on t to public");
         replicator = source.stream("t");
-        source.sql("alter table t add w int", "insert into t values (1)");
-        source.events(1);
-        assertThat(source.log.tables().all()).isEmpty();
-
-        source.log.featureLevel = Feature.TABLE_VERSIONS.level();
-        source.sql("insert into t values (2)");
+        source.sql("insert into t values (1)", "insert into t values (2)");
         source.log.backfill("x", "t", "id = 1", 0);
 
         expect("insert", "insert", "read");
         int number = latest("t").number();
         assertThat(source.log.events())
                 .extracting(event -> event.subject().version())
-                .containsExactly(TableVersion.NONE, number, number);
+                .containsExactly(number, number, number);
     }
 
     @Test

@@ -17,7 +17,6 @@ import dev.penstock.replicator.log.PendingAppends;
 import dev.penstock.replicator.render.NumberForms;
 import dev.penstock.replicator.versions.TableVersions;
 import dev.penstock.storage.json.JsonBytes;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.model.SourceState;
@@ -194,7 +193,7 @@ class MutatedStreamTest {
                         versions,
                         migrations,
                         Lsn.ZERO),
-                new CurrentContext(() -> Feature.CONTEXTS.level()),
+                new CurrentContext(),
                 (prefix, message) -> message.marks());
     }
 

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import com.sun.management.ThreadMXBean;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.storage.model.EventBatch;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.LargeValues;
 import dev.penstock.storage.model.SourceState;
 import java.lang.management.ManagementFactory;
@@ -103,7 +102,9 @@ class SizesIT extends PostgresTestBase {
         assertThat(source.log.state().orElseThrow().phase()).isEqualTo(SourceState.Phase.READY);
 
         // and: it continues in the same transaction once it may leave values out
+        next.close();
         omitValues();
+        source.launch(source.config(), source.log, 3);
         assertThat(source.lines(4).subList(1, 4))
                 .containsExactly(
                         "insert x.t key={\"id\":2} {\"id\":2}" + omitted("\"a\":17000000", ""),
@@ -113,7 +114,6 @@ class SizesIT extends PostgresTestBase {
 
     private void omitValues() {
         source.log.largeValues = LargeValues.OF_NEW_SOURCE;
-        source.log.featureLevel = Feature.LARGE_VALUES.level();
     }
 
     private static String omitted(String record, String changes) {

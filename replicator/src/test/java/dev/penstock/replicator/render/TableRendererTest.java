@@ -59,18 +59,18 @@ class TableRendererTest {
     }
 
     @Test
-    void shouldNoteTheBoundsOfAnArrayOnlyInTheRowAndIfAllowed() throws Exception {
+    void shouldNoteTheBoundsOfAnArrayOnlyInTheRow() throws Exception {
         Relation lists =
                 new Relation(7, "s", "t", Relation.Identity.DEFAULT, List.of(new Relation.Column("id", true, 1007)));
         byte[] insert = PgOutputBytes.insert(7, "[2:3]={9,17}");
 
-        ChangeEvent released = render(table(lists, false, "id").notingBoundsIf(() -> false), insert);
+        ChangeEvent plain = render(table(lists, false, "id"), PgOutputBytes.insert(7, "{9,17}"));
         ChangeEvent noted = render(table(lists, false, "id"), insert);
 
-        assertThat(json(released.record())).isEqualTo("{\"id\":[9,17]}");
+        assertThat(json(plain.record())).isEqualTo("{\"id\":[9,17]}");
         assertThat(json(noted.record())).isEqualTo("{\"id\":\t" + " ".repeat(30) + "\t [9,17]}");
-        assertThat(noted.key()).isEqualTo(released.key()).isEqualTo(ArrayBounds.withoutNotes(noted.record()));
-        assertThat(noted.keyHash()).isEqualTo(released.keyHash());
+        assertThat(noted.key()).isEqualTo(plain.key()).isEqualTo(ArrayBounds.withoutNotes(noted.record()));
+        assertThat(noted.keyHash()).isEqualTo(plain.keyHash());
     }
 
     @Test

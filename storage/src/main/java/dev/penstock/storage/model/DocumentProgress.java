@@ -27,7 +27,7 @@ public record DocumentProgress(
     /**
      * What is known about the documents that readers have.
      *
-     * @param set id of the pages with their last states; 0 below {@link Feature#SENT_DOCUMENTS}
+     * @param set id of the pages with their last states; 0 below feature level 7
      * @param key digest of the columns and types of their keys
      * @param isComplete false while readers may have documents that the pages lack
      * @param resends whether the running build also sends the documents that have not changed

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Reads failures that exist only as plain text, because they are stored or come from an older node. No other class takes our words
+ * Reads failures that exist only as plain text, because they are stored. No other class takes our words
  * apart. The words here are a format: releases have written them, so they never change. What is not known is withheld. Pure.
  */
 public final class PlainTexts {
@@ -27,12 +27,6 @@ public final class PlainTexts {
 
     /** The note of a webhook that its endpoint has disabled. */
     public static final String ENDPOINT_GONE = "the endpoint answered 410 Gone";
-
-    /** A leader refuses a forwarded request with this text if its version handles the route on any node. */
-    public static final String NOT_FORWARDED = "this request is answered on any node; it is not forwarded";
-
-    private static final String OMIT_VALUES =
-            "set the source's large_values to omit, which leaves out the largest values";
 
     private static final Pattern QUOTE =
             Pattern.compile("(SQLSTATE \\w{4,5}|\\w(?:Exception|Error)|not valid HTTP/1\\.1|SSL/TLS record): ");
@@ -60,18 +54,6 @@ public final class PlainTexts {
     private static final Set<String> KNOWN_GAPS = words("""
             system_changed wal_regressed timeline_diverged out_of_order publication_missing publication_recreated
             slot_missing slot_replaced slot_invalidated slot_advanced""");
-
-    /** The alerts whose summary quotes no row and no destination in any release. A new alert needs no entry. */
-    private static final Set<String> ALERTS_WITHOUT_QUOTES = words("""
-            no_leader backfill_waiting no_majority logs_differ cluster_paused upgrade_unfinished versions_differ
-            node_unreachable node_cut_off node_behind node_without_source peers_differ clock_differs disk_stalled
-            disk_slow disk_full disk_low disk_filling certificate_expired certificate_expiring certificate_unusable
-            master_key_wrong pulse_message_too_large limit_reached requests_denied source_lagging source_unobserved
-            slot_near_limit tables_unpublished columns_unpublished source_paused event_near_limit values_omitted
-            document_too_large timer_holds_rows timer_fired_old_rows timer_lacks_index timer_paused no_source
-            retention_unlimited messages_lost dead_letters names_unpublished values_withheld filter_failing work_stalled
-            group_stalled messages_waiting webhook_disabled webhook_failing sink_hanging sink_gap sink_differs
-            backup_foreign backup_missing backup_failed backup_old backup_gap""");
 
     /** The stored reason for which a source has stopped. */
     public record Gap(String code, Failure cause) {
@@ -112,25 +94,6 @@ public final class PlainTexts {
             return new Gap("gap", note(stored));
         }
         return new Gap(parts[0], KNOWN_GAPS.contains(parts[0]) ? upToQuote(parts[1]) : note(parts[1]));
-    }
-
-    /** Reads the detail of a source that an older leader has reported. */
-    public static Failure sourceDetail(String text) {
-        return note(text).coded(text.contains(OMIT_VALUES) ? Failure.Code.VALUES_NOT_OMITTED : Failure.Code.OTHER);
-    }
-
-    /** Reads the summary of an alert that an older node has raised or passed on. */
-    public static Failure alert(String code, String subject, String summary) {
-        return ALERTS_WITHOUT_QUOTES.contains(code)
-                ? Failure.of(summary)
-                : new Failure(
-                        Failure.Code.OTHER,
-                        "A node of another version reports this alert for " + subject + ".",
-                        summary);
-    }
-
-    public static boolean isNotForwarded(String body) {
-        return body.contains(NOT_FORWARDED);
     }
 
     /** Returns a message of a source's database in the form by which it is found again in a plain text. */

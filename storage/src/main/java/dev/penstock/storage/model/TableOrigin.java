@@ -91,7 +91,7 @@ public record TableOrigin(
 
     /**
      * @param root oid of the table that gives the documents their keys and the ids of their columns
-     * @param joined the oids of the other tables by their places; empty below {@link Feature#JOINED_TABLES}
+     * @param joined the oids of the other tables by their places; empty below feature level 9
      */
     public static TableOrigin derived(Lsn lsn, long micros, long root, Map<Integer, Long> joined) {
         return new TableOrigin(

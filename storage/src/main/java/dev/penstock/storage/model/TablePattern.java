@@ -146,9 +146,4 @@ public final class TablePattern {
     int characters() {
         return schema.characters() + table.characters();
     }
-
-    /** True if nodes below {@link Feature#TABLE_PATTERNS} would select other tables with it. */
-    public boolean needsFeatureLevel() {
-        return name().isEmpty() && !(schema().isPresent() && text.endsWith(EVERY_TABLE));
-    }
 }

@@ -34,7 +34,7 @@ class FeatureReferenceTest {
 
     /** A node of a release would meet what it does not know, if a feature joined its level. */
     @Test
-    void shouldKeepTheFeaturesOfReleasedLevels() throws IOException {
+    void shouldAddNoFeatureToAReleasedLevel() throws IOException {
         List<String> released = Files.readAllLines(Path.of("src/test/resources/released-features.txt"));
         int lastLevel = Integer.parseInt(released.get(released.size() - 1).replaceAll(" .*", ""));
 
@@ -42,7 +42,7 @@ class FeatureReferenceTest {
                         .filter(feature -> feature.isIn(lastLevel))
                         .map(feature -> feature.level() + " " + feature))
                 .as("features up to the released level %d; a new one needs a higher level", lastLevel)
-                .containsExactlyElementsOf(released);
+                .isSubsetOf(released);
     }
 
     private static String row(Feature feature) {

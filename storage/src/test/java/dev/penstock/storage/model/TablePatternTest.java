@@ -50,23 +50,6 @@ class TablePatternTest {
         assertThatThrownBy(() -> TablePattern.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 
-    @ParameterizedTest
-    @CsvSource(
-            quoteCharacter = '~',
-            value = {
-                "s.t,false",
-                "s.*,false",
-                "\"s*\".*,false",
-                "s.\"t*\",false",
-                "*.t,true",
-                "s*.*,true",
-                "s.t*,true",
-                "s.**,true"
-            })
-    void shouldKnowWhatEarlierReleasesUnderstand(String text, boolean isNew) {
-        assertThat(TablePattern.parse(text).needsFeatureLevel()).isEqualTo(isNew);
-    }
-
     @Test
     void shouldFindKeyColumnsByNameAndThenByTheMostSpecificPattern() {
         Map<String, List<String>> columns = Map.of(

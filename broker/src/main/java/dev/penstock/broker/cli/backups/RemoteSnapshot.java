@@ -15,17 +15,7 @@ import java.util.Locale;
 record RemoteSnapshot(Backups api, Backups.Snapshot snapshot) implements BackupSnapshot {
 
     static RemoteSnapshot take(Backups api) {
-        try {
-            return new RemoteSnapshot(api, api.openSnapshot());
-        } catch (PenstockException e) {
-            if (e.code().equals("NOT_FOUND")) {
-                throw new CommandFailed(
-                        ExitCode.CONFLICT,
-                        "the leader or the node that was asked runs a version without backups",
-                        "upgrade it");
-            }
-            throw e;
-        }
+        return new RemoteSnapshot(api, api.openSnapshot());
     }
 
     @Override

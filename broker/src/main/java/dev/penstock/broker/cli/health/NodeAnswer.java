@@ -18,8 +18,7 @@ import java.util.Objects;
 /**
  * What the node at one URL says of the cluster.
  *
- * @param json its response to {@code GET /v1/cluster}, with the member {@code alerts} unless it runs version 0.1.0
- * @param alerts none from version 0.1.0
+ * @param json its response to {@code GET /v1/cluster}, with the member {@code alerts}
  */
 record NodeAnswer(String url, String json, ClusterInfo cluster, List<Alert> alerts) {
 
@@ -38,9 +37,6 @@ record NodeAnswer(String url, String json, ClusterInfo cluster, List<Alert> aler
         String json = client.json("/v1/cluster");
         try {
             ClusterInfo cluster = JSON.readValue(json, ClusterInfo.class);
-            if (cluster.node() == null) {
-                return new NodeAnswer(url, json, cluster, List.of());
-            }
             JsonNode alerts = JSON.readTree(client.json("/v1/alerts")).path("alerts");
             return new NodeAnswer(
                     url,
@@ -57,10 +53,9 @@ record NodeAnswer(String url, String json, ClusterInfo cluster, List<Alert> aler
 
     record WorkerLag(String kind, String name, double lagSeconds) {}
 
-    /** Returns the figures of the workers, the highest first. Versions up to 0.5.0 send none. */
+    /** Returns the figures of the workers, the highest first. */
     List<WorkerLag> workers() throws JsonProcessingException {
-        JsonNode workers = JSON.readTree(json).path("workers");
-        return workers.isArray() ? JSON.treeToValue(workers, new TypeReference<List<WorkerLag>>() {}) : List.of();
+        return JSON.treeToValue(JSON.readTree(json).path("workers"), new TypeReference<List<WorkerLag>>() {});
     }
 
     /** The id of the node, or its URL if it does not say. */

@@ -70,14 +70,11 @@ record NodeAnswers(List<NodeAnswer> answers, Map<String, String> failures) {
         return !preferred.hasLeader() && members - heardOf >= preferred.majority();
     }
 
-    /** Version 0.1.0 says only which nodes are up. */
     long mayFail() {
         NodeAnswer preferred = preferred();
-        Integer reported = preferred.cluster().mayFail();
-        if (!preferred.hasLeader()) {
-            return 0;
-        }
-        return reported != null ? reported : Math.max(0, preferred.nodesUp() - preferred.majority());
+        return preferred.hasLeader()
+                ? Objects.requireNonNullElse(preferred.cluster().mayFail(), 0)
+                : 0;
     }
 
     int exitCode() {
@@ -90,10 +87,10 @@ record NodeAnswers(List<NodeAnswer> answers, Map<String, String> failures) {
     }
 
     static boolean isInStep(ClusterInfo.Node node) {
-        return Objects.requireNonNullElse(node.inStep(), !node.role().equals("down"));
+        return Boolean.TRUE.equals(node.inStep());
     }
 
-    /** The state of a source counts at once, before its alert is raised, and also from a node that has no alerts. */
+    /** The state of a source counts at once, before its alert is raised. */
     boolean needsAction() {
         NodeAnswer preferred = preferred();
         return preferred.alerts().stream().anyMatch(Alert::needsAction)

@@ -1,7 +1,6 @@
 package dev.penstock.broker.cli.members;
 
 import dev.penstock.broker.cli.common.ClientCommand;
-import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ConfirmOption;
 import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.Lines;
@@ -11,7 +10,6 @@ import dev.penstock.broker.cli.health.ClusterNotices;
 import dev.penstock.broker.cli.health.StatusCommand;
 import dev.penstock.client.ClusterInfo;
 import dev.penstock.client.PenstockClient;
-import dev.penstock.client.PenstockException;
 import java.io.PrintWriter;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -50,11 +48,8 @@ public final class ClusterCommand extends ClientCommand implements Callable<Inte
         printRoles(out, cluster);
         out.println();
         printProgress(out, cluster);
-        // Version 0.1.0 reports none of it.
-        if (cluster.mayFail() != null) {
-            out.println();
-            printHealth(out, cluster);
-        }
+        out.println();
+        printHealth(out, cluster);
         PrintWriter err = Lines.wrapping(session.err(), StatusCommand.INDENT);
         ClusterNotices.upgrade(cluster).ifPresent(err::println);
         ClusterNotices.skipped(cluster).forEach(err::println);
@@ -122,26 +117,11 @@ public final class ClusterCommand extends ClientCommand implements Callable<Inte
         @Override
         public void run() {
             consent.ask("after this no node could return to the old version");
-            int level = finished(session.client());
+            int level = session.client().finalizeUpgrade();
             if (session.isJson()) {
                 session.out().println("{\"feature_level\":" + level + "}");
             } else {
                 session.out().println("the upgrade is finished: the cluster has feature level " + level);
-            }
-        }
-
-        /** A leader of the first release does not have this request. */
-        private static int finished(PenstockClient client) {
-            try {
-                return client.finalizeUpgrade();
-            } catch (PenstockException e) {
-                if (e.status() == 404) {
-                    throw new CommandFailed(
-                            ExitCode.CONFLICT,
-                            "the leader runs an older version",
-                            "upgrade it; penstock status names all nodes with an older version");
-                }
-                throw e;
             }
         }
     }

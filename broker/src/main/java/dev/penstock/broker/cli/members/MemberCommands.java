@@ -9,12 +9,10 @@ import dev.penstock.broker.cli.setup.NodeAddresses;
 import dev.penstock.client.ClusterInfo;
 import dev.penstock.client.ClusterMembers;
 import dev.penstock.client.Members;
-import dev.penstock.client.PenstockException;
 import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -33,19 +31,8 @@ final class MemberCommands {
     /** A command that uses the routes for members. */
     abstract static class OfMembers extends ClientCommand {
 
-        /** Version 0.1.0 does not have these routes. */
-        ClusterMembers call(Function<Members, ClusterMembers> request) {
-            try {
-                return request.apply(session.client().members());
-            } catch (PenstockException e) {
-                if (e.code().equals("NOT_FOUND")) {
-                    throw new CommandFailed(
-                            ExitCode.CONFLICT,
-                            "the leader or the node that was asked runs an older version",
-                            "upgrade it; penstock status names all nodes with an older version");
-                }
-                throw e;
-            }
+        Members members() {
+            return session.client().members();
         }
 
         void printChanged(String what, ClusterMembers members) {
@@ -90,7 +77,7 @@ final class MemberCommands {
         @Override
         public void run() {
             String http = NodeAddresses.one(address).toString();
-            printChanged("added " + id, call(members -> members.add(id, http)));
+            printChanged("added " + id, members().add(id, http));
         }
     }
 
@@ -119,7 +106,7 @@ final class MemberCommands {
             }
             String id = ids.get(0);
             consent.ask(id + " will stop, and can only come back as a new node with an empty data directory");
-            printChanged("removed " + id, call(members -> members.remove(id)));
+            printChanged("removed " + id, members().remove(id));
         }
     }
 
@@ -160,7 +147,7 @@ final class MemberCommands {
             consent.ask("the present " + id + " will stop, and its data directory cannot be used again");
             printChanged(
                     "replaced " + id + (newId.equals(id) ? "" : " with " + newId),
-                    call(members -> members.replace(id, newId, http)));
+                    members().replace(id, newId, http));
         }
     }
 
@@ -179,7 +166,7 @@ final class MemberCommands {
         @Override
         public void run() {
             String target = id == null ? bestFollower(session.client().cluster()) : id;
-            ClusterMembers members = call(all -> all.transferLeader(target));
+            ClusterMembers members = members().transferLeader(target);
             session.out().println(session.isJson() ? members.toJson() : target + " is the leader");
         }
 
@@ -202,7 +189,7 @@ final class MemberCommands {
 
         @Override
         public void run() {
-            ClusterMembers members = call(Members::list);
+            ClusterMembers members = members().list();
             session.out().println(session.isJson() ? members.toJson() : yaml(members));
         }
 

@@ -12,7 +12,6 @@ import dev.penstock.broker.cli.setup.NodeAddresses;
 import dev.penstock.broker.cli.setup.NodeTemplate;
 import dev.penstock.client.ClusterMembers;
 import dev.penstock.client.ClusterMembers.Member;
-import dev.penstock.client.Members;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -74,7 +73,7 @@ final class PrepareNodeCommand extends MemberCommands.OfMembers implements Runna
         Address http = NodeAddresses.one(address);
         NodeTemplate template = NodeTemplate.read(like == null ? firstConfiguration() : like);
         template.requireCluster(session.client().cluster().clusterId());
-        List<Member> others = others(call(Members::list), http);
+        List<Member> others = others(members().list(), http);
 
         String own =
                 http.isLoopback() || Files.exists(directory.resolve(hostDirectory(http))) ? id : hostDirectory(http);

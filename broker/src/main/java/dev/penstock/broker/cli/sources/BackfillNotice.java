@@ -35,7 +35,7 @@ public final class BackfillNotice {
         }
     }
 
-    /** Empty if the node is too old to have the route, or if the source is unknown, which the next request reports. */
+    /** Empty if the source is unknown, which the next request reports. */
     private static Optional<BackfillPreview> preview(Supplier<BackfillPreview> request) {
         try {
             return Optional.of(request.get());

@@ -2,7 +2,6 @@ package dev.penstock.broker.engine.delivery;
 
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.CommandExecutor;
-import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.GroupCommandExecutor;
 import dev.penstock.base.ports.Readers;
 import dev.penstock.base.ports.Refused;
@@ -10,7 +9,6 @@ import dev.penstock.broker.engine.events.ClientOffsets;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.UnsettledMessage;
@@ -55,10 +53,6 @@ public final class RetryService {
 
     /** @param offset of the only event to retry; empty for all of the group */
     public CompletableFuture<Retried> retryNow(String group, OptionalLong offset) {
-        if (!isAvailable()) {
-            return CompletableFuture.failedFuture(new Refused(
-                    ErrorCode.UPGRADE_UNFINISHED, "retry-now can be used when the upgrade of the cluster is finished"));
-        }
         return retryFrom(group, offset, 0, holds.isHeldAt(group, offset) ? 1 : 0)
                 .thenApply(retried -> {
                     listeners.forEach(listener -> listener.accept(group));
@@ -66,13 +60,9 @@ public final class RetryService {
                 });
     }
 
-    /** Retries all messages of a webhook whose endpoint may work again. Until an upgrade is finished, they keep their delays. */
+    /** Retries all messages of a webhook whose endpoint may work again. */
     public CompletableFuture<?> afterRepair(String webhook) {
-        return isAvailable() ? retryNow(webhook, OptionalLong.empty()) : CompletableFuture.completedFuture(webhook);
-    }
-
-    private boolean isAvailable() {
-        return state.supports(Feature.RETRY_NOW);
+        return retryNow(webhook, OptionalLong.empty());
     }
 
     /** The offsets rise from one command to the next, so a message that fails again meanwhile is not retried twice. */

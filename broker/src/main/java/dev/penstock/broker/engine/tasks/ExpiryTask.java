@@ -3,7 +3,6 @@ package dev.penstock.broker.engine.tasks;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.Feature;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -33,10 +32,7 @@ public final class ExpiryTask implements RepeatedProposal.Task {
     public List<Command> due(MachineView view, long logTimeMillis) {
         List<Command> commands = new ArrayList<>(2);
         if (view.nextDueMillis() <= logTimeMillis) {
-            commands.add(
-                    view.supports(Feature.UNCOUNTED_LOST_LEASES)
-                            ? new Command.ExpireOrRelease(MAX_EXPIRED_PER_COMMAND)
-                            : new Command.Expire(MAX_EXPIRED_PER_COMMAND));
+            commands.add(new Command.ExpireOrRelease(MAX_EXPIRED_PER_COMMAND));
         }
         if (view.sweepNeeded()) {
             commands.add(new Command.Sweep(MAX_SWEPT_PER_COMMAND));

@@ -6,7 +6,6 @@ import dev.penstock.storage.backup.BackupHistory;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.ClusterHistory;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.KnownBackup;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,9 +16,6 @@ public final class BackupRecord {
     private final AppliedState state;
     private final CommandExecutor commands;
     private final String target;
-
-    /** Takes the place of the row until an upgrade is finished. */
-    private volatile Optional<KnownBackup> unreplicated = Optional.empty();
 
     public BackupRecord(AppliedState state, CommandExecutor commands, String target) {
         this.state = state;
@@ -39,9 +35,7 @@ public final class BackupRecord {
                     .filter(history -> history.kind() == ClusterHistory.Kind.RESTORED)
                     .map(ClusterHistory::index)
                     .orElse(0L);
-            return view.knownBackup()
-                    .filter(backup -> backup.target().equals(target) && backup.index() >= ownFrom)
-                    .or(() -> unreplicated);
+            return view.knownBackup().filter(backup -> backup.target().equals(target) && backup.index() >= ownFrom);
         }
     }
 
@@ -50,10 +44,6 @@ public final class BackupRecord {
     }
 
     CompletableFuture<?> remember(KnownBackup backup) {
-        if (!state.supports(Feature.KNOWN_BACKUP)) {
-            unreplicated = Optional.of(backup);
-            return CompletableFuture.completedFuture(backup);
-        }
         return commands.execute(new Command.RecordBackup(backup), (index, reply) -> reply);
     }
 }

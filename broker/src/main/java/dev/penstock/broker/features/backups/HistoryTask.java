@@ -7,11 +7,10 @@ import dev.penstock.storage.command.HistoryCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.ClusterHistory;
-import dev.penstock.storage.model.Feature;
 import java.util.List;
 import java.util.UUID;
 
-/** Gives a cluster without an identity one, as soon as its feature level allows it. A restored cluster starts with one. */
+/** Gives a cluster without an identity one. A restored cluster starts with one. */
 public final class HistoryTask implements RepeatedProposal.Task {
 
     /** Short, because the first backup of a new cluster waits for the identity. */
@@ -37,7 +36,7 @@ public final class HistoryTask implements RepeatedProposal.Task {
 
     @Override
     public List<Command> due(MachineView view, long logTimeMillis) {
-        if (!view.supports(Feature.HISTORIES) || view.history().isPresent()) {
+        if (view.history().isPresent()) {
             return List.of();
         }
         ClusterHistory.Kind kind = state.awaitsHistory() ? ClusterHistory.Kind.FOUNDED : ClusterHistory.Kind.UPGRADED;

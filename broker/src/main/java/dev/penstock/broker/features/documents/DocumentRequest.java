@@ -13,7 +13,6 @@ import dev.penstock.expressions.SqlCondition;
 import dev.penstock.expressions.settings.SettingCodec;
 import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentTree;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.FeatureSupport;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.Timer;
@@ -178,19 +177,6 @@ public record DocumentRequest(boolean isTimer, SettingValues values) {
                 .toList();
     }
 
-    /** Throws {@link Refused} if a node of the cluster would not find the conditions of the tree in this request. */
-    void requireReadable(DocumentTree tree, FeatureSupport cluster) {
-        if (!cluster.supports(Feature.SQL_CONDITIONS)
-                && !conditions()
-                        .allMatch(text -> tree.all()
-                                .flatMap(table -> table.where().stream())
-                                .anyMatch(stored -> SqlCondition.isFilterOf(stored, text)))) {
-            throw new Refused(
-                    ErrorCode.UPGRADE_UNFINISHED,
-                    "the cluster can read this condition as SQL when its upgrade is finished; until then, write each column as record.NAME");
-        }
-    }
-
     /** Parses a name whose schema defaults to public. Throws {@link Refused}. */
     static TableName table(String text) {
         try {
@@ -206,7 +192,7 @@ public record DocumentRequest(boolean isTimer, SettingValues values) {
 
     /** Throws {@link Refused} if some node would ignore one of the tagged settings. */
     public void requireLevels(FeatureSupport cluster) {
-        tagged().forEach((setting, value) -> SettingCodec.requireLevel(cluster, setting, value.toString()));
+        tagged().keySet().forEach(setting -> SettingCodec.requireLevel(cluster, setting));
     }
 
     private Map<Setting<?>, JsonNode> tagged() {

@@ -17,7 +17,6 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.DocumentTree;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.TimerControl;
 import java.time.Clock;
 import java.util.Collection;
@@ -170,7 +169,6 @@ public final class DocumentService implements AutoCloseable {
     /** Pauses or resumes a timer, or decides about its held rows. */
     public CompletableFuture<Stored> control(String name, UnaryOperator<TimerControl> change) {
         return threads.run(() -> {
-                    requireControls();
                     DocumentStatus before = named(name);
                     long index = execute(
                             () -> {
@@ -185,14 +183,6 @@ public final class DocumentService implements AutoCloseable {
                     return new Stored(index, named(name), true, List.of(), Optional.empty());
                 })
                 .thenCompose(stored -> started(stored, START_MILLIS));
-    }
-
-    private void requireControls() {
-        if (!state.supports(Feature.TIMER_CONTROL)) {
-            throw new Refused(
-                    ErrorCode.UPGRADE_UNFINISHED,
-                    "a timer can be paused or hold rows back when the cluster's upgrade is finished");
-        }
     }
 
     /** Waits until a timer has recorded its overdue rows, because a row that is written before then can be taken for one of them. */
@@ -285,23 +275,6 @@ public final class DocumentService implements AutoCloseable {
     }
 
     private Trial passed(Wanted wanted) {
-        if (ofTimers && !state.supports(Feature.TIMERS)) {
-            throw new Refused(ErrorCode.UPGRADE_UNFINISHED, "the cluster can run timers when its upgrade is finished");
-        }
-        if (!state.supports(
-                wanted.request().with().stream()
-                                .allMatch(branch -> branch.where().isEmpty())
-                        ? Feature.DOCUMENTS
-                        : Feature.JOIN_CONDITIONS)) {
-            throw new Refused(
-                    ErrorCode.UPGRADE_UNFINISHED, "the cluster can build documents when its upgrade is finished");
-        }
-        if (wanted.request()
-                .timer()
-                .filter(timer -> timer.control().maxOverdueMillis() > 0)
-                .isPresent()) {
-            requireControls();
-        }
         Trial trial = Trial.of(source(wanted.stream()), wanted.name(), wanted.request(), List.of());
         if (trial.fails()) {
             throw new Refused(
@@ -310,7 +283,6 @@ public final class DocumentService implements AutoCloseable {
                             .map(finding -> (finding.fails() ? "" : "warning: ") + finding.sentence())
                             .collect(Collectors.joining("\n")));
         }
-        wanted.request().requireReadable(trial.tree(), state);
         return trial;
     }
 

@@ -5,7 +5,6 @@ import dev.penstock.base.alerts.ClusterView;
 import dev.penstock.base.alerts.Finding;
 import dev.penstock.base.alerts.Subject;
 import dev.penstock.base.alerts.Words;
-import dev.penstock.base.status.MemberView;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,7 +56,7 @@ final class ClusterRules {
     private static List<Finding> differingLogs(ClusterView view) {
         Map<Place, Map<String, String>> digests = new LinkedHashMap<>();
         view.nodes().forEach((id, node) -> {
-            if (node.status().membership().filter(MemberView::isMember).isPresent()) {
+            if (node.status().membership().isMember()) {
                 node.status()
                         .log()
                         .streams()

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The code and the sentence of a failure among the status lines. They have a line of their own beside the released one, which has the
- * whole text. Older nodes neither send that line nor pass it on. Pure.
+ * The code and the sentence of a failure among the status lines. They have a line of their own beside the one with the whole
+ * text. Without that line, all of the text counts as foreign. Pure.
  */
 final class FailureLines {
 
@@ -24,12 +24,13 @@ final class FailureLines {
                 KeyValueLines.joined(failure.hasForeignText() ? List.of(code, failure.sentence()) : List.of(code)));
     }
 
-    static Optional<Failure> read(Map<String, String> lines, String key, String whole) {
+    static Failure read(Map<String, String> lines, String key, String whole) {
         return Optional.ofNullable(lines.get(PREFIX + key))
                 .map(line -> KeyValueLines.parted(line, 1))
                 .map(values -> new Failure(
                         LeaderAlerts.known(Failure.Code.values(), values.get(0), Failure.Code.OTHER),
                         values.size() > 1 ? values.get(1) : whole,
-                        whole));
+                        whole))
+                .orElseGet(() -> Failure.foreign(whole));
     }
 }

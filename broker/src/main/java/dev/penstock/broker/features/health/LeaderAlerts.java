@@ -5,7 +5,6 @@ import dev.penstock.base.alerts.AlertList;
 import dev.penstock.base.alerts.Severity;
 import dev.penstock.base.alerts.Subject;
 import dev.penstock.broker.features.members.KeyValueLines;
-import dev.penstock.storage.model.PlainTexts;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -83,8 +82,7 @@ public record LeaderAlerts(AlertList list, List<WorkWait> waits, long term, long
                 known(Severity.values(), values.get(1), Severity.WARNING),
                 new Subject(known(Subject.Kind.values(), values.get(2), Subject.Kind.CLUSTER), values.get(3)),
                 Long.parseLong(values.get(4)),
-                FailureLines.read(lines, key, values.get(5))
-                        .orElseGet(() -> PlainTexts.alert(values.get(0), values.get(3), values.get(5))),
+                FailureLines.read(lines, key, values.get(5)),
                 values.get(6));
     }
 

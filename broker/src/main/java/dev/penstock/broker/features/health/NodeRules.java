@@ -41,28 +41,27 @@ public final class NodeRules {
         List<Finding> findings = new ArrayList<>();
         view.nodes().forEach((id, seen) -> {
             space(id, seen.status()).ifPresent(findings::add);
-            seen.status().details().ifPresent(details -> {
-                slowDisk(id, details.speed()).ifPresent(findings::add);
-                certificates(id, details, view.wallMillis()).ifPresent(findings::add);
-                findings.addAll(http(id, details.http()));
-                if (!details.keysReadable()) {
-                    findings.add(wrongMasterKey(id));
-                }
-            });
+            Details details = seen.status().details();
+            slowDisk(id, details.speed()).ifPresent(findings::add);
+            certificates(id, details, view.wallMillis()).ifPresent(findings::add);
+            findings.addAll(http(id, details.http()));
+            if (!details.keysReadable()) {
+                findings.add(wrongMasterKey(id));
+            }
         });
         return findings;
     }
 
     private static Optional<Finding> space(String id, NodeStatus node) {
         if (!node.hasRoom()) {
-            String numbers = node.disk().map(NodeRules::needed).orElse("");
             return Optional.of(new Finding(
                     AlertCode.DISK_FULL,
                     Subject.node(id),
-                    "The disk of node " + id + " is too full to take new events as the leader" + numbers + ".",
+                    "The disk of node " + id + " is too full to take new events as the leader" + needed(node.disk())
+                            + ".",
                     Words.FREE_SPACE));
         }
-        return node.disk().flatMap(disk -> filling(id, disk).or(() -> low(id, disk)));
+        return filling(id, node.disk()).or(() -> low(id, node.disk()));
     }
 
     private static String needed(DiskReport disk) {

@@ -11,9 +11,6 @@ import java.util.Map;
 /** What a node could not work for as the leader, among its status lines. Pure. */
 public final class ObstacleLines {
 
-    /** The released line, which has only the names of sources. */
-    private static final String SOURCES = "unreachable_sources";
-
     private static final String OBSTACLE = "obstacle.";
 
     /** Nodes ask each other every second, and a wrong master key fails every webhook. */
@@ -33,12 +30,6 @@ public final class ObstacleLines {
     }
 
     static void write(Map<String, String> lines, Map<Worker, Failure> obstacles) {
-        lines.put(
-                SOURCES,
-                KeyValueLines.joined(obstacles.keySet().stream()
-                        .filter(worker -> worker.kind() == Worker.Kind.SOURCE)
-                        .map(Worker::name)
-                        .toList()));
         reported(obstacles).entrySet().forEach(one -> {
             String key = OBSTACLE + encode(one.getKey());
             lines.put(key, KeyValueLines.joined(List.of(one.getValue().whole())));
@@ -48,14 +39,9 @@ public final class ObstacleLines {
 
     static Map<Worker, Failure> read(Map<String, String> lines) {
         Map<Worker, Failure> obstacles = new HashMap<>();
-        for (String source : KeyValueLines.parted(lines.getOrDefault(SOURCES, ""))) {
-            obstacles.put(new Worker(Worker.Kind.SOURCE, source), Failure.of("it cannot connect to the database"));
-        }
         KeyValueLines.withPrefix(lines, OBSTACLE).forEach((worker, line) -> {
             String whole = KeyValueLines.parted(line, 1).get(0);
-            obstacles.put(
-                    decode(worker),
-                    FailureLines.read(lines, OBSTACLE + worker, whole).orElseGet(() -> Failure.foreign(whole)));
+            obstacles.put(decode(worker), FailureLines.read(lines, OBSTACLE + worker, whole));
         });
         return obstacles;
     }

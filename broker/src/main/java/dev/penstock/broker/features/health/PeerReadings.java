@@ -80,9 +80,7 @@ public final class PeerReadings {
 
     /** Relates a status that has just arrived to this node's clock, and to what was committed before it was asked for. */
     synchronized Seen seen(NodeStatus status, long askedMillis) {
-        long clockAhead = status.details()
-                .map(details -> details.wallMillis() - wallClock.millis())
-                .orElse(0L);
+        long clockAhead = status.details().wallMillis() - wallClock.millis();
         Map.Entry<Long, Long> due = commits.floorEntry(askedMillis - IN_STEP_MILLIS);
         return new Seen(status, clockAhead, due == null ? -1 : due.getValue());
     }

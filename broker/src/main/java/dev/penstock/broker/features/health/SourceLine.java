@@ -5,17 +5,15 @@ import dev.penstock.base.status.SourceProgress;
 import dev.penstock.base.status.SourceReport;
 import dev.penstock.broker.features.members.KeyValueLines;
 import dev.penstock.storage.model.Failure;
-import dev.penstock.storage.model.PlainTexts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The status of a source among the leader's status lines ({@link StatusLines}). The order of the values in its first line is that of
- * the first release, whose nodes read them during an upgrade: a new fact gets a line of its own. Pure.
+ * The status of a source among the leader's status lines ({@link StatusLines}). Nodes of two versions read it during an upgrade, so the values
+ * of a line keep their order, and a new fact gets a line of its own. Pure.
  */
 public final class SourceLine {
 
@@ -23,6 +21,9 @@ public final class SourceLine {
     private static final String MEASURES = "measures.";
     private static final String MISSING = "missing.";
     private static final int VALUES = 8;
+
+    /** The first of the measures, which only keeps the others in their places. */
+    private static final long UNUSED = -1;
 
     private SourceLine() {}
 
@@ -33,7 +34,7 @@ public final class SourceLine {
         lines.put(
                 MEASURES + name,
                 KeyValueLines.numbers(
-                        measures.lagMillis(),
+                        UNUSED,
                         measures.retainedWalBytes(),
                         measures.safeWalBytes(),
                         measures.unseenMillis(),
@@ -58,12 +59,8 @@ public final class SourceLine {
     }
 
     private static SourceMeasures measures(Map<String, String> lines, String source) {
-        String line = lines.get(MEASURES + source);
-        if (line == null) {
-            return SourceMeasures.UNKNOWN;
-        }
-        long[] values = KeyValueLines.numbers(line, 5);
-        return new SourceMeasures(values[0], values[1], values[2], values[3], values[4]);
+        long[] values = KeyValueLines.numbers(KeyValueLines.required(lines, MEASURES + source), 5);
+        return new SourceMeasures(values[1], values[2], values[3], values[4]);
     }
 
     private static Map<String, List<String>> missing(Map<String, String> lines, String source) {
@@ -91,10 +88,10 @@ public final class SourceLine {
     }
 
     public static SourceProgress decode(String line) {
-        return decode(line, whole -> Optional.empty());
+        return decode(line, Failure::foreign);
     }
 
-    private static SourceProgress decode(String line, Function<String, Optional<Failure>> detail) {
+    private static SourceProgress decode(String line, Function<String, Failure> detail) {
         // The last value is a sentence, which may hold the separator.
         String[] values = line.split("\\|", VALUES);
         if (values.length < VALUES) {
@@ -109,6 +106,6 @@ public final class SourceLine {
                 Long.parseLong(values[4]),
                 Integer.parseInt(values[5]),
                 KeyValueLines.parted(values[6]),
-                detail.apply(values[7]).orElseGet(() -> PlainTexts.sourceDetail(values[7])));
+                detail.apply(values[7]));
     }
 }

@@ -71,7 +71,6 @@ public final class SourceReports {
                 ? unseenSinceMillis.computeIfAbsent(source.source(), unused -> wallMillis)
                 : source.seenMillis();
         return new SourceMeasures(
-                -1,
                 source.retainedWalBytes(),
                 source.safeWalBytes(),
                 Math.max(0, wallMillis - seenMillis),

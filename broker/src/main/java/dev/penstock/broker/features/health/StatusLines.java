@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A {@link NodeStatus} as the lines that nodes exchange ({@link KeyValueLines}). The lines of all releases are written and read
- * unchanged; their nodes ignore the others. Pure.
+ * A {@link NodeStatus} as the lines that nodes exchange ({@link KeyValueLines}). Nodes of two versions read them during an upgrade,
+ * so a released line keeps its form, and a node ignores those that it does not know. Pure.
  */
 public final class StatusLines {
 
@@ -37,7 +37,6 @@ public final class StatusLines {
     private static final String LAST = "last.";
     private static final String STREAM = "stream.";
 
-    /** The first of the lines of {@link Details}. */
     private static final String WALL = "wall_ms";
 
     private StatusLines() {}
@@ -56,24 +55,19 @@ public final class StatusLines {
         lines.put("room", Boolean.toString(status.hasRoom()));
         write(lines, status.log());
         status.sources().forEach((name, source) -> SourceLine.write(lines, name, source));
-        status.details().ifPresent(details -> write(lines, details));
+        write(lines, status.details());
         return lines;
     }
 
     private static void write(Map<String, String> lines, Program program) {
-        program.build().ifPresent(build -> {
-            lines.put("version", build.version());
-            lines.put("build-commit", build.commit());
-        });
+        lines.put("version", program.build().version());
+        lines.put("build-commit", program.build().commit());
         lines.put(LEVEL, Integer.toString(program.featureLevel()));
         lines.put("formed_at_level", Integer.toString(program.formedAtLevel()));
         lines.put("up_ms", Long.toString(program.upMillis()));
     }
 
     private static void write(Map<String, String> lines, LogSummary log) {
-        Optional<StreamEnd> first = log.streams().stream().findFirst();
-        lines.put("end", Long.toString(first.map(StreamEnd::end).orElse(0L)));
-        first.ifPresent(stream -> lines.put("chain", stream.digest()));
         log.sources().forEach((name, position) -> {
             lines.put(BOUND + name, position.bound());
             position.last().ifPresent(last -> lines.put(LAST + name, last));
@@ -134,24 +128,12 @@ public final class StatusLines {
                 number(lines, APPLIED),
                 number(lines, "commit"));
         Program program = new Program(
-                Optional.ofNullable(lines.get("version"))
-                        .map(version -> new Build(version, KeyValueLines.required(lines, "build-commit"))),
-                levelOf(lines),
-                Integer.parseInt(lines.getOrDefault("formed_at_level", "1")),
+                new Build(KeyValueLines.required(lines, "version"), KeyValueLines.required(lines, "build-commit")),
+                Integer.parseInt(KeyValueLines.required(lines, LEVEL)),
+                Integer.parseInt(KeyValueLines.required(lines, "formed_at_level")),
                 number(lines, "up_ms"));
         boolean hasRoom = flag(lines, "room");
-        return new NodeStatus(
-                raft,
-                program,
-                hasRoom,
-                log(lines),
-                SourceLine.read(lines),
-                lines.containsKey(WALL) ? Optional.of(details(lines, hasRoom)) : Optional.empty());
-    }
-
-    /** The first release names no level. */
-    private static int levelOf(Map<String, String> lines) {
-        return Integer.parseInt(lines.getOrDefault(LEVEL, "1"));
+        return new NodeStatus(raft, program, hasRoom, log(lines), SourceLine.read(lines), details(lines, hasRoom));
     }
 
     private static LogSummary log(Map<String, String> lines) {
@@ -161,10 +143,6 @@ public final class StatusLines {
             streams.add(
                     new StreamEnd(Integer.parseInt(id), values.get(0), Long.parseLong(values.get(1)), values.get(2)));
         });
-        String chain = lines.get("chain");
-        if (streams.isEmpty() && chain != null) {
-            streams.add(new StreamEnd(0, "", number(lines, "end"), chain));
-        }
         Map<String, SourcePosition> sources = new LinkedHashMap<>();
         KeyValueLines.withPrefix(lines, BOUND)
                 .forEach((name, bound) ->

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The leader's waits among its status lines. Nodes of earlier versions ignore these lines, and send none. Pure. */
+/** The leader's waits among its status lines. Pure. */
 final class WorkLines {
 
     private static final String WORK = "work.";

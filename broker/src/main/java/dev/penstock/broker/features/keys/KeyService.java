@@ -11,7 +11,6 @@ import dev.penstock.storage.command.KeyCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.ApiKeyState;
-import dev.penstock.storage.model.Feature;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -81,11 +80,6 @@ public final class KeyService {
             if (configured.contains(chosen)) {
                 throw new Refused(
                         ErrorCode.KEY_EXISTS, "expected an id that no key has, but '" + chosen + "' is configured");
-            }
-            if (scopes.contains("view") && !state.supports(Feature.VIEW_SCOPE)) {
-                throw new Refused(
-                        ErrorCode.UPGRADE_UNFINISHED,
-                        "the scope view can be used when the upgrade of the cluster is finished");
             }
             return issue(chosen, KeyCommand.PutKey.NEW, scopes, 0);
         } catch (Refused refused) {

@@ -60,10 +60,7 @@ public final class FitnessRules {
     }
 
     private static Map<Worker, Failure> obstacles(ClusterView view, String id) {
-        return view.status(id)
-                .flatMap(NodeStatus::details)
-                .map(Details::obstacles)
-                .orElse(Map.of());
+        return view.status(id).map(NodeStatus::details).map(Details::obstacles).orElse(Map.of());
     }
 
     private static List<String> able(ClusterView view, Worker worker) {

@@ -88,15 +88,11 @@ public final class JoinRequests {
                 });
     }
 
-    /** Version 0.1.0 does not send its HTTP address. */
-    private Member applicant(Map<String, String> request) {
+    private static Member applicant(Map<String, String> request) {
         String node = KeyValueLines.required(request, "node");
-        NodeAddress listed = urls.book().configured().get(node);
         return new Member(
                 NodeIdentity.peerId(node, UUID.fromString(KeyValueLines.required(request, "peer"))),
-                new NodeAddress(
-                        request.getOrDefault("http", listed == null ? "" : listed.http()),
-                        KeyValueLines.required(request, "raft")));
+                new NodeAddress(request.getOrDefault("http", ""), KeyValueLines.required(request, "raft")));
     }
 
     /** Names the leader's address, because {@code peers} of the node that asks may be out of date. */

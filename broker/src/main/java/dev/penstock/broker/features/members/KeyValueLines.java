@@ -21,9 +21,6 @@ import java.util.stream.Collectors;
  */
 public final class KeyValueLines {
 
-    /** Process id of a node of an earlier version, which does not send one. */
-    private static final String UNKNOWN_PROCESS = new UUID(0, 0).toString();
-
     private KeyValueLines() {}
 
     public static byte[] encode(Map<String, String> lines) {
@@ -80,7 +77,7 @@ public final class KeyValueLines {
                 required(lines, "node"),
                 UUID.fromString(required(lines, "peer")),
                 members,
-                UUID.fromString(lines.getOrDefault("process", UNKNOWN_PROCESS)),
+                UUID.fromString(required(lines, "process")),
                 lines.getOrDefault("backup", ""));
     }
 

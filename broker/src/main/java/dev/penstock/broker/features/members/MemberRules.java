@@ -43,7 +43,7 @@ public final class MemberRules {
         return view.hasLeader()
                 && outOfStep(view, id).isEmpty()
                 && view.status(id)
-                        .flatMap(NodeStatus::details)
+                        .map(NodeStatus::details)
                         .map(Details::caughtUp)
                         .orElse(true);
     }
@@ -60,7 +60,7 @@ public final class MemberRules {
 
     private static Finding unreachable(ClusterView view, String id) {
         boolean inRaft = view.leaderStatus()
-                .flatMap(NodeStatus::membership)
+                .map(NodeStatus::membership)
                 .filter(members -> !members.silent().contains(id))
                 .isPresent();
         return new Finding(
@@ -74,8 +74,7 @@ public final class MemberRules {
     }
 
     private static Optional<Finding> stalled(String id, NodeStatus node) {
-        return node.details()
-                .map(Details::speed)
+        return Optional.of(node.details().speed())
                 .filter(DiskSpeed::stalled)
                 .map(speed -> new Finding(
                         AlertCode.DISK_STALLED,
@@ -91,7 +90,7 @@ public final class MemberRules {
             return Optional.empty();
         }
         String leader = view.leader().get();
-        if (node.membership().filter(members -> !members.isMember()).isPresent()) {
+        if (!node.membership().isMember()) {
             return Optional.of(new Finding(
                     AlertCode.NODE_CUT_OFF,
                     Subject.node(id),
@@ -99,7 +98,7 @@ public final class MemberRules {
                     "Wait if it is joining. Otherwise run `penstock cluster replace-node " + id + "`."));
         }
         boolean silent = view.leaderStatus()
-                .flatMap(NodeStatus::membership)
+                .map(NodeStatus::membership)
                 .filter(members -> members.silent().contains(id))
                 .isPresent();
         if (silent || !node.raft().leader().equals(view.leader())) {
@@ -114,7 +113,7 @@ public final class MemberRules {
 
     /** Such a node cannot forward requests to these nodes when they lead. */
     private static Optional<Finding> brokenLinks(ClusterView view, String id, NodeStatus node) {
-        List<String> unreachable = node.membership().map(MemberView::unreachable).orElse(List.of()).stream()
+        List<String> unreachable = node.membership().unreachable().stream()
                 .filter(other ->
                         view.nodes().containsKey(other) && view.voters().contains(other))
                 .toList();
@@ -144,7 +143,7 @@ public final class MemberRules {
     }
 
     private static Optional<Finding> differingPeers(ClusterView view, String id, NodeStatus node) {
-        return node.membership()
+        return Optional.of(node.membership())
                 .filter(members -> !members.peers().equals(view.voters())
                         || !members.moved().isEmpty())
                 .map(members -> new Finding(
@@ -175,13 +174,9 @@ public final class MemberRules {
     /** The median of the clocks; of two in the middle, the one that is nearer to this node's own. */
     private static long usualClock(ClusterView view) {
         long[] ahead = view.nodes().values().stream()
-                .filter(node -> node.status().details().isPresent())
                 .mapToLong(Seen::clockAheadMillis)
                 .sorted()
                 .toArray();
-        if (ahead.length == 0) {
-            return 0;
-        }
         long lower = ahead[(ahead.length - 1) / 2];
         long upper = ahead[ahead.length / 2];
         return Math.abs(lower) <= Math.abs(upper) ? lower : upper;
@@ -189,7 +184,7 @@ public final class MemberRules {
 
     private static Optional<Finding> differingClock(String id, Seen node, long usualMillis) {
         long ahead = node.clockAheadMillis() - usualMillis;
-        if (node.status().details().isEmpty() || Math.abs(ahead) <= CLOCK_TOLERANCE_MILLIS) {
+        if (Math.abs(ahead) <= CLOCK_TOLERANCE_MILLIS) {
             return Optional.empty();
         }
         return Optional.of(new Finding(

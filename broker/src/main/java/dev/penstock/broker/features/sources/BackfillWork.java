@@ -34,11 +34,10 @@ public final class BackfillWork {
                 .flatMap(stream -> view.backfills(stream.id()).stream())
                 .filter(one -> one.phase() == BackfillState.Phase.RUNNING)
                 .toList();
-        int level = view.featureLevel();
         Map<Long, DueWork.Mark> marks = running.stream()
                 .collect(Collectors.toMap(
                         BackfillWork::queueOf,
-                        one -> new DueWork.Mark(one.id(), Checkpoint.progressOf(one, level)),
+                        one -> new DueWork.Mark(one.id(), Checkpoint.progressOf(one)),
                         (a, b) -> new DueWork.Mark(a.work() + b.work(), a.progress() + b.progress())));
         List<DueWork> found = new ArrayList<>();
         for (BackfillState one : running) {

@@ -21,7 +21,6 @@ import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.EventBatch;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.LargeValues;
@@ -348,7 +347,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
 
     @Override
     public Map<String, String> messageMarks(String prefix, QueueMessage message) {
-        return state.supports(Feature.MESSAGE_MARKS) ? message.marksIn(() -> isFifo(prefix)) : Map.of();
+        return message.marksIn(() -> isFifo(prefix));
     }
 
     private boolean isFifo(String prefix) {

@@ -130,7 +130,6 @@ public final class SourceDoctor {
     /** @param rollsBack true to find out only whether Postgres accepts the statements */
     List<String> publish(SourceConfig source, List<String> tables, Optional<Account> as, boolean rollsBack) {
         SourceSetups.checkTables(tables);
-        setups.requireLevel(tables);
         List<String> statements = publishing(databases.examine(
                 source.withNames(source.slot(), source.publication(), tables).withAdoption(false), false));
         applyTogether(source, statements, as, rollsBack, "the owner of the tables and of the publication", "add-table");

@@ -11,7 +11,6 @@ import dev.penstock.base.status.SourceProgress;
 import dev.penstock.base.status.SourceReport;
 import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.Failure;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.LargeValues;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -42,7 +41,7 @@ public final class SourceRules {
 
     public static List<Finding> evaluate(ClusterView view, StateSurvey state) {
         List<Finding> findings = new ArrayList<>(failedBackfills(view, state));
-        state.unlimitedStreams().forEach(stream -> findings.add(unlimited(view, stream)));
+        state.unlimitedStreams().forEach(stream -> findings.add(unlimited(stream)));
         state.omitted().forEach((name, columns) -> omitted(name, columns, view).ifPresent(findings::add));
         state.laterColumns()
                 .forEach((name, tables) -> laterColumns(name, tables).ifPresent(findings::add));
@@ -325,13 +324,12 @@ public final class SourceRules {
                 "Connect a database with `penstock sources add NAME URL`.");
     }
 
-    private static Finding unlimited(ClusterView view, String stream) {
+    private static Finding unlimited(String stream) {
         return new Finding(
                 AlertCode.RETENTION_UNLIMITED,
                 new Subject(Subject.Kind.STREAM, stream),
                 "Stream " + stream + " keeps every event, so it grows until the disk is full.",
-                (!view.supports(Feature.DISK_SHARES) ? "Finish the upgrade, then run" : "Run")
-                        + " `penstock streams retention " + stream
+                "Run `penstock streams retention " + stream
                         + " --disk-share 70`, which deletes only acknowledged events.");
     }
 }

@@ -15,7 +15,6 @@ import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.HistoryCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.model.AddedSource;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SlotClaim;
 import dev.penstock.storage.model.SourceSetup;
@@ -206,8 +205,7 @@ public final class SourceService implements AutoCloseable {
         }
         Command intent = new Command.SourceIntent(wanted.name(), setup.database(), setup.slot(), setup.publication());
         // With the intent alone, the source would take a reader with a similar name for its predecessor.
-        BooleanSupplier isUnclaimed =
-                () -> sources.supports(Feature.HISTORIES) && sources.takeover().claim(wanted.name()) == SlotClaim.NONE;
+        BooleanSupplier isUnclaimed = () -> sources.takeover().claim(wanted.name()) == SlotClaim.NONE;
         return stored.thenCompose(added ->
                         claimIf(wanted.name(), SlotClaim.GRANTED, isUnclaimed).thenApply(claimed -> added))
                 .thenCompose(added -> commands.execute(intent, (index, reply) -> {
@@ -260,10 +258,7 @@ public final class SourceService implements AutoCloseable {
      * starts with the same file.
      */
     public CompletableFuture<Added> addUnattended(NewSource source, List<String> toPublish) {
-        return claimIf(
-                        source.name(),
-                        SlotClaim.UNCHECKED,
-                        () -> !sources.ownsSlot(source.name()) && sources.supports(Feature.HISTORIES))
+        return claimIf(source.name(), SlotClaim.UNCHECKED, () -> !sources.ownsSlot(source.name()))
                 .thenCompose(claimed -> replace(source, toPublish));
     }
 

@@ -7,12 +7,10 @@ import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.secrets.MasterKey;
 import dev.penstock.base.settings.CaptureSettings;
-import dev.penstock.base.settings.Setting;
 import dev.penstock.expressions.settings.SettingCodec;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.model.AddedSource;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TablePattern;
@@ -166,22 +164,12 @@ public final class SourceSetups {
         tables.forEach(table -> require(table, SourceSettings.TABLE, SourceSettings.TABLE_IN_WORDS, "tables"));
     }
 
-    void requireLevel(List<String> tables) {
-        if (!sources.supports(Feature.SOURCE_PATTERNS)
-                && !new TableFilter(tables).patterns().isEmpty()) {
-            throw new Refused(
-                    ErrorCode.SOURCE_CONFLICT,
-                    "a source can have a pattern when the upgrade of the cluster is finished; until then name each table");
-        }
-    }
-
     private AddedSource setup(NewSource source, DatabaseUrl url, byte[] password) {
         String slot = source.slot().orElse(defaultSlot(source.name()));
         String publication = source.publication().orElse(DEFAULT_NAME);
         require(slot, SourceSettings.SLOT, SourceSettings.SLOT_IN_WORDS, "slot");
         require(publication, SourceSettings.PUBLICATION, SourceSettings.PUBLICATION_IN_WORDS, "publication");
         checkTables(source.tables());
-        requireLevel(source.tables());
         TaggedFields settings = settings(source);
         source.passwordFile()
                 .ifPresent(file -> require(
@@ -192,21 +180,13 @@ public final class SourceSetups {
                 slot,
                 publication,
                 source.tables(),
-                sources.supports(Feature.TAGGED_SETTINGS) ? "" : CaptureSettings.releasedText(settings),
+                "",
                 source.passwordFile().orElse(""),
                 password);
         return new AddedSource(source.name(), 0, setup, settings);
     }
 
     private TaggedFields settings(NewSource source) {
-        Setting<String> bigint = CaptureSettings.BIGINT;
-        boolean isUsual = source.settings().get(bigint).or(bigint::defaultValue).equals(bigint.defaultValue());
-        if (!isUsual && !sources.supports(bigint.feature())) {
-            throw new Refused(
-                    ErrorCode.SOURCE_CONFLICT,
-                    "'bigint' can be chosen when the upgrade of the cluster is finished: a node of the version"
-                            + " before does not know it");
-        }
         String owner = CaptureSettings.owner(source.name());
         return TaggedFields.NONE.changedBy(codec.change(source.settings(), owner, TaggedFields.NONE));
     }

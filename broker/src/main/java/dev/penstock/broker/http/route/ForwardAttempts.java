@@ -8,9 +8,7 @@ import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.peer.PeerFailure;
 import dev.penstock.broker.http.peer.PeerResponse;
-import dev.penstock.storage.model.PlainTexts;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -156,21 +154,11 @@ final class ForwardAttempts {
         } catch (IllegalArgumentException unreadable) {
             decoded = new ForwardedResponse.Unknown(String.valueOf(unreadable.getMessage()));
         }
-        if (decoded instanceof ForwardedResponse.Relayed relayed && isLeftToThisNode(relayed.response())) {
-            later();
-        } else if (decoded instanceof ForwardedResponse.Relayed relayed) {
+        if (decoded instanceof ForwardedResponse.Relayed relayed) {
             take(relay(relayed, sentNanos, reply), reply);
         } else {
             retryOrFail(decoded instanceof ForwardedResponse.Unknown);
         }
-    }
-
-    /** During an upgrade the leader may be of a version that does not take this route from other nodes. */
-    private boolean isLeftToThisNode(Response response) {
-        return route.placement() == Route.Placement.LEADER_IF_ANY
-                && response.status() == 404
-                && response.body().stream()
-                        .anyMatch(part -> PlainTexts.isNotForwarded(new String(part, StandardCharsets.UTF_8)));
     }
 
     /**

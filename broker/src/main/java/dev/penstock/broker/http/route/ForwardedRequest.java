@@ -22,7 +22,7 @@ import java.util.Set;
  * A request that a node passes to the leader: raw, as it came, with the identity that was established.
  *
  * @param remainingMillis until its deadline
- * @param followerIndex the sender's {@link LocalEvents#readableIndex}; 0 from older nodes
+ * @param followerIndex the sender's {@link LocalEvents#readableIndex}
  */
 record ForwardedRequest(
         Request request, String requestId, Identity identity, long remainingMillis, long followerIndex) {

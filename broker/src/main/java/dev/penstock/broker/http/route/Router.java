@@ -10,7 +10,6 @@ import dev.penstock.broker.http.RequestHead;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.audit.AuditTrail;
 import dev.penstock.broker.http.auth.Authenticator;
-import dev.penstock.storage.model.PlainTexts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -340,7 +339,7 @@ public final class Router implements RequestHandler {
         try {
             Route route = allowed(exchange, match);
             if (route.placement() == Route.Placement.LOCAL) {
-                throw new HttpFailure(ErrorCode.NOT_FOUND, PlainTexts.NOT_FORWARDED);
+                throw new HttpFailure(ErrorCode.NOT_FOUND, "this request is answered on any node; it is not forwarded");
             }
             CompletableFuture<Response> rendered = new CompletableFuture<>();
             Ignored.outcome(call(exchange, route).whenComplete((response, thrown) -> {

@@ -31,13 +31,8 @@ import dev.penstock.sinks.types.spi.SinkType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntSupplier;
 
-/**
- * Joins the features' sections of a resource file.
- *
- * @param formedAtLevel the feature level of the version that formed the cluster
- */
+/** Joins the features' sections of a resource file. */
 public record ResourceSections(
         AppliedState state,
         SourceService sources,
@@ -49,8 +44,7 @@ public record ResourceSections(
         SinkService sinks,
         KeyService keys,
         Optional<MasterKey> masterKey,
-        DefaultStream defaultStream,
-        IntSupplier formedAtLevel) {
+        DefaultStream defaultStream) {
 
     public static Definitions definitions(List<SinkType> sinkTypes) {
         return new Definitions(Map.of(
@@ -75,7 +69,7 @@ public record ResourceSections(
     }
 
     public List<Route> routes(AuditTrail trail) {
-        return new ResourceRoutes(this::resources, state, formedAtLevel, trail).routes();
+        return new ResourceRoutes(this::resources, state, trail).routes();
     }
 
     private ClusterResources resources() {

@@ -54,7 +54,7 @@ public final class HealthChecks implements NodeHealth {
     @Override
     public CompletableFuture<Health> ready() {
         return own.read(List.of()).thenApply(status -> {
-            Details details = status.details().orElseThrow();
+            Details details = status.details();
             return new Health(List.of(member(details), leader(), log(details), disk(details), keys(details)));
         });
     }

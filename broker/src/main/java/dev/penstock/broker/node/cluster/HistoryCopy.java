@@ -1,6 +1,5 @@
 package dev.penstock.broker.node.cluster;
 
-import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.LeaderView;
 import dev.penstock.broker.features.groups.stats.History;
 import dev.penstock.broker.features.groups.stats.Sample;
@@ -8,7 +7,6 @@ import dev.penstock.broker.features.groups.stats.SampleCodec;
 import dev.penstock.broker.features.groups.stats.Step;
 import dev.penstock.broker.http.peer.PeerClient;
 import dev.penstock.broker.http.peer.PeerHandlers;
-import dev.penstock.storage.model.Feature;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -35,22 +33,15 @@ public final class HistoryCopy {
 
     private final History history;
     private final LeaderView leader;
-    private final AppliedState state;
     private final Supplier<Map<String, URI>> others;
     private final PeerClient client;
     private final Clock clock;
 
     /** @param others HTTP addresses of the other nodes by id */
     public HistoryCopy(
-            History history,
-            LeaderView leader,
-            AppliedState state,
-            Supplier<Map<String, URI>> others,
-            PeerClient client,
-            Clock clock) {
+            History history, LeaderView leader, Supplier<Map<String, URI>> others, PeerClient client, Clock clock) {
         this.history = history;
         this.leader = leader;
-        this.state = state;
         this.others = others;
         this.client = client;
         this.clock = clock;
@@ -73,7 +64,7 @@ public final class HistoryCopy {
     public CompletableFuture<Void> fetch() {
         Optional<URI> address =
                 leader.leadership().leader().map(node -> others.get().get(node));
-        if (address.isEmpty() || !state.supports(Feature.SHARED_STATISTICS)) {
+        if (address.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
         return fetch(address.get(), Step.FINE)

@@ -160,11 +160,11 @@ public final class OwnStatus implements AutoCloseable {
                 parts.obstacles.get());
         return new NodeStatus(
                 withLatestIndex(view.progress),
-                new Program(Optional.of(build), Feature.LATEST_LEVEL, formedAtLevel, nowMillis() - startMillis),
+                new Program(build, Feature.LATEST_LEVEL, formedAtLevel, nowMillis() - startMillis),
                 !disk.full(),
                 store.log,
                 sources.of(parts.readers.status(), survey.last(), disk, speed, wallMillis),
-                Optional.of(details));
+                details);
     }
 
     /** Followers wait for the leader's applied index before they refuse a key, so it must never be an old one. */

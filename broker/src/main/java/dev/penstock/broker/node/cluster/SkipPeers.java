@@ -3,7 +3,6 @@ package dev.penstock.broker.node.cluster;
 import dev.penstock.broker.features.health.StatusLines;
 import dev.penstock.broker.features.members.KeyValueLines;
 import dev.penstock.broker.http.peer.PeerClient;
-import dev.penstock.broker.http.peer.PeerFailure;
 import dev.penstock.broker.http.peer.PeerHandlers;
 import dev.penstock.raft.disk.StartRefused;
 import dev.penstock.raft.skip.EntryId;
@@ -82,9 +81,6 @@ public final class SkipPeers implements SkipDecisions.Peers {
                         report(KeyValueLines.decode(
                                 one.getValue().get(TIMEOUT.toMillis() + 500, TimeUnit.MILLISECONDS))));
             } catch (ExecutionException | TimeoutException | IllegalArgumentException e) {
-                if (e.getCause() instanceof PeerFailure failure && failure.kind() == PeerFailure.Cause.REFUSED) {
-                    reports.put(one.getKey(), SkipReport.EARLIER_VERSION);
-                }
                 LOG.debug("Node {} does not say which entries it skips", one.getKey(), e);
             }
         }
@@ -93,7 +89,6 @@ public final class SkipPeers implements SkipDecisions.Peers {
 
     private static SkipReport report(Map<String, String> lines) {
         return new SkipReport(
-                true,
                 entries(lines, WANTED),
                 entries(lines, SKIPPED),
                 Long.parseLong(lines.getOrDefault(StatusLines.APPLIED, "-1")));

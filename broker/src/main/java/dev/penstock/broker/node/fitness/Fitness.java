@@ -1,5 +1,6 @@
 package dev.penstock.broker.node.fitness;
 
+import dev.penstock.base.status.Details;
 import dev.penstock.base.status.NodeStatus;
 import dev.penstock.base.status.Worker;
 import java.util.Map;
@@ -23,11 +24,10 @@ record Fitness(boolean room, Set<Worker> failing) {
     }
 
     static Fitness of(NodeStatus status) {
-        return status.details()
-                .map(details -> new Fitness(
-                        status.hasRoom() && !details.speed().stalled(),
-                        details.obstacles().keySet()))
-                .orElse(UNKNOWN);
+        Details details = status.details();
+        return new Fitness(
+                status.hasRoom() && !details.speed().stalled(),
+                details.obstacles().keySet());
     }
 
     boolean isPerfect() {

@@ -68,7 +68,7 @@ final class FitnessPeers {
         return CompletableFuture.allOf(all).applyToEither(perfect, done -> Map.copyOf(answers));
     }
 
-    /** Nodes up to 0.6.0 read and write only the room and the sources that work. */
+    /** Also names the sources that work, because this node may not know yet of one that the asking node has. */
     static byte[] encode(Fitness fitness, Set<Worker> sources) {
         Map<String, String> lines = new LinkedHashMap<>();
         lines.put(ROOM, Boolean.toString(fitness.room()));

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.secrets.MasterKey;
@@ -21,9 +20,7 @@ import dev.penstock.storage.model.SourceSetup;
 import dev.penstock.storage.model.TaggedFields;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class SettingCodecTest {
@@ -115,26 +112,14 @@ class SettingCodecTest {
     }
 
     @Test
-    void shouldReadAndWriteTheReleasedTextOfASource() {
+    void shouldReadTheReleasedTextOfASource() {
         for (String text : List.of("string", "number", "number bigint=safe")) {
             SourceSetup setup = new SourceSetup("url", "db", "slot", "pub", List.of(), text, "", new byte[0]);
 
             TaggedFields fields = CaptureSettings.of(new AddedSource("crm", 1, setup));
 
             assertThat(CaptureSettings.BIGINT.in(fields)).contains(text.endsWith("safe") ? "safe" : "number");
-            assertThat(CaptureSettings.releasedText(fields)).isEqualTo(text);
+            assertThat(CaptureSettings.NUMERIC.in(fields)).contains(text.split(" ", -1)[0]);
         }
-    }
-
-    @Test
-    void shouldRefuseAnExpressionOfTheContextUntilAllNodesCanReadIt() {
-        SettingCodec upgrading = new SettingCodec(() -> 5, Optional.empty());
-        Setting<String> topic = Setting.tagged(
-                90, Feature.TAGGED_SETTINGS, "topic", ValueType.text("EXPRESSION"), "Name of the topic.");
-        Function<String, TaggedFields> set = expression -> upgrading.change(
-                new SettingValues(Map.of(topic, TextNode.valueOf(expression))), "group a", TaggedFields.NONE);
-
-        assertThat(topic.in(set.apply("record.context"))).contains("record.context");
-        assertThatThrownBy(() -> set.apply("metadata.context.tenant")).hasMessageContaining("level 6");
     }
 }

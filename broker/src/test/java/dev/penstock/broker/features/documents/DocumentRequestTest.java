@@ -1,7 +1,6 @@
 package dev.penstock.broker.features.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.storage.model.DocumentDefinition;
@@ -11,13 +10,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class DocumentRequestTest {
-    @Test
-    void shouldStoreOnlyWhatAllNodesCanRead() {
-        require("paid is null", 8);
-        require("\"paid\" is null", 9);
-
-        assertThatThrownBy(() -> require("\"paid\" is null", 8)).hasMessageContaining("when its upgrade is finished");
-    }
 
     @Test
     void shouldKeepTheReleasedTextAndReadItBack() {
@@ -29,11 +21,6 @@ class DocumentRequestTest {
 
         assertThat(stored.request()).isEqualTo("{\"with\":[\"a\",\"b\"],\"where\":\"paid is null\"}");
         assertThat(DocumentRequest.of(stored)).isEqualTo(request);
-    }
-
-    private static void require(String where, int level) {
-        DocumentRequest request = timer(where);
-        request.requireReadable(tree(request), () -> level);
     }
 
     private static DocumentRequest timer(String where) {

@@ -205,8 +205,7 @@ class AlertRulesTest {
                         .found())
                 .isEmpty();
 
-        assertThat(Scenes.measured(GIB, new SourceMeasures(30_000, GIB, 2 * GIB, 0, 0))
-                        .found())
+        assertThat(Scenes.measured(GIB, new SourceMeasures(GIB, 2 * GIB, 0, 0)).found())
                 .as("a burst")
                 .isEmpty();
     }

@@ -28,9 +28,7 @@ final class Scene {
 
     Scene with(String id, Statuses status) {
         NodeStatus built = status.build();
-        long aheadMillis = built.details()
-                .map(said -> said.wallMillis() - Statuses.NOW_MILLIS)
-                .orElse(0L);
+        long aheadMillis = built.details().wallMillis() - Statuses.NOW_MILLIS;
         nodes.put(id, new Seen(built, aheadMillis, 100));
         return this;
     }

@@ -65,7 +65,7 @@ public final class Scenes {
             case NO_MAJORITY -> well.with("n1", candidate()).without("n2", "n3");
             case LOGS_DIFFER -> third(follower().digest("0bad"));
             case UPGRADE_UNFINISHED -> well.level(4);
-            case VERSIONS_DIFFER -> third(follower().released(4));
+            case VERSIONS_DIFFER -> third(follower().level(4, 1, 0));
             case NODE_UNREACHABLE -> well.without("n3");
             case NODE_CUT_OFF -> third(candidate()).with("n1", leader().silent("n3"));
             case NODE_BEHIND -> third(follower().applied(99));
@@ -95,9 +95,9 @@ public final class Scenes {
             case SOURCE_PAUSED -> well.with("n1", leader().source("shop", "paused", "paused"));
             case SOURCE_LAGGING -> well.holding(Worker.Kind.SOURCE, "shop");
             case WORK_STALLED -> well.holding(Worker.Kind.SINK, "copy");
-            case SOURCE_UNOBSERVED -> measured(0, new SourceMeasures(0, 0, -1, 61_000, 0));
-            case SLOT_NEAR_LIMIT -> measured(0, new SourceMeasures(0, 2 * GIB, GIB, 0, 0));
-            case EVENT_NEAR_LIMIT -> measured(0, new SourceMeasures(0, 0, -1, 0, 13 << 20));
+            case SOURCE_UNOBSERVED -> measured(0, new SourceMeasures(0, -1, 61_000, 0));
+            case SLOT_NEAR_LIMIT -> measured(0, new SourceMeasures(2 * GIB, GIB, 0, 0));
+            case EVENT_NEAR_LIMIT -> measured(0, new SourceMeasures(0, -1, 0, 13 << 20));
             case VALUES_OMITTED ->
                 well.state(StateSurvey.EMPTY.withOmitted(Map.of(
                         "shop", List.of(new LargeValues.Omitted("public.files", "body", 18 << 20, Long.MAX_VALUE)))));

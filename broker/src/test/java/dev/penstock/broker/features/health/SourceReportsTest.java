@@ -18,9 +18,8 @@ import org.junit.jupiter.api.Test;
 
 class SourceReportsTest {
 
-    private static final DiskReport ROOMY = Statuses.follower().build().disk().orElseThrow();
-    private static final DiskReport FULL =
-            Statuses.follower().free(0).build().disk().orElseThrow();
+    private static final DiskReport ROOMY = Statuses.follower().build().disk();
+    private static final DiskReport FULL = Statuses.follower().free(0).build().disk();
 
     private static SourceStatus streaming() {
         return new SourceStatus(

@@ -6,11 +6,9 @@ import dev.penstock.base.alerts.Alert;
 import dev.penstock.base.alerts.AlertList;
 import dev.penstock.base.alerts.Severity;
 import dev.penstock.base.alerts.Subject;
-import dev.penstock.base.ports.LeaderView;
 import dev.penstock.base.status.DiskSpeed;
 import dev.penstock.base.status.HttpReport;
 import dev.penstock.base.status.NodeStatus;
-import dev.penstock.base.status.Progress;
 import dev.penstock.base.status.Statuses;
 import dev.penstock.base.status.Worker;
 import dev.penstock.base.tls.CertificateEnd;
@@ -21,43 +19,12 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class StatusLinesTest {
 
-    /** As a leader of the release 38d1fe27 writes them. */
-    private static final String RELEASED = """
-            role=LEADER
-            term=3
-            commit=121
-            leader=n1
-            applied=120
-            level=4
-            formed_at_level=1
-            up_ms=60000
-            room=true
-            end=4711
-            chain=00ff
-            bound.main=0/10
-            last.main=0/8
-            skipped.77=2
-            missing.main=w+public.itmes
-            source.main=streaming|ok|0/10|0/20|8|2||
-            """;
-
     private static Map<String, String> lines(String text) {
         return KeyValueLines.decode(text.getBytes(StandardCharsets.UTF_8));
-    }
-
-    @Test
-    void shouldReadTheReleasedLinesAndWriteThemUnchanged() {
-        NodeStatus status = StatusLines.read(lines(RELEASED));
-
-        assertThat(status.raft()).isEqualTo(new Progress(LeaderView.Role.LEADER, 3, Optional.of("n1"), 120, 121));
-        assertThat(status.details()).isEmpty();
-        assertThat(status.sources().get("main").missing()).isEqualTo(Map.of("w", List.of("public.itmes")));
-        assertThat(StatusLines.write(status)).containsAllEntriesOf(lines(RELEASED));
     }
 
     @Test

@@ -3,12 +3,11 @@ package dev.penstock.broker.features.sources;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.expressions.SqlCondition;
-import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.DocumentCommand;
 import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.model.ChangeEvent;
+import dev.penstock.storage.model.DocumentProgress;
 import dev.penstock.storage.model.DocumentTree;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.TableName;
 import java.sql.Connection;
@@ -129,11 +128,12 @@ class DocumentMigrationsIT extends DocumentsTestBase {
     }
 
     @Test
-    void shouldLearnWhatReadersHaveWhenTheClusterIsUpgraded() throws Exception {
-        level = Feature.DOCUMENTS.level();
+    void shouldLearnWhatReadersHaveIfAReleaseHasNotStoredIt() throws Exception {
         build(ORDERS);
+        stopLeader();
+        forgetSentDocuments();
 
-        submit(new Command.RaiseFeatureLevel(Feature.LATEST_LEVEL));
+        startLeader();
         await(() -> state().progress().sent().isComplete());
 
         assertThat(after()).doesNotContain("TRUNCATE");
@@ -141,6 +141,24 @@ class DocumentMigrationsIT extends DocumentsTestBase {
         assertThat(text(lastDocument().changes())).isEqualTo("{\"customers\":{\"id\":1,\"name\":\"Ada\"}}");
         assertThat(after("delete from orders where id = 2")).containsExactly("DELETE 2");
         assertThat(text(lastDocument().record())).contains("Bo", "pen");
+    }
+
+    /** Stores the progress as it was below feature level 7. */
+    private void forgetSentDocuments() {
+        DocumentProgress was = state().progress();
+        DocumentProgress old = new DocumentProgress(
+                was.token() + 1,
+                was.revision(),
+                was.position(),
+                was.linkSet(),
+                was.shape(),
+                was.mustTruncate(),
+                was.scans(),
+                was.oversized(),
+                was.problem(),
+                DocumentProgress.Sent.NONE,
+                was.timer());
+        submit(new DocumentCommand.AppendDocuments(1, NAME, state().id(), was.token(), old, List.of(), new byte[0]));
     }
 
     private ChangeEvent lastDocument() {

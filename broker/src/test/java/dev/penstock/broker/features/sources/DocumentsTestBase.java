@@ -19,7 +19,6 @@ import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.EventBatch;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.testkit.TestPostgres;
@@ -87,9 +86,6 @@ abstract class DocumentsTestBase {
     private int taken;
     LocalLog log;
 
-    /** The feature level at the first build. */
-    int level;
-
     SourceConfig config;
 
     @BeforeAll
@@ -114,7 +110,6 @@ abstract class DocumentsTestBase {
         connection = connect();
         sql(SHOP);
         log = new LocalLog();
-        level = Feature.LATEST_LEVEL;
         config = new SourceConfig(
                 "main",
                 "jdbc:postgresql://localhost:" + postgres.port() + "/shop",
@@ -181,7 +176,6 @@ abstract class DocumentsTestBase {
     }
 
     List<String> build(DocumentTree tree, String published) throws SQLException {
-        submit(new Command.RaiseFeatureLevel(level));
         sql("create publication penstock " + published);
         submit(new Command.SourceIntent("main", "shop", "penstock", "penstock"));
         define(tree, 0);

@@ -43,7 +43,7 @@ class SkipPeersIT {
     @Test
     void shouldReportWhatIsSkippedBeforeAndAfterRaftStarts() throws Exception {
         SkipPeers peers = new SkipPeers(node.peerClient, others);
-        assertThat(peers.reports()).isEqualTo(Map.of("n2", SkipReport.EARLIER_VERSION));
+        assertThat(peers.reports()).isEmpty();
 
         Map<String, String> status = new LinkedHashMap<>();
         try (DataDirectory data = DataDirectory.open(directory)) {
@@ -52,8 +52,8 @@ class SkipPeersIT {
             failed.skip(new EntryId(7, 4711), false);
             failed.skip(new EntryId(5, 12), true);
             assertThat(peers.reports())
-                    .isEqualTo(Map.of(
-                            "n2", new SkipReport(true, Set.of(new EntryId(7, 4711)), Set.of(new EntryId(5, 12)), -1)));
+                    .isEqualTo(
+                            Map.of("n2", new SkipReport(Set.of(new EntryId(7, 4711)), Set.of(new EntryId(5, 12)), -1)));
 
             status.put("applied", "5000");
             status.put("skipped.3", "2");
@@ -61,7 +61,6 @@ class SkipPeersIT {
                     .isEqualTo(Map.of(
                             "n2",
                             new SkipReport(
-                                    true,
                                     Set.of(new EntryId(7, 4711)),
                                     Set.of(new EntryId(5, 12), new EntryId(2, 3)),
                                     5000)));

@@ -123,7 +123,7 @@ public final class SinkReader {
         for (int i = 0; i < selectedEvents.size(); i++) {
             ends.set(i, selectedEvents.get(i).ends());
         }
-        return new Sequence(readPlan.run(), continues, ends, readPlan.redrives(), false);
+        return new Sequence(readPlan.run(), continues, ends, readPlan.redrives());
     }
 
     /** Returns the first selected events that make a batch, as far as their stored sizes tell. */

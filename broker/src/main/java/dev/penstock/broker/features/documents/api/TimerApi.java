@@ -193,7 +193,7 @@ public record TimerApi(DocumentService timers, DefaultStream defaultStream, Read
                 .named(name, summary)
                 .parameters(TimerPath.class)
                 .returns(200, DescribedTimer.class, "The timer.")
-                .fails(NOT_FOUND, DOCUMENTS_CONFLICT, UPGRADE_UNFINISHED)
+                .fails(NOT_FOUND, DOCUMENTS_CONFLICT)
                 .handle(call ->
                         timers.control(call.parameters().timer(), change).thenApply(TimerApi::stored))
                 .onLeader(repeat);

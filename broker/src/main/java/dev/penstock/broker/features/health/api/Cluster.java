@@ -29,8 +29,7 @@ record Cluster(
         @Safe @Doc("The number of further members that can fail while the cluster still serves.")
         int mayFail,
 
-        @Safe @Doc("Missing until an upgrade from a version without histories is finished.")
-        Optional<History> history,
+        @Safe @Doc("Missing until a leader has stored it.") Optional<History> history,
 
         @Safe List<ClusterNode> nodes,
         @Safe List<SourceProgress> sources,

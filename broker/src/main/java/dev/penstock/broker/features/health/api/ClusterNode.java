@@ -19,7 +19,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A node in the response of {@code GET /v1/cluster}. */
-@Doc("What a node does not report, because it does not respond or has an older version, is null or 0.")
+@Doc("What a node does not report, because it does not respond, is null or 0.")
 record ClusterNode(
         @Safe String id,
         @Safe String http,
@@ -85,8 +85,8 @@ record ClusterNode(
         Optional<NodeStatus> status = node.status();
         Optional<Progress> raft = status.map(NodeStatus::raft);
         Optional<Program> program = status.map(NodeStatus::program);
-        Optional<Build> build = program.flatMap(Program::build);
-        Optional<Details> details = status.flatMap(NodeStatus::details);
+        Optional<Build> build = program.map(Program::build);
+        Optional<Details> details = status.map(NodeStatus::details);
         List<StreamDigest> streams = status.stream()
                 .flatMap(known -> known.log().streams().stream())
                 .map(stream -> new StreamDigest(stream.name(), stream.end(), stream.digest()))
@@ -106,17 +106,14 @@ record ClusterNode(
                 build.map(Build::commit).orElse(null),
                 node.inStep(),
                 node.lagEntries().isPresent() ? node.lagEntries().getAsLong() : null,
-                program.map(Program::upMillis)
-                        .filter(up -> up > 0)
-                        .map(up -> up / 1_000)
-                        .orElse(null),
+                program.map(Program::upMillis).map(up -> up / 1_000).orElse(null),
                 details.map(known -> diskOf(known.disk(), known.speed().stalled()))
                         .orElse(null),
                 time(details.map(known -> known.raftCertificate().seconds())),
                 time(details.map(known -> known.http().certificate().seconds())),
                 details.map(known -> known.membership().peers()).orElse(null),
                 details.map(known -> known.membership().voters()).orElse(null),
-                details.isPresent() ? streams : List.of());
+                streams);
     }
 
     private static Disk diskOf(DiskReport disk, boolean stalled) {

@@ -40,7 +40,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AuditApi {
 
-    /** Earlier versions refuse the call: they keep no entries. */
     private static final String PEER_PATH = "/internal/audit";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);

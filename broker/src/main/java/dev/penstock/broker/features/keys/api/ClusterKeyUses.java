@@ -1,15 +1,11 @@
 package dev.penstock.broker.features.keys.api;
 
-import dev.penstock.base.ports.AppliedState;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.auth.KeyUses;
 import dev.penstock.broker.http.peer.PeerClient;
 import dev.penstock.broker.http.peer.PeerHandlers;
-import dev.penstock.storage.model.Feature;
 import java.net.URI;
 import java.time.Duration;
-import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,19 +18,12 @@ public final class ClusterKeyUses {
     private static final Duration TIMEOUT = Duration.ofMillis(500);
 
     private final KeyUses own;
-    private final AppliedState state;
     private final Supplier<Map<String, URI>> others;
     private final PeerClient peers;
 
     /** @param others HTTP addresses of the other nodes by id */
-    public ClusterKeyUses(
-            KeyUses own,
-            AppliedState state,
-            Supplier<Map<String, URI>> others,
-            PeerClient peers,
-            PeerHandlers handlers) {
+    public ClusterKeyUses(KeyUses own, Supplier<Map<String, URI>> others, PeerClient peers, PeerHandlers handlers) {
         this.own = own;
-        this.state = state;
         this.others = others;
         this.peers = peers;
         handlers.add(
@@ -44,9 +33,7 @@ public final class ClusterKeyUses {
     /** Completes with the latest time of each key, in seconds since 1970, on the nodes that respond. Never fails. */
     CompletableFuture<Map<String, Long>> latest() {
         Map<String, Long> latest = new ConcurrentHashMap<>(own.all());
-        Collection<URI> addresses =
-                state.supports(Feature.KEY_USES) ? others.get().values() : List.of();
-        return CompletableFuture.allOf(addresses.stream()
+        return CompletableFuture.allOf(others.get().values().stream()
                         .map(address -> peers.call(address, PEER_PATH, new byte[0], TIMEOUT)
                                 .thenAccept(response -> Json.trustedObject(response)
                                         .forEachEntry((id, seconds) -> latest.merge(id, seconds.asLong(), Math::max))))

@@ -39,7 +39,6 @@ import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
 import dev.penstock.replicator.postgres.connection.ClusterPaused;
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.Feature;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -50,7 +49,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -98,7 +96,6 @@ public final class ResourceRoutes {
 
     private final Supplier<ClusterResources> resources;
     private final AppliedState state;
-    private final IntSupplier formedAtLevel;
     private final AuditTrail trail;
 
     /** The thread ends when it is idle, so there is nothing to close. */
@@ -114,11 +111,9 @@ public final class ResourceRoutes {
             });
 
     /** @param resources is called for each request, so that a node starts without the definitions */
-    public ResourceRoutes(
-            Supplier<ClusterResources> resources, AppliedState state, IntSupplier formedAtLevel, AuditTrail trail) {
+    public ResourceRoutes(Supplier<ClusterResources> resources, AppliedState state, AuditTrail trail) {
         this.resources = resources;
         this.state = state;
-        this.formedAtLevel = formedAtLevel;
         this.trail = trail;
     }
 
@@ -185,11 +180,8 @@ public final class ResourceRoutes {
                 .plan(wanted.resources(), wanted.prune(), exchange.identity().keyId());
     }
 
-    /** A new cluster raises its feature level and stores its default retention by itself, right after its first election. */
+    /** A new cluster stores its default retention by itself, right after its first election. */
     private void awaitNewCluster() {
-        if (!Feature.RESOURCE_FILES.isIn(formedAtLevel.getAsInt())) {
-            return;
-        }
         for (long waited = 0; waited < NEW_CLUSTER_WAIT_MILLIS && !hasDefaultRetention(); waited += POLL_MILLIS) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
         }
@@ -203,11 +195,6 @@ public final class ResourceRoutes {
 
     private void requireReady() {
         awaitNewCluster();
-        if (!state.supports(Feature.RESOURCE_FILES)) {
-            throw new Refused(
-                    UPGRADE_UNFINISHED,
-                    "resources can be planned and applied when the upgrade of the cluster is finished");
-        }
         // The default would overwrite a retention that keeps everything.
         if (!hasDefaultRetention()) {
             throw new Refused(NOT_READY, "the cluster has not stored its default retention yet; repeat the request");

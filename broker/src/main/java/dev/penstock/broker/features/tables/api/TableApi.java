@@ -3,7 +3,6 @@ package dev.penstock.broker.features.tables.api;
 import static dev.penstock.base.ports.ErrorCode.NOT_FOUND;
 import static dev.penstock.base.ports.ErrorCode.SOURCE_UNAVAILABLE;
 import static dev.penstock.base.ports.ErrorCode.UNKNOWN_STREAM;
-import static dev.penstock.base.ports.ErrorCode.UPGRADE_UNFINISHED;
 
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.Refused;
@@ -29,7 +28,6 @@ import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
 import dev.penstock.replicator.postgres.inspection.ColumnFinder;
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TableVersion;
 import java.util.ArrayList;
@@ -110,14 +108,14 @@ public final class TableApi {
                         .parameters(TableSearch.class)
                         .returns(200, TablePage.class, "A page of tables.")
                         .responseHeader(CurrentReads.BEHIND, CurrentReads.BEHIND_MEANS)
-                        .fails(UNKNOWN_STREAM, UPGRADE_UNFINISHED)
+                        .fails(UNKNOWN_STREAM)
                         .handleRaw(call -> current.orMarked(call.exchange(), () -> list(call.parameters()))),
                 API.get("/v1/streams/{stream}/tables/{table}", Access.stream().orView())
                         .named("describeTable", "Describe a table and its stored versions.")
                         .parameters(VersionSearch.class)
                         .returns(200, TableHistory.class, "The table, and a page of its versions.")
                         .responseHeader(CurrentReads.BEHIND, CurrentReads.BEHIND_MEANS)
-                        .fails(UNKNOWN_STREAM, NOT_FOUND, UPGRADE_UNFINISHED)
+                        .fails(UNKNOWN_STREAM, NOT_FOUND)
                         .handleRaw(call -> current.orMarked(call.exchange(), () -> history(call.parameters()))),
                 API.get("/v1/streams/{stream}/row-types", Access.stream())
                         .named(
@@ -161,10 +159,6 @@ public final class TableApi {
         return readers.readEvents(() -> {
             try (MachineView view = state.openView()) {
                 StreamState stream = Streams.named(name, state, view);
-                if (!state.supports(Feature.TABLE_VERSIONS)) {
-                    throw new Refused(
-                            UPGRADE_UNFINISHED, "the cluster stores versions of tables when its upgrade is finished");
-                }
                 return Reply.ok(body.apply(new TableHistories(view.tables(stream.id())), stream))
                         .toResponse();
             }

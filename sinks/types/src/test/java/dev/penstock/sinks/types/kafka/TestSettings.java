@@ -95,6 +95,6 @@ final class TestSettings {
     }
 
     static SinkBatch inRun(long run, SinkBatch batch, boolean redriven) {
-        return batch.with(new Sequence(run, false, batch.sequence().ends(), redriven, false));
+        return batch.with(new Sequence(run, false, batch.sequence().ends(), redriven));
     }
 }

@@ -79,8 +79,8 @@ class PostgresContractIT extends SinkContract {
                 .isEqualTo(Collections.nCopies(offsets.length, Outcome.ACCEPTED));
     }
 
-    private void write(PostgresSink sink, SinkBatch batch, boolean redriven, boolean upgrading) {
-        assertThat(sink.send(batch.with(new Sequence(0, false, batch.sequence().ends(), redriven, upgrading)))
+    private void redrive(PostgresSink sink, SinkBatch batch) {
+        assertThat(sink.send(batch.with(new Sequence(0, false, batch.sequence().ends(), true)))
                         .join())
                 .containsOnly(Outcome.ACCEPTED);
     }
@@ -100,23 +100,12 @@ class PostgresContractIT extends SinkContract {
     }
 
     @Test
-    void shouldListUnsettledOffsetsOnlyWhileAReleaseCanTakeOver() throws SQLException {
-        PostgresSink sink = open(1);
-        write(sink, batch("first", 1, 0, 0, 1), false, true);
-        write(sink, batch("first", 1, 0, 2, 4), false, true);
-        write(sink, 1, 4, 5);
-
-        assertThat(db.query("select offsets::text from penstock_sink_batches")).containsExactly("{2,4}");
-        assertThat(db.query("select settled_below from penstock_sinks")).containsExactly("6");
-    }
-
-    @Test
     void shouldWriteARedrivenDeadLetterOnce() throws SQLException {
         PostgresSink sink = open(1);
         write(sink, 1, 5, 5);
-        write(sink, batch("first", 1, 6, 3), true, false);
+        redrive(sink, batch("first", 1, 6, 3));
         write(sink, 1, 5, 5, 6);
-        write(sink, batch("first", 1, 7, 3), true, false);
+        redrive(sink, batch("first", 1, 7, 3));
 
         assertThat(storedOffsets()).containsExactly(5L, 3L, 6L);
     }

@@ -63,7 +63,7 @@ final class Script {
     static SinkBatch asPart(SinkBatch batch, boolean continues, boolean ends) {
         BitSet last = new BitSet();
         last.set(batch.events().size() - 1, ends);
-        return batch.with(new Sequence(0, continues, last, false, false));
+        return batch.with(new Sequence(0, continues, last, false));
     }
 
     void commitTo(PostgresSink sink) {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores at the destination how far a sink has written the log, in the transaction that writes the events. That is {@code settled_below}
  * in {@code penstock_sinks}. The table {@code penstock_sink_batches} lists single offsets where one number does not tell: those of redriven
- * dead letters, and those that version 0.2.0 has written out of order or would look for if it led again.
+ * dead letters, and those that version 0.2.0 has written out of order .
  *
  * <p>The sink's row in {@code penstock_sinks} has the highest term and generation. Each transaction locks it first, so the
  * transactions of a sink take turns, and those of a former leader or from before a seek are refused. A sink that is created
@@ -370,24 +370,21 @@ public final class Position {
         }
     }
 
-    /** Lists the offsets of written events where that is needed. Nothing tells when a redriven one is settled, so it is kept for a week. */
+    /** Lists the offsets of redriven events. Nothing tells when one is settled, so it is kept for a week. */
     public void list(SinkBatch batch, List<SinkEvent> events) throws SQLException {
-        if (events.isEmpty()
-                || !(batch.sequence().redriven() || batch.sequence().upgrading())) {
+        if (events.isEmpty() || !batch.sequence().redriven()) {
             return;
         }
         long[] offsets = offsets(events);
         LongSummaryStatistics range = Arrays.stream(offsets).summaryStatistics();
         session.later(
-                "insert into " + batches.sql()
-                        + " values (?, ?, ?, ?, ?, ?, case when ? then pg_catalog.now() + interval '7 days' end)",
+                "insert into " + batches.sql() + " values (?, ?, ?, ?, ?, ?, pg_catalog.now() + interval '7 days')",
                 sink,
                 batch.origin().group(),
                 batch.generation(),
                 range.getMin(),
                 range.getMax(),
-                offsets,
-                batch.sequence().redriven());
+                offsets);
         hasMarks = false;
     }
 
