@@ -158,7 +158,7 @@ class Consumer:
         body = {
             "max": wanted.max,
             "max_delivery_count": wanted.max_delivery_count,
-            "withhold_only_expired": wanted.only_expired or None,
+            "withhold_only_expired": wanted.max_delivery_count is not None,
             "visibility_timeout": self._leases.lease_seconds,
             "wait": wait,
         }
@@ -166,14 +166,7 @@ class Consumer:
         def is_over() -> bool:
             return self._closed.is_set() or (self._is_stopping() and monotonic() >= awaited_until)
 
-        try:
-            response = self._post("receive", body, is_over, wait)
-        except PenstockError as error:
-            if not wanted.only_expired or error.code != "INVALID_REQUEST":
-                raise
-            with self._lock:
-                self._leases.refused(monotonic())
-            return
+        response = self._post("receive", body, is_over, wait)
         with self._lock:
             self._leases.received(wanted, response, monotonic())
             self._may_begin.notify()

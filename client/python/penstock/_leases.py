@@ -76,7 +76,6 @@ class Wanted:
     max: int
     max_delivery_count: int | None
     alone: bool
-    only_expired: bool = False
 
 
 @dataclass(frozen=True)
@@ -123,12 +122,7 @@ class Leases:
             return None
         capacity = self._pace.capacity(free + sum(age < STALLED_SECONDS for age in ages))
         size = min(self._limits.batch, max(free, capacity))
-        only_expired = self._last.withholds_only_expired(now)
-        return Wanted(size, self._last.max_delivery_count, alone=False, only_expired=only_expired)
-
-    def refused(self, now: float) -> None:
-        """Notes that the leader is too old for `only_expired`."""
-        self._last.refused(now)
+        return Wanted(size, self._last.max_delivery_count, alone=False)
 
     def received(self, wanted: Wanted, response: dict[str, Any], now: float) -> None:
         messages = [message_of(leased) for leased in response["messages"]]
@@ -137,6 +131,7 @@ class Leases:
         if not self.held:
             self._next_extension = now + self.lease_seconds / 3
         self.held += len(messages)
+        # A response has no lanes if it begins with a dead letter of an unordered group.
         lanes = response.get("lanes", [0] * len(messages)) if self._is_ordered else range(len(messages))
         ends: dict[int, Lease] = {}
         for lane, message in zip(lanes, messages, strict=True):

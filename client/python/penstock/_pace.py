@@ -22,8 +22,6 @@ PUT_OFF_SECONDS = 300
 POLL_SECONDS = 0.25
 # Further last deliveries are taken alone for this long. Then an ordinary receive finds out whether they need that.
 SERIES_SECONDS = 1
-# The time after which a leader that could only withhold all last deliveries may have been upgraded.
-REFUSED_SECONDS = 60
 
 
 class Pace:
@@ -58,19 +56,12 @@ class LastDeliveries:
         self._withheld_at = 0.0
         # Whether the last receive was made alone, and got a last delivery.
         self._took_last = False
-        self._withholds_all_until = -math.inf
         # These two are for receives that are not made alone.
         self.max_delivery_count = max_deliveries - 1 if max_deliveries > 1 else None
         self.next_poll = 0.0
 
     def is_last(self, delivery_count: int) -> bool:
         return 0 < self._max_deliveries <= delivery_count
-
-    def withholds_only_expired(self, now: float) -> bool:
-        return self.max_delivery_count is not None and now >= self._withholds_all_until
-
-    def refused(self, now: float) -> None:
-        self._withholds_all_until = now + REFUSED_SECONDS
 
     def is_alone(self, held: int, longest_job_seconds: float, now: float) -> bool:
         """Whether the next receive has to be made alone."""

@@ -81,7 +81,7 @@ class LeasesTest(unittest.TestCase):
         job = self.begin()
 
         self.assertIsNone(self.leases.wanted(4))
-        self.assertEqual(self.leases.wanted(5), Wanted(3, 2, alone=False, only_expired=True))
+        self.assertEqual(self.leases.wanted(5), Wanted(3, 2, alone=False))
         self.assertIsNone(self.leases.wanted(280))
         self.leases.end(job, None, 280)
         self.assertIsNone(self.leases.wanted(280))
@@ -92,15 +92,7 @@ class LeasesTest(unittest.TestCase):
         self.assertIsNone(self.leases.wanted(400))
         self.leases.end(last, None, 400)
         self.report(400)
-        self.assertEqual(self.leases.wanted(400), Wanted(4, 2, alone=False, only_expired=True))
-
-    def test_should_let_an_older_leader_withhold_all_last_deliveries(self) -> None:
-        self.given(max_deliveries=3)
-
-        self.leases.refused(0)
-
-        self.assertEqual(self.leases.wanted(59), Wanted(1, 2, alone=False))
-        self.assertEqual(self.leases.wanted(60), Wanted(1, 2, alone=False, only_expired=True))
+        self.assertEqual(self.leases.wanted(400), Wanted(4, 2, alone=False))
 
     def test_should_wait_while_many_failures_are_unreported(self) -> None:
         self.given()

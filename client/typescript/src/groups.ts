@@ -1,12 +1,8 @@
 import {completed, ranges, type Abbreviated, type Whole} from './compact.js';
-import {PenstockError} from './errors.js';
 import type {AnyAction, ChangeEvent} from './events.js';
 import type {RequestSocket} from './socket.js';
 import type {Transform} from './transforms.js';
 import type {RequestOptions, Transport} from './transport.js';
-
-/** How an old node, and a cluster that is being upgraded, refuse the member `error`. */
-const ERROR_REFUSED = ['INVALID_REQUEST', 'UPGRADE_UNFINISHED'];
 
 /** The most receipts that a request takes. */
 export const MAX_RECEIPTS = 10_000;
@@ -62,7 +58,7 @@ export interface Group extends Omit<GroupSettings, 'backfill' | 'paced_backfill'
     stream: string;
     visibility_timeout: string;
     created_at: string;
-    /** True if its receives say which messages depend on each other, as those of an ordered group do from 0.4.0 on. */
+    /** True if its receives say which messages depend on each other, as those of an ordered group do. */
     lanes?: boolean;
     /** Who gets its events: consumers that receive them, the endpoint of a webhook, or a client of Prisma Pulse. */
     delivery?: 'pull' | 'webhook' | 'sink' | 'pulse';
@@ -85,10 +81,8 @@ export interface Leased<E = ChangeEvent> {
 export interface Wanted {
     max: number;
     leaseMillis: number;
-    /** The response ends before the first message with a higher delivery count. */
+    /** The response ends before the first message with a higher delivery count, if a lease of that message has run out. */
     maxDeliveryCount?: number | undefined;
-    /** Whether that limit holds only for messages of which a lease has run out. */
-    onlyExpired?: boolean;
 }
 
 export interface Received<E> {
@@ -156,28 +150,14 @@ export class GroupRequests {
         return this.#settle('ack', {receipts}, options);
     }
 
-    /** Releases failed messages, to be delivered again after the delay; without the error if the cluster is too old to store it. */
-    async nack(receipts: readonly string[], delayMillis: number, options: RequestOptions, error?: string): Promise<Outcome[]> {
-        try {
-            return await this.#settle('nack', {receipts, delay: millis(delayMillis), error}, options);
-        } catch (failure) {
-            if (error !== undefined && failure instanceof PenstockError && ERROR_REFUSED.includes(failure.code)) {
-                return this.nack(receipts, delayMillis, options);
-            }
-            throw failure;
-        }
+    /** Releases failed messages, to be delivered again after the delay. */
+    nack(receipts: readonly string[], delayMillis: number, options: RequestOptions, error?: string): Promise<Outcome[]> {
+        return this.#settle('nack', {receipts, delay: millis(delayMillis), error}, options);
     }
 
-    /** Releases messages uncounted. A node that is too old for that gets a `nack`, which counts as the end of the lease would. */
-    async release(receipts: readonly string[], options: RequestOptions): Promise<Outcome[]> {
-        try {
-            return await this.#settle('release', {receipts}, options);
-        } catch (failure) {
-            if (failure instanceof PenstockError && failure.code === 'NOT_FOUND') {
-                return this.nack(receipts, 0, options);
-            }
-            throw failure;
-        }
+    /** Releases messages uncounted. */
+    release(receipts: readonly string[], options: RequestOptions): Promise<Outcome[]> {
+        return this.#settle('release', {receipts}, options);
     }
 
     extend(receipts: readonly string[], leaseMillis: number, options: RequestOptions): Promise<Outcome[]> {
@@ -194,8 +174,9 @@ export class GroupRequests {
     }
 }
 
-function receiveBody({max, leaseMillis, maxDeliveryCount, onlyExpired}: Wanted): object {
-    return {max, visibility_timeout: millis(leaseMillis), max_delivery_count: maxDeliveryCount, withhold_only_expired: onlyExpired};
+function receiveBody({max, leaseMillis, maxDeliveryCount}: Wanted): object {
+    const body = {max, visibility_timeout: millis(leaseMillis)};
+    return maxDeliveryCount === undefined ? body : {...body, max_delivery_count: maxDeliveryCount, withhold_only_expired: true};
 }
 
 function millis(duration: number): string {

@@ -4,9 +4,6 @@ import {isAborted, onAbort, sleep} from './watchdog.js';
 /** More than one, because the receive of another consumer can be holding the withheld message for a moment. */
 const ATTEMPTS = 3;
 
-/** The time after which a leader that could not withhold may have been upgraded. */
-const REFUSED_MILLIS = 60_000;
-
 /** The other handlers are idle while a last delivery waits, so it is put off while one has run for this long. */
 const LONG_JOB_MILLIS = 5_000;
 
@@ -34,8 +31,6 @@ export class LastDeliveries {
     #attempts = 0;
     /** Whether the last receive was made alone, and got a last delivery. */
     #tookLast = false;
-    #refusedUntil = -Infinity;
-    #withholdsAllUntil = -Infinity;
     #longJobUntil = 0;
     #withheldAt = 0;
     #foundOnlyWithheld = false;
@@ -66,21 +61,7 @@ export class LastDeliveries {
 
     /** Returns the options for a receive that is not made alone. */
     withholding(wanted: Wanted): Wanted {
-        const now = performance.now();
-        if (this.maxDeliveries <= 1 || now < this.#refusedUntil) {
-            return wanted;
-        }
-        const all = {...wanted, maxDeliveryCount: this.maxDeliveries - 1};
-        return now < this.#withholdsAllUntil ? all : {...all, onlyExpired: true};
-    }
-
-    /** Notes that the leader is too old for the newest of these options. */
-    refused({onlyExpired}: Wanted): void {
-        if (onlyExpired === true) {
-            this.#withholdsAllUntil = performance.now() + REFUSED_MILLIS;
-        } else {
-            this.#refusedUntil = performance.now() + REFUSED_MILLIS;
-        }
+        return this.maxDeliveries <= 1 ? wanted : {...wanted, maxDeliveryCount: this.maxDeliveries - 1};
     }
 
     /** Waits until a receive may begin or the signal is aborted, and returns whether it is made alone. The caller reports its `end`. */

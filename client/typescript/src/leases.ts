@@ -1,5 +1,4 @@
 import {Acks} from './acks.js';
-import {PenstockError} from './errors.js';
 import type {ChangeEvent} from './events.js';
 import {MAX_RECEIPTS, MAX_SOCKET_RECEIPTS, type Group, type GroupRequests, type Leased, type Received, type Wanted} from './groups.js';
 import {LastDeliveries} from './last-deliveries.js';
@@ -108,9 +107,8 @@ export class Leases<E> {
         this.#requests = requests;
         this.#leaseMillis = leaseMillis(group.visibility_timeout);
         this.#isOrdered = group.ordering === 'key';
-        // An older node does not say which messages of a response depend on each other.
-        this.receivesSingly = this.#isOrdered && (batch === 1 || group.lanes !== true);
-        this.#batch = this.receivesSingly ? 1 : batch;
+        this.receivesSingly = this.#isOrdered && batch === 1;
+        this.#batch = batch;
         this.#last = new LastDeliveries(group.max_deliveries ?? 0);
         this.#ahead = new ReadAhead(() => requests.connect(), (socket, max, waitMillis) => this.#receiveOver(socket, max, waitMillis));
         this.#options = {...options, signal: this.#closed.signal};
@@ -148,8 +146,8 @@ export class Leases<E> {
             if (isAborted(signal)) {
                 return undefined;
             }
-            const response = alone ? this.#request({max: 1, leaseMillis: this.#leaseMillis}, GRACE_MILLIS, signal) : this.#receiveBatch(max, signal);
-            const received = await untilAborted(signal, response);
+            const wanted = alone ? {max: 1, leaseMillis: this.#leaseMillis} : this.#wanted(max);
+            const received = await untilAborted(signal, this.#request(wanted, alone || this.#wasFull ? GRACE_MILLIS : 0, signal));
             return received && this.#holdAll(received, max, alone);
         } finally {
             this.#last.end();
@@ -167,19 +165,6 @@ export class Leases<E> {
         } finally {
             clearTimeout(grace);
             leave();
-        }
-    }
-
-    async #receiveBatch(max: number, signal: AbortSignal | undefined): Promise<Received<E>> {
-        const wanted = this.#wanted(max);
-        try {
-            return await this.#request(wanted, this.#wasFull ? GRACE_MILLIS : 0, signal);
-        } catch (failure) {
-            if (wanted.maxDeliveryCount !== undefined && failure instanceof PenstockError && failure.code === 'INVALID_REQUEST') {
-                this.#last.refused(wanted);
-                return this.#receiveBatch(max, signal);
-            }
-            throw failure;
         }
     }
 
@@ -204,7 +189,7 @@ export class Leases<E> {
     #holdAll(received: Received<E>, asked: number, alone: boolean): Batch<E> {
         this.#last.received(received, alone);
         const lanes: Leased<E>[][] = [];
-        // An older leader names no lanes, so any message may depend on any other.
+        // A response has no lanes if it begins with a dead letter of an unordered group. Any message may then depend on any other.
         received.messages.forEach((leased, i) => (lanes[this.#isOrdered ? received.lanes?.[i] ?? 0 : i] ??= []).push(leased));
         const hasNoBacklog = this.#isOrdered && received.messages.length < asked;
         const now = performance.now();

@@ -7,7 +7,7 @@ const RECENT_MILLIS = 1_000;
 /** The wait of a receive without a backlog. It is short, because a consumer that stops awaits the response. */
 const WAIT_MILLIS = 250;
 
-/** The pause after a socket that never worked, as with an older node or with a proxy that has no WebSockets. */
+/** The pause after a socket that never worked, as with a proxy that has no WebSockets. */
 const RECONNECT_MILLIS = 10_000;
 
 /** How long a consumer that stops waits for the receives in flight. */

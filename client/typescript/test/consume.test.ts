@@ -22,7 +22,7 @@ async function group(context: TestContext, numbers: number[], visibility = '30s'
     const url = await serve(context, ({url: {pathname}, body}, response: ServerResponse) => {
         const request = pathname.split('/')[4];
         if (request === undefined) {
-            json(response, {name: 'work', visibility_timeout: visibility, ordering, lanes: lanes && true});
+            json(response, {name: 'work', visibility_timeout: visibility, ordering});
         } else if (request === 'receive') {
             log.push(...(ordering === 'key' ? [`receive ${String(body.max)}`] : []));
             const messages = waiting.splice(0, Number(body.max)).map((number) => ({
@@ -145,7 +145,7 @@ test('handles lanes at the same time, and releases the rest of one after a failu
     assert.deepEqual(log.filter((line) => /^(nack|release)/.test(line)).sort(), ['nack r3 4000ms', 'release r4']);
 });
 
-test('leases the messages of an ordered group one by one for each handler if the node has no lanes', async (context) => {
+test('leases the messages of an ordered group one by one for each handler if the batch is 1', async (context) => {
     const {client, log} = await group(context, [1, 2, 3, 4], '30s', 'key');
     const stop = new AbortController();
     let running = 0;
@@ -158,7 +158,7 @@ test('leases the messages of an ordered group one by one for each handler if the
         if (event.id === 'e4') {
             stop.abort();
         }
-    }, {signal: stop.signal, concurrency: 2});
+    }, {signal: stop.signal, concurrency: 2, batch: 1});
 
     assert.equal(most, 2);
     assert.deepEqual(new Set(log.filter((line) => line.startsWith('receive'))), new Set(['receive 1']));
@@ -272,29 +272,6 @@ for (const form of ['consume', 'messages']) {
         assert.deepEqual(begun, [['lost1', true], ['kept', false]]);
     });
 }
-
-test('works with a node that can neither withhold nor release uncounted', async (context) => {
-    const nacked: unknown[] = [];
-    const url = await serve(context, ({url: {pathname}, body}, response) => {
-        if ('max_delivery_count' in body) {
-            problem(response, 400, 'INVALID_REQUEST');
-        } else if (pathname.endsWith('/release')) {
-            problem(response, 404, 'NOT_FOUND');
-        } else {
-            nacked.push(...(pathname.endsWith('/nack') ? [body.receipts] : []));
-            const messages = ['r1', 'r2'].map((receipt) => ({receipt, delivery_count: 1, event: {}}));
-            json(response, {visibility_timeout: '30s', max_deliveries: 2, messages, results: []});
-        }
-    });
-    const stop = new AbortController();
-
-    for await (const {receipt} of new PenstockClient({url, token: 'id.secret'}).messages('work', {signal: stop.signal})) {
-        assert.equal(receipt, 'r1');
-        stop.abort();
-    }
-
-    assert.deepEqual(nacked, [['r2']]);
-});
 
 test('rejects when the group is unknown', async (context) => {
     const url = await serve(context, (_, response) => { problem(response, 404, 'UNKNOWN_GROUP'); });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {PenstockClient} from '../src/index.js';
-import {json, problem, serve} from './server.js';
+import {json, serve} from './server.js';
 
 async function all<T>(items: AsyncIterable<T>): Promise<T[]> {
     const found: T[] = [];
@@ -59,7 +59,7 @@ test('gives an update the differences that a later page has found', async (conte
     assert.equal(queries[1], '?table=orders&key=9007199254740993&cursor=c');
 });
 
-test('reports what a handler has thrown, and releases without it where that is refused', async (context) => {
+test('reports what a handler has thrown', async (context) => {
     const stop = new AbortController();
     const errors: unknown[] = [];
     const waiting = [{receipt: 'r', delivery_count: 1, first_delivered_at: '2026-11-21T10:00:00Z', event: {id: 'e'}}];
@@ -68,9 +68,8 @@ test('reports what a handler has thrown, and releases without it where that is r
             json(response, {visibility_timeout: '30s'});
         } else if (pathname.endsWith('/receive') && waiting.length > 0) {
             json(response, {messages: waiting.splice(0)});
-        } else if (pathname.endsWith('/nack') && errors.push(body.error) === 1) {
-            problem(response, 409, 'UPGRADE_UNFINISHED');
         } else if (pathname.endsWith('/nack')) {
+            errors.push(body.error);
             json(response, {results: [{ok: true}]});
             stop.abort();
         }
@@ -80,5 +79,5 @@ test('reports what a handler has thrown, and releases without it where that is r
         throw new TypeError('no customer');
     }, {signal: stop.signal, onError: () => undefined});
 
-    assert.deepEqual(errors, ['TypeError: no customer', undefined]);
+    assert.deepEqual(errors, ['TypeError: no customer']);
 });

@@ -32,17 +32,6 @@ public final class Backups {
             @Nullable String obstacle,
             @Nullable String history) {
 
-        /** A status without an obstacle and a history. */
-        public Status(
-                @Nullable String target,
-                boolean noGap,
-                @Nullable String newest,
-                @Nullable String newestAt,
-                @Nullable String failure,
-                List<Slot> sources) {
-            this(target, noGap, newest, newestAt, failure, sources, null, null);
-        }
-
         /** JSON of the HTTP API, in one line. */
         public String toJson() {
             return Json.text(this);

@@ -28,10 +28,6 @@ public record ClientOptions(
         Duration retryFor,
         @Nullable SSLContext tls) {
 
-    public ClientOptions(Duration connectTimeout, Duration answerTimeout, Duration retryFor) {
-        this(connectTimeout, answerTimeout, retryFor, null);
-    }
-
     /**
      * Connections within 2 seconds, and repetitions for 10, which is longer than an election or the restart of a node.
      */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param skippedEntries entries of the Raft log that operators skipped, because no node could apply them
  * @param node id of the node that has answered; null for 0.1.0
  * @param mayFail number of further members that can fail while the cluster still serves; null for 0.1.0
- * @param history null until an upgrade from 0.2.0 or earlier is finished
+ * @param history null until the cluster has one
  */
 public record ClusterInfo(
         String clusterId,
@@ -27,42 +27,9 @@ public record ClusterInfo(
         @Nullable History history) {
 
     public ClusterInfo {
-        // The first release says neither.
-        featureLevel = Math.max(1, featureLevel);
         skippedEntries = List.copyOf(Objects.requireNonNullElse(skippedEntries, List.of()));
         nodes = List.copyOf(nodes);
         sources = List.copyOf(sources);
-    }
-
-    /** As version 0.1.0 reports it. */
-    public ClusterInfo(
-            String clusterId,
-            @Nullable String leader,
-            long term,
-            List<Node> nodes,
-            List<Source> sources,
-            int featureLevel,
-            List<SkippedEntry> skippedEntries) {
-        this(clusterId, leader, term, nodes, sources, featureLevel, skippedEntries, null, null);
-    }
-
-    /** As version 0.2.0 reports it. */
-    public ClusterInfo(
-            String clusterId,
-            @Nullable String leader,
-            long term,
-            List<Node> nodes,
-            List<Source> sources,
-            int featureLevel,
-            List<SkippedEntry> skippedEntries,
-            @Nullable String node,
-            @Nullable Integer mayFail) {
-        this(clusterId, leader, term, nodes, sources, featureLevel, skippedEntries, node, mayFail, null);
-    }
-
-    /** Of the first feature level. */
-    public ClusterInfo(String clusterId, @Nullable String leader, long term, List<Node> nodes, List<Source> sources) {
-        this(clusterId, leader, term, nodes, sources, 1, List.of());
     }
 
     /**
@@ -93,11 +60,11 @@ public record ClusterInfo(
      * @param logEndOffset offset after the last event
      * @param digest null while unknown
      * @param featureLevel feature level of its version; null while it does not respond
-     * @param version of its program; null while it does not respond, and for 0.1.0
+     * @param version of its program; null while it does not respond
      * @param commit that its program was built from; null if the version is
      * @param inStep whether it follows the leader closely enough to count for the majority; null if 0.1.0 has answered
      * @param lagEntries committed entries of the Raft log that it has not applied; null while it does not respond
-     * @param disk null while it does not respond, and for 0.1.0
+     * @param disk null while it does not respond
      */
     public record Node(
             String id,
@@ -113,65 +80,7 @@ public record ClusterInfo(
             @Nullable String commit,
             @Nullable Boolean inStep,
             @Nullable Long lagEntries,
-            @Nullable Disk disk) {
-
-        /** Of which lag and disk are not known. */
-        public Node(
-                String id,
-                String http,
-                String role,
-                long term,
-                long appliedIndex,
-                long commitIndex,
-                String logEndOffset,
-                @Nullable Digest digest,
-                @Nullable Integer featureLevel,
-                @Nullable String version,
-                @Nullable String commit) {
-            this(
-                    id,
-                    http,
-                    role,
-                    term,
-                    appliedIndex,
-                    commitIndex,
-                    logEndOffset,
-                    digest,
-                    featureLevel,
-                    version,
-                    commit,
-                    null,
-                    null,
-                    null);
-        }
-
-        /** Of a version of which only the feature level is known. */
-        public Node(
-                String id,
-                String http,
-                String role,
-                long term,
-                long appliedIndex,
-                long commitIndex,
-                String logEndOffset,
-                @Nullable Digest digest,
-                @Nullable Integer featureLevel) {
-            this(id, http, role, term, appliedIndex, commitIndex, logEndOffset, digest, featureLevel, null, null);
-        }
-
-        /** Of a version that is not known. */
-        public Node(
-                String id,
-                String http,
-                String role,
-                long term,
-                long appliedIndex,
-                long commitIndex,
-                String logEndOffset,
-                @Nullable Digest digest) {
-            this(id, http, role, term, appliedIndex, commitIndex, logEndOffset, digest, null);
-        }
-    }
+            @Nullable Disk disk) {}
 
     /**
      * The disk of a node's data directory.
@@ -205,23 +114,6 @@ public record ClusterInfo(
         public Source {
             // Absent if there are none.
             uncovered = List.copyOf(Objects.requireNonNullElse(uncovered, List.of()));
-        }
-
-        /** With all its tables in the publication. */
-        public Source(
-                String name,
-                String state,
-                String code,
-                String confirmedLsn,
-                String durableLsn,
-                long lagBytes,
-                @Nullable String detail) {
-            this(name, state, code, confirmedLsn, durableLsn, lagBytes, detail, List.of());
-        }
-
-        /** With nothing to be said of it. */
-        public Source(String name, String state, String code, String confirmedLsn, String durableLsn, long lagBytes) {
-            this(name, state, code, confirmedLsn, durableLsn, lagBytes, null);
         }
     }
 }

@@ -50,39 +50,10 @@ public record ConsumeOptions(
         }
     }
 
-    public ConsumeOptions(
-            int concurrency,
-            int batch,
-            BiConsumer<Throwable, Message> onError,
-            Consumer<PenstockException> onRetry,
-            Consumer<Message> onLost) {
-        this(concurrency, batch, onError, onRetry, onLost, Duration.ZERO);
-    }
-
-    public ConsumeOptions(
-            int concurrency,
-            int batch,
-            BiConsumer<Throwable, Message> onError,
-            Consumer<PenstockException> onRetry,
-            Consumer<Message> onLost,
-            Duration timeout) {
-        this(concurrency, batch, onError, onRetry, onLost, timeout, Around.NOTHING);
-    }
-
-    public ConsumeOptions(
-            int concurrency,
-            int batch,
-            BiConsumer<Throwable, Message> onError,
-            Consumer<PenstockException> onRetry,
-            Consumer<Message> onLost,
-            Duration timeout,
-            Around around) {
-        this(concurrency, batch, onError, onRetry, onLost, timeout, around, false);
-    }
-
     /** Handles one message at a time, without a time limit. */
     public static ConsumeOptions defaults() {
-        return new ConsumeOptions(1, MAX_BATCH, ConsumeOptions::log, NO_OBSERVER, message -> {});
+        return new ConsumeOptions(
+                1, MAX_BATCH, ConsumeOptions::log, NO_OBSERVER, message -> {}, Duration.ZERO, Around.NOTHING, false);
     }
 
     private static void log(Throwable error, Message message) {

@@ -22,8 +22,8 @@ public record EventQuery(
         int previewBytes,
         @Nullable StartAt until) {
 
-    public static final EventQuery NEWEST = new EventQuery(true, null, List.of(), List.of(), "", 0);
-    public static final EventQuery OLDEST = new EventQuery(false, null, List.of(), List.of(), "", 0);
+    public static final EventQuery NEWEST = new EventQuery(true, null, List.of(), List.of(), "", 0, null);
+    public static final EventQuery OLDEST = new EventQuery(false, null, List.of(), List.of(), "", 0, null);
 
     public EventQuery {
         if (from instanceof StartAt.Word) {
@@ -31,16 +31,6 @@ public record EventQuery(
         }
         tables = List.copyOf(tables);
         actions = List.copyOf(actions);
-    }
-
-    public EventQuery(
-            boolean newestFirst,
-            @Nullable StartAt from,
-            List<String> tables,
-            List<String> actions,
-            String where,
-            int previewBytes) {
-        this(newestFirst, from, tables, actions, where, previewBytes, null);
     }
 
     public EventQuery endingBefore(StartAt position) {

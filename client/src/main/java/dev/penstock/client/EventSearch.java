@@ -39,14 +39,6 @@ public final class EventSearch {
             @Nullable Transaction transaction,
             List<String> warnings) {
 
-        public Page(List<Event> events, @Nullable String next, Scan scan, @Nullable Transaction transaction) {
-            this(events, next, scan, transaction, List.of());
-        }
-
-        public Page(List<Event> events, @Nullable String next, Scan scan) {
-            this(events, next, scan, null);
-        }
-
         public Page {
             events = List.copyOf(events);
             warnings = warnings == null ? List.of() : List.copyOf(warnings);

@@ -27,11 +27,6 @@ public record FollowOptions(
         actions = List.copyOf(actions);
     }
 
-    public FollowOptions(
-            String from, List<String> tables, List<String> actions, String where, Consumer<PenstockException> onRetry) {
-        this(from, tables, actions, where, onRetry, Transform.none());
-    }
-
     /** Begins with the event at this offset, or at {@code earliest} or {@code latest}. */
     public static FollowOptions at(String position) {
         // The position before offset 0 is -000000000000001. Unlike -1, it is refused if that event is gone.
@@ -55,7 +50,7 @@ public record FollowOptions(
 
     /** Like {@link #after} for an offset, and like {@link #at} for a word. */
     public static FollowOptions from(String position) {
-        return new FollowOptions(position, List.of(), List.of(), "", failure -> {});
+        return new FollowOptions(position, List.of(), List.of(), "", failure -> {}, Transform.none());
     }
 
     public FollowOptions tables(String... patterns) {

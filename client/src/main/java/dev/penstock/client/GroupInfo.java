@@ -165,7 +165,7 @@ public record GroupInfo(@JsonValue ObjectNode json) {
         return json.path("state").asText("");
     }
 
-    /** Empty if the response has none, as that of an earlier version. */
+    /** Empty if the response has none. */
     public Optional<GroupActivity> activity() {
         return json.get("activity") instanceof ObjectNode activity
                 ? Optional.of(new GroupActivity(activity))

@@ -87,9 +87,7 @@ final class GroupWork {
 
     private void handleAll(Leases leases, GroupInfo settings) {
         boolean ordered = settings.ordering().equals("key");
-        // An older node does not say which messages of a response depend on each other.
-        boolean receivesSingly = ordered
-                && (options.batch() == 1 || !settings.json().path("lanes").asBoolean());
+        boolean receivesSingly = ordered && options.batch() == 1;
         LastDeliveries lastDeliveries = new LastDeliveries(settings.maxDeliveries());
         Workers workers =
                 new Workers("penstock-" + group, handler, options, leases, lastDeliveries, nanoTime, this::fail);
@@ -215,7 +213,7 @@ final class GroupWork {
         }
 
         private Optional<Received> receiveOne(List<String> acks) {
-            ReceiveOptions one = new ReceiveOptions(1, WAIT, leases.length(), acks);
+            ReceiveOptions one = leases.options(1, WAIT).acking(acks);
             return retries.answer(() -> receiveAsync(one), GRACE_MILLIS);
         }
 
@@ -223,16 +221,8 @@ final class GroupWork {
             boolean isBusy = leases.holdsAny();
             long graceMillis = isBusy ? BUSY_WAIT.toMillis() + GRACE_MILLIS : wasFull ? GRACE_MILLIS : 0;
             ReceiveOptions wanted = lastDeliveries.withholding(
-                    new ReceiveOptions(max, isBusy ? BUSY_WAIT : WAIT, leases.length(), acks));
-            try {
-                return retries.answer(() -> receiveAsync(wanted), graceMillis);
-            } catch (PenstockException e) {
-                if (wanted.maxDeliveryCount() == 0 || !e.code().equals("INVALID_REQUEST")) {
-                    throw e;
-                }
-                lastDeliveries.refused(wanted);
-                return receiveBatch(max, acks);
-            }
+                    leases.options(max, isBusy ? BUSY_WAIT : WAIT).acking(acks));
+            return retries.answer(() -> receiveAsync(wanted), graceMillis);
         }
     }
 

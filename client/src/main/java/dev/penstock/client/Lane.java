@@ -22,7 +22,8 @@ record Lane(List<Message> messages, boolean isAwaited) {
         }
         Map<Integer, List<Message>> lanes = new LinkedHashMap<>();
         for (int i = 0; i < all.size(); i++) {
-            // An older leader names no lanes, so any message may depend on any other.
+            // A response has no lanes if it begins with a dead letter of an unordered group. Any message may then
+            // depend on any other.
             lanes.computeIfAbsent(
                             received.lanes().isEmpty() ? 0 : received.lanes().get(i), first -> new ArrayList<>(1))
                     .add(all.get(i));

@@ -12,9 +12,6 @@ final class LastDeliveries {
     /** More than one, because the receive of another consumer can be holding the withheld message for a moment. */
     private static final int ATTEMPTS = 3;
 
-    /** Time after which a leader that could not withhold may have been upgraded. */
-    private static final long REFUSED_NANOS = TimeUnit.MINUTES.toNanos(1);
-
     /** The other handlers are idle while a last delivery waits, so it is put off while one has run for this long. */
     private static final long LONG_JOB_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -45,9 +42,6 @@ final class LastDeliveries {
     /** Whether the last receive was made alone, and got a last delivery. */
     private boolean tookLast;
 
-    private volatile long refusedUntilNanos = System.nanoTime();
-    private volatile long withholdsAllUntilNanos = System.nanoTime();
-
     /** @param maxDeliveries of the group; 0 = no limit */
     LastDeliveries(int maxDeliveries) {
         this.maxDeliveries = maxDeliveries;
@@ -73,21 +67,9 @@ final class LastDeliveries {
 
     /** Returns the options for a receive that is not made alone. */
     ReceiveOptions withholding(ReceiveOptions wanted) {
-        long now = System.nanoTime();
-        if (maxDeliveries <= 1 || now - refusedUntilNanos < 0) {
-            return wanted;
-        }
-        ReceiveOptions all = wanted.withholdingAbove(maxDeliveries - 1);
-        return now - withholdsAllUntilNanos < 0 ? all : all.withholdingOnlyExpired();
-    }
-
-    /** Notes that the leader is too old for the newest of these options. */
-    void refused(ReceiveOptions options) {
-        if (options.withholdOnlyExpired()) {
-            withholdsAllUntilNanos = System.nanoTime() + REFUSED_NANOS;
-        } else {
-            refusedUntilNanos = System.nanoTime() + REFUSED_NANOS;
-        }
+        return maxDeliveries <= 1
+                ? wanted
+                : wanted.withholdingAbove(maxDeliveries - 1).withholdingOnlyExpired();
     }
 
     /** Waits until a receive may begin, and returns whether it is made alone. The caller reports its end to {@link #end}. */

@@ -49,7 +49,7 @@ final class Leases {
     /** A message that no handler has begun by then goes to other consumers. It is twice the work of two receives. */
     private static final long BEGIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private static final Received NOTHING = new Received(List.of(), List.of(), 0);
+    private static final Received NOTHING = new Received(List.of(), List.of(), 0, 0, List.of());
 
     private final PenstockClient client;
     private final String group;
@@ -109,8 +109,9 @@ final class Leases {
         ScheduledFuture<?> unused = requests.scheduleWithFixedDelay(this::extend, pause, pause, TimeUnit.MILLISECONDS);
     }
 
-    Duration length() {
-        return length;
+    /** Returns the options of a receive whose messages get leases of this length. */
+    ReceiveOptions options(int max, Duration wait) {
+        return ReceiveOptions.upTo(max).waiting(wait).visibleAfter(length);
     }
 
     boolean holdsAny() {
@@ -353,19 +354,14 @@ final class Leases {
         nacks.awaitAtMost(count);
     }
 
-    /** Makes all first attempts at once. Leaves the error out if the cluster is too old to store one. */
+    /** Makes all first attempts at once. */
     private void nack(Map<Nacks.Reason, List<String>> failed) {
         Map<Nacks.Reason, CompletableFuture<Settled>> sent = new LinkedHashMap<>();
         failed.forEach((reason, receipts) -> {
             sent.put(reason, client.nackAsync(group, receipts, reason.delay(), reason.error()));
         });
-        failed.forEach((reason, receipts) -> {
-            Supplier<CompletableFuture<Settled>> request = () -> Optional.ofNullable(sent.remove(reason))
-                    .orElseGet(() -> client.nackAsync(group, receipts, reason.delay(), reason.error()));
-            if (attempt(request).isEmpty()) {
-                attempt(() -> client.nackAsync(group, receipts, reason.delay()));
-            }
-        });
+        failed.forEach((reason, receipts) -> attempt(() -> Optional.ofNullable(sent.remove(reason))
+                .orElseGet(() -> client.nackAsync(group, receipts, reason.delay(), reason.error()))));
     }
 
     private void extend() {

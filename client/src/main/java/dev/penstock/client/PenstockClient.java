@@ -190,20 +190,13 @@ public final class PenstockClient {
         return settle(group, "/nack", Map.of("receipts", receipts, "delay", Json.duration(delay), "error", error));
     }
 
-    /**
-     * Releases messages that were not handled, so that their deliveries do not count. A node that is too old for that gets a
-     * {@link #nack}, which counts as the end of the lease would.
-     */
+    /** Releases messages that were not handled, so that their deliveries do not count. */
     public Settled release(String group, List<String> receipts) {
         return await(releaseAsync(group, receipts));
     }
 
     public CompletableFuture<Settled> releaseAsync(String group, List<String> receipts) {
-        return settle(group, "/release", Map.of("receipts", receipts))
-                .exceptionallyCompose(failure -> failure.getCause() instanceof PenstockException refusal
-                                && refusal.code().equals("NOT_FOUND")
-                        ? nackAsync(group, receipts, Duration.ZERO)
-                        : CompletableFuture.failedFuture(failure));
+        return settle(group, "/release", Map.of("receipts", receipts));
     }
 
     /** Removes an unacknowledged message without a receipt. The client does not repeat this request. */

@@ -2,7 +2,6 @@ package dev.penstock.client;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Queue;
@@ -24,7 +23,7 @@ final class ReadAhead {
     /** The wait of a receive without a backlog. It is short, because a consumer that stops awaits the response. */
     private static final Duration WAIT = Duration.ofMillis(250);
 
-    /** Pause after a handshake has failed, as it does with an older node or with a proxy that has no WebSockets. */
+    /** Pause after a handshake has failed, as it does with a proxy that has no WebSockets. */
     private static final long REFUSED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** Shortest time between two connections. A group at its in-flight limit would end one after the other. */
@@ -77,7 +76,7 @@ final class ReadAhead {
         isQuick = size > 1 && areHandlersQuick && (hasBacklog || isRecent(nowNanos));
         ReceiveSocket open = isQuick && isBusy && !lastDeliveries.isAlone() ? openSocket(nowNanos) : null;
         while (open != null && pending.size() < (hasBacklog ? credit : 1)) {
-            ReceiveOptions wanted = new ReceiveOptions(size, waits ? WAIT : Duration.ZERO, leases.length(), List.of());
+            ReceiveOptions wanted = leases.options(size, waits ? WAIT : Duration.ZERO);
             waits = false;
             pending.add(new Pending(size, leases.carry(open, lastDeliveries.withholding(wanted))));
         }
@@ -101,7 +100,7 @@ final class ReadAhead {
     void askOnce(int size, boolean areHandlersIdle) {
         isQuick = true;
         isInstant = true;
-        ReceiveOptions wanted = new ReceiveOptions(size, WAIT, leases.length(), List.of());
+        ReceiveOptions wanted = leases.options(size, WAIT);
         pending.add(new Pending(
                 size,
                 leases.carryAll(Objects.requireNonNull(socket), lastDeliveries.withholding(wanted), areHandlersIdle)));

@@ -29,17 +29,8 @@ public record ReceiveOptions(
         acks = List.copyOf(acks);
     }
 
-    public ReceiveOptions(
-            int max, Duration waitTime, @Nullable Duration visibilityTimeout, List<String> acks, int maxDeliveryCount) {
-        this(max, waitTime, visibilityTimeout, acks, maxDeliveryCount, false);
-    }
-
-    public ReceiveOptions(int max, Duration waitTime, @Nullable Duration visibilityTimeout, List<String> acks) {
-        this(max, waitTime, visibilityTimeout, acks, 0);
-    }
-
     public static ReceiveOptions upTo(int max) {
-        return new ReceiveOptions(max, Duration.ZERO, null, List.of());
+        return new ReceiveOptions(max, Duration.ZERO, null, List.of(), 0, false);
     }
 
     public ReceiveOptions waiting(Duration duration) {

@@ -9,7 +9,7 @@ import java.util.List;
  * @param logIndex Raft index of the command; 0 if unknown
  * @param withheld number of messages that {@link ReceiveOptions#maxDeliveryCount} has kept out
  * @param lanes in an ordered group, a number for each message: those with the same number must be handled one after the other. Empty in
- *     other groups, and from nodes before 0.4.0
+ *     other groups, and if the first message is a dead letter of an unordered group
  */
 public record Received(
         List<Message> messages, List<ItemResult> ackResults, long logIndex, int withheld, List<Integer> lanes) {
@@ -17,14 +17,6 @@ public record Received(
         messages = List.copyOf(messages);
         ackResults = List.copyOf(ackResults);
         lanes = List.copyOf(lanes);
-    }
-
-    public Received(List<Message> messages, List<ItemResult> ackResults, long logIndex, int withheld) {
-        this(messages, ackResults, logIndex, withheld, List.of());
-    }
-
-    public Received(List<Message> messages, List<ItemResult> ackResults, long logIndex) {
-        this(messages, ackResults, logIndex, 0);
     }
 
     public List<String> receipts() {

@@ -39,10 +39,6 @@ public final class Sinks {
             warnings = warnings == null ? List.of() : List.copyOf(warnings);
         }
 
-        public Tested(boolean ok, @Nullable String failure, String took, String destination) {
-            this(ok, failure, took, destination, List.of());
-        }
-
         /** JSON of the HTTP API, in one line. */
         public String toJson() {
             return Json.text(this);

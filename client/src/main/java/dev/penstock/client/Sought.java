@@ -38,18 +38,6 @@ public record Sought(
      */
     public record Matching(long events, long again, long skipped, boolean exact) {}
 
-    public Sought(String from, String to, long events) {
-        this(from, to, events, null);
-    }
-
-    public Sought(String from, String to, long events, @Nullable Matching matching) {
-        this(from, to, events, matching, null);
-    }
-
-    public Sought(String from, String to, long events, @Nullable Matching matching, @Nullable Long moved) {
-        this(from, to, events, matching, moved, List.of(), null);
-    }
-
     /** JSON of the HTTP API, in one line. */
     public String toJson() {
         return Json.text(this);

@@ -30,39 +30,4 @@ public record SourceInfo(
         String confirmedLsn,
         String durableLsn,
         long lagBytes,
-        @Nullable List<String> warnings) {
-
-    /** Source without warnings. */
-    public SourceInfo(
-            String name,
-            String database,
-            String slot,
-            String publication,
-            String phase,
-            String state,
-            String code,
-            @Nullable String detail,
-            @Nullable String stopReason,
-            int epoch,
-            String lastCommitLsn,
-            String confirmedLsn,
-            String durableLsn,
-            long lagBytes) {
-        this(
-                name,
-                database,
-                slot,
-                publication,
-                phase,
-                state,
-                code,
-                detail,
-                stopReason,
-                epoch,
-                lastCommitLsn,
-                confirmedLsn,
-                durableLsn,
-                lagBytes,
-                null);
-    }
-}
+        @Nullable List<String> warnings) {}

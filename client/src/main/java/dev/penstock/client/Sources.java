@@ -43,7 +43,7 @@ public final class Sources {
     /**
      * Source to add. Null = the default, or none.
      *
-     * @param url {@code postgresql://user@host:port/database}; from version 0.2.0 on also a connection string as a provider shows it
+     * @param url {@code postgresql://user@host:port/database}, or a connection string as a provider shows it
      * @param password stored encrypted, and never returned
      * @param passwordFile instead of a password: name of a file in {@code node.secrets_dir} of each node
      * @param slot replication slot, which is adopted if it exists and is unused
@@ -96,11 +96,6 @@ public final class Sources {
             @Nullable String slot,
             @Nullable String publication,
             boolean publicationDropped) {
-
-        /** Result that names neither slot nor publication. */
-        public Removed(String stream, boolean slotDropped, @Nullable String detail) {
-            this(stream, slotDropped, detail, null, null, false);
-        }
 
         /** JSON of the HTTP API, in one line. */
         public String toJson() {

@@ -22,7 +22,7 @@ public sealed interface StartAt {
         return offset(offset);
     }
 
-    /** Begins with the event after this offset, which is that of the last event that you have. Needs nodes of 0.4.0 or later. */
+    /** Begins with the event after this offset, which is that of the last event that you have. */
     static StartAt after(String offset) {
         return new Named("after", offset);
     }

@@ -28,11 +28,5 @@ public record StreamInfo(
             @Nullable String time,
             @Nullable Long bytes,
             @Nullable Long holdBytes,
-            @Nullable Integer diskShare) {
-
-        /** A retention without a disk share. */
-        public Retention(@Nullable String time, @Nullable Long bytes, @Nullable Long holdBytes) {
-            this(time, bytes, holdBytes, null);
-        }
-    }
+            @Nullable Integer diskShare) {}
 }

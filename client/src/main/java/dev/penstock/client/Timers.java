@@ -30,24 +30,13 @@ public final class Timers {
             @Nullable List<String> with,
             @Nullable String maxOverdue) {
 
-        public Rule(
-                @Nullable String table,
-                @Nullable String due,
-                @Nullable String where,
-                @Nullable String timeZone,
-                @Nullable Boolean fireOverdue,
-                @Nullable List<String> columns,
-                @Nullable List<String> with) {
-            this(table, due, where, timeZone, fireOverdue, columns, with, null);
-        }
-
         public Rule withMaxOverdue(Duration limit) {
             return new Rule(table, due, where, timeZone, fireOverdue, columns, with, limit.toMillis() + "ms");
         }
 
         /** @param where empty for all rows */
         public static Rule of(String table, String due, String where, String... with) {
-            return new Rule(table, due, where, null, null, null, List.of(with));
+            return new Rule(table, due, where, null, null, null, List.of(with), null);
         }
     }
 
@@ -87,48 +76,6 @@ public final class Timers {
             warnings = Objects.requireNonNullElse(warnings, List.of());
             maxOverdue = Objects.requireNonNullElse(maxOverdue, "");
             heldKeys = Objects.requireNonNullElse(heldKeys, List.of());
-        }
-
-        /** Describes a timer without a limit for overdue rows. */
-        public Timer(
-                String name,
-                String stream,
-                String table,
-                String firings,
-                String where,
-                String due,
-                String timeZone,
-                boolean fireOverdue,
-                List<String> columns,
-                List<String> with,
-                String state,
-                String horizon,
-                double lagSeconds,
-                @Nullable String problem,
-                List<String> oversized,
-                @Nullable Long overdue,
-                List<String> warnings) {
-            this(
-                    name,
-                    stream,
-                    table,
-                    firings,
-                    where,
-                    due,
-                    timeZone,
-                    fireOverdue,
-                    columns,
-                    with,
-                    state,
-                    horizon,
-                    lagSeconds,
-                    problem,
-                    oversized,
-                    overdue,
-                    warnings,
-                    "",
-                    0,
-                    List.of());
         }
 
         @Override

@@ -134,10 +134,6 @@ public final class Webhooks {
             headers = sorted(headers);
         }
 
-        public Tested(boolean ok, @Nullable Integer status, @Nullable String failure, String took, String body) {
-            this(ok, status, failure, took, body, Map.of());
-        }
-
         /** JSON of the HTTP API, in one line. */
         public String toJson() {
             return Json.text(this);
@@ -168,25 +164,13 @@ public final class Webhooks {
             headers = sorted(headers);
         }
 
-        public Attempt(
-                String at,
-                List<String> events,
-                int deliveryCount,
-                int failed,
-                @Nullable Integer status,
-                @Nullable String failure,
-                String took,
-                String body) {
-            this(at, events, deliveryCount, failed, status, failure, took, body, Map.of());
-        }
-
         /** JSON of the HTTP API, in one line. */
         public static String toJson(List<Attempt> attempts) {
             return Json.text(Map.of("attempts", attempts));
         }
     }
 
-    /** @param headers null in the response of an older node */
+    /** @param headers null if the response leaves them out */
     private static Map<String, String> sorted(@Nullable Map<String, String> headers) {
         return headers == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(headers));
     }

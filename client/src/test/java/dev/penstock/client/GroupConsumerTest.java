@@ -156,27 +156,6 @@ class GroupConsumerTest {
     }
 
     @Test
-    void shouldReleaseWithoutTheErrorWhereThatIsRefused() throws Exception {
-        group(0, "30s");
-        GroupConsumer consumer = consumer(
-                message -> {
-                    throw new IllegalStateException("no");
-                },
-                ConsumeOptions.defaults().onError((error, message) -> drained.countDown()));
-        node.responses(200, "{\"visibility_timeout\":\"30s\",\"max_deliveries\":1}")
-                .responses(200, "{\"messages\":[" + message(1) + "]}")
-                .responses(409, "{\"code\":\"UPGRADE_UNFINISHED\"}");
-
-        new Thread(consumer).start();
-        drained.await();
-        consumer.close();
-
-        assertThat(asked("nack"))
-                .extracting(request -> request.contains("\"error\""))
-                .containsExactly(true, false);
-    }
-
-    @Test
     void shouldExtendAllLeasesWhileHandlersRunAndFinishOnlyThoseAfterAStop() {
         // given
         group(3, "90ms");
@@ -290,32 +269,16 @@ class GroupConsumerTest {
     }
 
     @Test
-    void shouldReceiveFromALeaderThatCannotWithhold() throws Exception {
+    void shouldAskTheLeaderToWithholdLastDeliveries() throws Exception {
         group(1, "30s");
-        node.responses(200, "{\"visibility_timeout\":\"30s\",\"max_deliveries\":3}")
-                .responses(400, "{\"code\":\"INVALID_REQUEST\"}")
-                .responses(400, "{\"code\":\"INVALID_REQUEST\"}");
+        node.responses(200, "{\"visibility_timeout\":\"30s\",\"max_deliveries\":3}");
         GroupConsumer consumer = consumer(message -> {}, ConsumeOptions.defaults());
 
         new Thread(consumer).start();
         drained.await();
         consumer.close();
 
-        assertThat(asked("receive"))
-                .extracting(request -> request.contains("\"max_delivery_count\":2"))
-                .containsExactly(true, true, false, false);
-        assertThat(asked("receive"))
-                .extracting(request -> request.contains("withhold_only_expired"))
-                .containsExactly(true, false, false, false);
-    }
-
-    @Test
-    void shouldNackWhereANodeCannotReleaseUncounted() {
-        node.responses(404, "{\"code\":\"NOT_FOUND\"}").responses(200, "{\"results\":[{\"ok\":true}]}");
-
-        client.release("work", List.of("r1"));
-
-        assertThat(asked("nack")).singleElement().asString().contains("r1");
+        assertThat(asked("receive").get(0)).contains("\"max_delivery_count\":2", "\"withhold_only_expired\":true");
     }
 
     @Test

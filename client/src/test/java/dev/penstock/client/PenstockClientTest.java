@@ -210,13 +210,14 @@ class PenstockClientTest {
                 node.responses(200, "{\"from\":\"0000000000000001\",\"to\":\"0000000000000009\",\"events\":8}"));
 
         // when
-        Sought sought = new Sought("", "", 0);
+        Sought sought = new Sought("", "", 0, null, null, List.of(), null);
         for (StartAt position : positions) {
             sought = client.seek("g", position, true);
         }
 
         // then
-        assertThat(sought).isEqualTo(new Sought("0000000000000001", "0000000000000009", 8));
+        assertThat(sought)
+                .isEqualTo(new Sought("0000000000000001", "0000000000000009", 8, null, null, List.of(), null));
         assertThat(node.asked())
                 .containsExactly(
                         "POST /v1/groups/g/seek {\"to\":\"latest\",\"dry_run\":true}",

@@ -32,7 +32,7 @@ final class MavenApplication {
             class App {
                 public static void main(String[] arguments) {
                     System.out.println(new dev.penstock.testcontainers.PenstockContainer("penstock:1").getExposedPorts());
-                    System.out.println(new dev.penstock.client.Sources.Removed("main", true, null).toJson());
+                    System.out.println(new dev.penstock.client.Sources.Removed("main", true, null, null, null, false).toJson());
                     System.out.println(dev.penstock.spring.PenstockListener.class);
                 }
             }

@@ -30,7 +30,7 @@ public final class ClientBrokerApi implements BrokerApi {
     private final RawNodeApi raw;
 
     public ClientBrokerApi(String url, String token) {
-        ClientOptions options = new ClientOptions(CONNECT_TIMEOUT, RESPONSE_TIMEOUT, Duration.ZERO);
+        ClientOptions options = new ClientOptions(CONNECT_TIMEOUT, RESPONSE_TIMEOUT, Duration.ZERO, null);
         this.client = new PenstockClient(List.of(URI.create(url)), token, options);
         this.raw = new RawNodeApi(url, token);
     }

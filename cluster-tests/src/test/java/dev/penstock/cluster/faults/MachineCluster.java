@@ -40,7 +40,7 @@ final class MachineCluster implements AutoCloseable {
     private static final DemoDatabase.Names NAMES = new DemoDatabase.Names("penstock", "penstock", "penstock");
     private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(2);
     private static final ClientOptions ONE_ATTEMPT =
-            new ClientOptions(Duration.ofSeconds(2), Duration.ofSeconds(5), Duration.ZERO);
+            new ClientOptions(Duration.ofSeconds(2), Duration.ofSeconds(5), Duration.ZERO, null);
 
     private final Sandbox sandbox;
     private final Namespaces network;
