@@ -79,17 +79,15 @@ test('should show of an operation its scopes, and only the types that it takes',
     assert.deepEqual(shown.listed, {type: ['string', 'integer']});
 });
 
-test('should list the details below their guide, and forward from a page that has moved', () => {
+test('should list the details below their guide', () => {
     const {status, output, read} = build({
         'docs/README.md': '# Manual\n\n## Guides\n\n- [A guide](guide.md) ([in detail](rules.md))\n',
-        'docs/guide.md': '# Guide\n\n## Part\n',
+        'docs/guide.md': '# Guide\n',
         'docs/rules.md': '# The rules\n',
-        'docs/old.md': '# Old\n\nThis page has moved to [Guide](guide.md#part).\n',
     });
 
     assert.equal(status, 0, output);
     assert.match(read('llms.txt'), /\n- \[A guide]\(docs\/guide\.md\)\n {2}- \[The rules]\(docs\/rules\.md\)\n$/);
-    assert.match(read('docs/old.html'), /url=guide\.html#part"/);
 });
 
 test('should fail for a page that the index does not list', () => {

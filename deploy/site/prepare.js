@@ -12,8 +12,6 @@ import {parse} from 'yaml';
 const INDEX = 'docs/README.md';
 /** The text of the link to the details of a guide. The navigation has them below that guide, with their own title. */
 const DETAILS = 'in detail';
-/** All that remains at the path of a released page whose content stands on another one. */
-const MOVED = /^# .+\n\nThis page has moved to \[.+]\((.+)\)\.\n$/;
 const [filesUrl, sources] = process.argv.slice(2);
 
 /** @param {string} url */
@@ -118,16 +116,7 @@ function write(file, text) {
 const sections = readSections();
 const pages = new Set(sections.flatMap(section => section.pages.map(page => page.file)));
 const docs = readdirSync('docs', {recursive: true, encoding: 'utf8'}).map(file => `docs/${file}`);
-const unlisted = [];
-for (const file of docs.filter(one => one.endsWith('.md') && !pages.has(one))) {
-    const target = MOVED.exec(readFileSync(file, 'utf8'))?.[1].replace('.md', '.html');
-    if (target) {
-        const refresh = `<meta http-equiv="refresh" content="0; url=${target}">`;
-        write(file.replace(/md$/, 'html'), `<!doctype html>${refresh}<a href="${target}">This page has moved.</a>\n`);
-    } else {
-        unlisted.push(file);
-    }
-}
+const unlisted = docs.filter(file => file.endsWith('.md') && !pages.has(file));
 if (unlisted.length > 0) {
     fail(`The navigation lacks ${unlisted.join(', ')}. Add each page of the manual to a list in ${INDEX}.`);
 }

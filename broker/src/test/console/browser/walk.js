@@ -207,15 +207,13 @@ export const walk = {
         await assertAccessible(tab);
     },
 
-    async 'should search the manual, and follow a link to a section that has moved'(tab) {
+    async 'should search the manual'(tab) {
         const [manual] = await Promise.all([tab.waitForEvent('popup'), press(tab, 'Manual')]);
         await press(manual.getByRole('navigation'), 'What can lose data');
         await sees(manual.getByRole('heading'), 'What can lose data');
         await type(manual, 'Search the manual', 'replay offset');
         await sees(manual.getByRole('list', {name: 'Search results'}), 'Replay from an offset');
         await assertAccessible(manual);
-        await manual.goto(new URL('../recipes/sink-postgres.html#foreign-keys', manual.url()).href);
-        await manual.waitForURL('**/reference/sink-postgres.html#foreign-keys');
         await manual.close();
     },
 

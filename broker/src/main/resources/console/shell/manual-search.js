@@ -52,12 +52,3 @@ field?.addEventListener('input', async () => {
     results?.replaceChildren(...(found.length > 0 || !field.value.trim() ? found : [element('li', {}, 'No section has all these words.')]));
 });
 results?.addEventListener('click', () => setTimeout(() => results.replaceChildren()));
-
-// A link from an older manual may name a section that stands on another page, usually one of the same name.
-if (location.hash.length > 1 && !document.getElementById(location.hash.slice(1))) {
-    const candidates = (await allSections()).map(({href}) => href).filter((href) => href.endsWith(location.hash));
-    const moved = candidates.find((href) => href.includes(location.pathname.replace(/.*\//, '/'))) ?? candidates[0];
-    if (moved) {
-        location.replace(moved);
-    }
-}

@@ -66,13 +66,6 @@ class DocsLinksTest {
     }
 
     @Test
-    void shouldKeepEachPageOfTheReleasedManual() throws IOException {
-        assertThat(Files.readAllLines(Path.of("src/test/resources/released-pages.txt")))
-                .isNotEmpty()
-                .allSatisfy(page -> assertThat(ROOT.resolve(page)).isNotEmptyFile());
-    }
-
-    @Test
     void shouldNameHeadingsAsTheirLinksDo() {
         assertThat(headingsOf("# The `a_b` key, *now*\n## [Keys](x.md)\n## Keys\n```sh\n# no heading\n```\n"))
                 .containsExactlyInAnyOrder("the-a_b-key-now", "keys", "keys-1");
