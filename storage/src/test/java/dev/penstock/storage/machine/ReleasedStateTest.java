@@ -82,7 +82,8 @@ class ReleasedStateTest {
         "ecf96aaf, 6, 43",
         "0070a35a, 7, 45",
         "0308c177, 8, 45",
-        "96ef670a, 9, 45"
+        "96ef670a, 9, 45",
+        "de9ee5fe, 10, 48"
     })
     void shouldOpenWhatAReleaseStoredAndGoOnWithItsLog(String release, int level, int tables) throws IOException {
         unpack(release + "/state.zip");

@@ -114,6 +114,21 @@ class ReleasedBackupIT {
         });
     }
 
+    @Test
+    void shouldRestoreABackupWithAnEndAnArchiveAndAFilledStream() throws Exception {
+        assertRestored("de9ee5fe", client -> {
+            assertThat(receive(client, "bounded"))
+                    .as("the orders before the end of the group")
+                    .extracting(event -> event.row().path("id").asInt())
+                    .containsExactly(1, 2, 3);
+            assertThat(receive(client, "replayed"))
+                    .as("the range of the fill, without the column that the archive excludes")
+                    .noneMatch(event -> event.row().has("amount"))
+                    .extracting(Event::action)
+                    .containsExactly("insert", "insert", "update", "delete");
+        });
+    }
+
     /** Restores the backup of a release and starts one node. Checks what all these backups have, and then {@code further}. */
     private void assertRestored(String release, Consumer<PenstockClient> further) throws Exception {
         // given
