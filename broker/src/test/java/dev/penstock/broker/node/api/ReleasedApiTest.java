@@ -58,7 +58,10 @@ class ReleasedApiTest {
             gather(name + " body", body.getValue().get("schema"), true);
         }
         document.responses(operation).forEach((status, response) -> {
-            lines.add(name + " " + status);
+            // A route may stop refusing for a conflict, such as an unfinished upgrade. The codes of problems have lines of their own.
+            if (!status.equals("409")) {
+                lines.add(name + " " + status);
+            }
             if (status.startsWith("2")) {
                 response.path("content").properties().forEach(content -> {
                     lines.add(name + " " + status + " " + content.getKey());
