@@ -15,8 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,12 +42,10 @@ public record ChangeSteps(
     private static final long START_MILLIS = 5_000;
 
     /** A script checks the cluster or makes the next change at once, so a change ends when the nodes show it, or after this. */
-    private static final long SETTLE_MILLIS = 10_000;
+    static final long SETTLE_MILLIS = 10_000;
 
     /** A new leader first finishes a change that its predecessor began. */
     private static final long INHERITED_MILLIS = 1_000;
-
-    private static final long POLL_MILLIS = 100;
 
     /** Never blocks. */
     public Members members() {
@@ -74,7 +70,8 @@ public record ChangeSteps(
     @Override
     public Members run(Change change) {
         if (change instanceof MemberControl.TransferLeader transfer) {
-            transferTo(transfer.to());
+            new LeaderTransfer(raft.status().nodeId(), this::rules, this::handOverTo, this::leader, Poller.SYSTEM)
+                    .to(transfer.to());
             return members(false, Optional.of(transfer.to()));
         }
         if (change instanceof MemberControl.Add add) {
@@ -85,20 +82,6 @@ public record ChangeSteps(
             remove(remove.id());
         }
         return members(false, leader());
-    }
-
-    /** A member that has just come back, or that is slow to answer once, gets a few seconds to be in step. */
-    private void transferTo(String id) {
-        ChangeRules rules = rules();
-        if (!isThisNode(id)) {
-            if (rules.find(id).isPresent() && !rules.inStep().contains(id)) {
-                await(SETTLE_MILLIS, () -> inStep().contains(id));
-                rules = rules();
-            }
-            rules.checkTransfer(id);
-            handOverTo(Set.of(id));
-            await(SETTLE_MILLIS, () -> leader().equals(Optional.of(id)));
-        }
     }
 
     private void add(MemberControl.Add add) {
@@ -151,13 +134,12 @@ public record ChangeSteps(
         } finally {
             upgrade.joined(node.level());
         }
-        await(SETTLE_MILLIS, () -> inStep().contains(id));
+        Poller.SYSTEM.until(SETTLE_MILLIS, this::inStep, nodes -> nodes.contains(id));
     }
 
     /** Asks the node at an address who it is. One that answers but is still starting gets a few seconds. */
     private Introduction introduce(String http) {
-        await(START_MILLIS, () -> ask(http).takesPart());
-        return ask(http);
+        return Poller.SYSTEM.until(START_MILLIS, () -> ask(http), Introduction::takesPart);
     }
 
     private Introduction ask(String http) {
@@ -193,7 +175,7 @@ public record ChangeSteps(
     }
 
     private ChangeRules rules() {
-        await(INHERITED_MILLIS, () -> !raft.members().isChanging());
+        Poller.SYSTEM.until(INHERITED_MILLIS, raft.members()::isChanging, changing -> !changing);
         Set<String> inStep = inStep();
         requireLeader();
         raft.members().requireNoChange();
@@ -221,17 +203,6 @@ public record ChangeSteps(
 
     private static Refused notLeader() {
         return new Refused(ErrorCode.NO_LEADER, "this node does not lead");
-    }
-
-    private static void await(long millis, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-        try {
-            while (!condition.getAsBoolean() && System.nanoTime() - deadline < 0) {
-                TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     private static <T> T join(CompletableFuture<T> future) {

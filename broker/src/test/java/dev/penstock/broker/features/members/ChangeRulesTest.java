@@ -27,7 +27,7 @@ class ChangeRulesTest {
     private static final UUID NEW = new UUID(-1, -1);
     private static final ChangeRules HEALTHY = cluster(3, "n1", "n2", "n3");
 
-    private static ChangeRules cluster(int size, String... inStep) {
+    static ChangeRules cluster(int size, String... inStep) {
         List<Member> members = IntStream.rangeClosed(1, size)
                 .mapToObj(n -> new Member(NodeIdentity.peerId("n" + n, OLD), at("host" + n)))
                 .toList();
