@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactionOptions;
 import org.rocksdb.LevelMetaData;
@@ -32,14 +33,16 @@ final class LogFiles {
 
     private final RocksDB database;
     private final ColumnFamilyHandle log;
+    private final LongSupplier nanoTime;
     private int known;
 
     /** Number of new files after which all files are examined. */
     private static final int MIN_NEW_FILES = 4;
 
-    LogFiles(RocksDB database, ColumnFamilyHandle log) {
+    LogFiles(RocksDB database, ColumnFamilyHandle log, LongSupplier nanoTime) {
         this.database = database;
         this.log = log;
+        this.nanoTime = nanoTime;
     }
 
     /** Merges the selected files; the next call continues where this one ended. */
@@ -50,10 +53,10 @@ final class LogFiles {
         if (count - known < MIN_NEW_FILES) {
             return;
         }
-        long begun = System.nanoTime();
+        long begun = nanoTime.getAsLong();
         long maxBytes = new File(database.getName()).getUsableSpace() / FREE_SPACE_PARTS;
         long mergedBytes = 0;
-        while (System.nanoTime() - begun < MAX_NANOS && mergedBytes < maxBytes) {
+        while (nanoTime.getAsLong() - begun < MAX_NANOS && mergedBytes < maxBytes) {
             List<TableFile> run = SmallFiles.toMerge(files(), maxBytes);
             if (run.isEmpty()) {
                 known = count();
@@ -81,6 +84,12 @@ final class LogFiles {
             }
             throw e;
         }
+    }
+
+    /** Whether RocksDB's own threads have files to move or merge. They take new files out of level 0, where none is merged here. */
+    boolean isCompacting() throws RocksDBException {
+        return database.getLongProperty(log, "rocksdb.compaction-pending") > 0
+                || database.getLongProperty("rocksdb.num-running-compactions") > 0;
     }
 
     int count() throws RocksDBException {

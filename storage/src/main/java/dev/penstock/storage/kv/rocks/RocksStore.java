@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyHandle;
@@ -58,13 +59,14 @@ public final class RocksStore implements KeyValueStore {
             RocksOptions options,
             List<ColumnFamilyHandle> families,
             boolean readOnly,
-            Consumer<Throwable> onFatal) {
+            Consumer<Throwable> onFatal,
+            LongSupplier nanoTime) {
         this.database = database;
         this.options = options;
         this.families = families;
         this.readOnly = readOnly;
         this.onFatal = onFatal;
-        this.logFiles = new LogFiles(database, family(ColumnFamily.LOG));
+        this.logFiles = new LogFiles(database, family(ColumnFamily.LOG), nanoTime);
         this.backgroundErrors = new BackgroundErrors(this::failIfBackgroundWorkFailed);
     }
 
@@ -74,27 +76,33 @@ public final class RocksStore implements KeyValueStore {
      * @param onFatal receives every failure, on any thread; it must not block
      */
     public static RocksStore open(Path directory, RocksTuning tuning, Consumer<Throwable> onFatal) {
+        return open(directory, tuning, onFatal, System::nanoTime);
+    }
+
+    /** @param nanoTime limits the time that a flush spends on merges */
+    static RocksStore open(Path directory, RocksTuning tuning, Consumer<Throwable> onFatal, LongSupplier nanoTime) {
         try {
             Files.createDirectories(directory);
         } catch (IOException e) {
             throw new StoreFailedException("expected to create " + directory + "; check its owner and free space", e);
         }
-        return open(directory, tuning, onFatal, false);
+        return open(directory, tuning, onFatal, false, nanoTime);
     }
 
     /** Opens a checkpoint without changing its files. */
     public static RocksStore openReadOnly(Path directory, RocksTuning tuning) {
-        return open(directory, tuning, ignored -> {}, true);
+        return open(directory, tuning, ignored -> {}, true, System::nanoTime);
     }
 
-    private static RocksStore open(Path directory, RocksTuning tuning, Consumer<Throwable> onFatal, boolean readOnly) {
+    private static RocksStore open(
+            Path directory, RocksTuning tuning, Consumer<Throwable> onFatal, boolean readOnly, LongSupplier nanoTime) {
         RocksOptions options = new RocksOptions(tuning);
         List<ColumnFamilyHandle> families = new ArrayList<>();
         try {
             RocksDB database = readOnly
                     ? RocksDB.openReadOnly(options.database(), directory.toString(), options.families(), families)
                     : RocksDB.open(options.database(), directory.toString(), options.families(), families);
-            RocksStore store = new RocksStore(database, options, List.copyOf(families), readOnly, onFatal);
+            RocksStore store = new RocksStore(database, options, List.copyOf(families), readOnly, onFatal, nanoTime);
             if (!readOnly) {
                 store.backgroundErrors.start();
             }
@@ -364,6 +372,10 @@ public final class RocksStore implements KeyValueStore {
         } finally {
             options.close();
         }
+    }
+
+    LogFiles logFiles() {
+        return logFiles;
     }
 
     RocksIterator iterator(ColumnFamily family, ReadOptions reads) {

@@ -121,7 +121,7 @@ final class LogFilesBenchmark {
                     flushBytes >> 10,
                     way.words,
                     (double) toDisk / written,
-                    new LogFiles(database, families.get(1)).count(),
+                    new LogFiles(database, families.get(1), System::nanoTime).count(),
                     most,
                     getMicros(database),
                     readMegabytes(database));
@@ -135,7 +135,7 @@ final class LogFilesBenchmark {
     }
 
     private void fill(RocksDB database) throws RocksDBException {
-        LogFiles files = new LogFiles(database, families.get(1));
+        LogFiles files = new LogFiles(database, families.get(1), System::nanoTime);
         byte[] batch = new byte[(int) Math.min(BATCH_BYTES, flushBytes / sources)];
         new Random(1).nextBytes(batch);
         try (WriteOptions unlogged = new WriteOptions().setDisableWAL(true);

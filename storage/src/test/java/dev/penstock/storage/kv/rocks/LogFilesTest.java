@@ -1,6 +1,7 @@
 package dev.penstock.storage.kv.rocks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.penstock.storage.kv.Changes;
 import dev.penstock.storage.kv.ColumnFamily;
@@ -11,8 +12,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,10 +31,16 @@ import org.rocksdb.Statistics;
 import org.rocksdb.TickerType;
 import org.rocksdb.WriteOptions;
 
-/** A store that is flushed every few seconds keeps few files; {@link SmallFilesTest} simulates weeks. */
+/**
+ * A store that is flushed every few seconds keeps few files; {@link SmallFilesTest} simulates weeks. In place of those seconds the tests
+ * wait for RocksDB's own threads. They count the files of a closed store, because an open one deletes merged files in the background.
+ */
 class LogFilesTest {
 
     private static final int FLUSHES = 150;
+
+    /** A flush leaves merges to the next one when its second is over, which depends on the machine. */
+    private static final LongSupplier STOPPED_CLOCK = () -> 0;
 
     @TempDir
     Path directory;
@@ -48,17 +58,18 @@ class LogFilesTest {
     /** Each checkpoint is a flush too, and where they are frequent there are no others. */
     @Test
     void shouldKeepFewFilesWhereThereAreOnlyCheckpoints() throws IOException {
-        try (KeyValueStore store = open()) {
+        try (RocksStore store = open()) {
             for (int i = 0; i < 50; i++) {
                 store.write(new Changes().put(ColumnFamily.LOG, key(1, i), new byte[1_000]));
                 store.checkpoint(directory.resolve("checkpoint-" + i));
+                awaitCompactions(store.logFiles());
             }
-            assertThat(tables()).isLessThan(25);
         }
+        assertThat(tables()).isLessThan(25);
     }
 
     private void keepFewFiles(int streams, int most) throws IOException {
-        try (KeyValueStore store = open()) {
+        try (RocksStore store = open()) {
             for (int i = 0; i < FLUSHES; i++) {
                 Changes changes = new Changes();
                 for (int stream = 1; stream <= streams; stream++) {
@@ -66,10 +77,11 @@ class LogFilesTest {
                 }
                 store.write(changes);
                 store.flush();
+                awaitCompactions(store.logFiles());
             }
-            assertThat(tables()).isLessThan(most);
             expectAll(store, streams);
         }
+        assertThat(tables()).isLessThan(most);
     }
 
     /** The first release never merged files. It can read this version's files until the upgrade is final. */
@@ -82,11 +94,12 @@ class LogFilesTest {
         }
         assertThat(tables()).isGreaterThanOrEqualTo(FLUSHES);
 
-        try (KeyValueStore store = open()) {
+        try (RocksStore store = open()) {
+            awaitCompactions(store.logFiles());
             store.flush();
             expectAll(store, 1);
-            assertThat(tables()).isLessThan(50);
         }
+        assertThat(tables()).isLessThan(50);
 
         try (FirstRelease old = new FirstRelease(directory)) {
             for (int i = 0; i < FLUSHES; i++) {
@@ -106,13 +119,14 @@ class LogFilesTest {
                 FlushOptions waiting = new FlushOptions().setWaitForFlush(true)) {
             options.database().setStatistics(statistics);
             RocksDB database = RocksDB.open(options.database(), directory.toString(), options.families(), families);
-            LogFiles files = new LogFiles(database, families.get(1));
+            LogFiles files = new LogFiles(database, families.get(1), STOPPED_CLOCK);
             for (int i = 0; i < FLUSHES; i++) {
                 for (int stream = 1; stream <= 10; stream++) {
                     database.put(families.get(1), unlogged, key(stream, i), batch);
                 }
                 database.flush(waiting, families);
                 files.mergeSmall();
+                awaitCompactions(files);
             }
             long written = statistics.getTickerCount(TickerType.COMPACT_WRITE_BYTES);
             families.forEach(ColumnFamilyHandle::close);
@@ -122,10 +136,18 @@ class LogFilesTest {
         }
     }
 
-    private KeyValueStore open() {
-        return RocksStore.open(directory, RocksTuning.small(), failure -> {
+    private RocksStore open() {
+        Consumer<Throwable> onFatal = failure -> {
             throw new AssertionError(failure);
-        });
+        };
+        return RocksStore.open(directory, RocksTuning.small(), onFatal, STOPPED_CLOCK);
+    }
+
+    private static void awaitCompactions(LogFiles files) {
+        await().pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(1))
+                .until(() -> !files.isCompacting());
     }
 
     private static byte[] key(int stream, long offset) {
