@@ -14,6 +14,7 @@ import dev.penstock.raft.disk.DataDirectory;
 import dev.penstock.raft.disk.StartRefused;
 import dev.penstock.raft.members.MemberBook;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 
 /**
  * What a node talks to clients and to other nodes with.
@@ -39,7 +40,11 @@ record NodeNetwork(
         MemberUrls urls = new MemberUrls(
                 MemberBook.open(directory, config.cluster().id(), NodeSettings.peers(config)),
                 config.http().tls().isPresent());
-        EventLoops loops = open.add("network threads", new EventLoops(EventLoops.DEFAULT_WORKERS));
+        EventLoops loops = open.add(
+                "network threads",
+                new EventLoops(
+                        EventLoops.DEFAULT_WORKERS,
+                        Duration.ofMillis(config.timeouts().shutdownMillis())));
         PeerKeys keys = new PeerKeys(config.cluster().secret().reveal().getBytes(StandardCharsets.UTF_8));
         PeerClient client = open.add(
                 "peer channels",
