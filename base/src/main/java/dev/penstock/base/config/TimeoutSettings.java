@@ -21,7 +21,8 @@ public record TimeoutSettings(
 
         @ConfigKey(
                 key = "step_down_wait",
-                doc = "How long a leader that lost its majority leaves the candidacy to others.",
+                doc =
+                        "How long a leader that lost its majority leaves the candidacy to others. A leader whose process has paused for longer than this steps down.",
                 fallback = "2s",
                 atLeast = "100ms",
                 atMost = "60s")
@@ -29,7 +30,7 @@ public record TimeoutSettings(
 
         @ConfigKey(
                 key = "leader_wait",
-                doc = "How long a request without a `wait` of its own waits for a leader.",
+                doc = "How long a request without a `wait` of its own waits for a leader and its response.",
                 fallback = "5s",
                 atLeast = "100ms",
                 atMost = "60s")
