@@ -40,11 +40,12 @@ test('reads an event of 16 MiB in small pieces quickly', () => {
     const data = 'é'.repeat(8 * 1024 * 1024);
     const whole = bytes(`data: ${data}\n\n`);
     const pieces = Array.from({length: Math.ceil(whole.length / 16_381)}, (_, i) => whole.subarray(i * 16_381, (i + 1) * 16_381));
-    const begin = performance.now();
+    const before = process.cpuUsage();
 
     const [event] = parsed(pieces);
 
     assert.equal(event?.data.length, data.length);
     assert.equal(event.data === data, true);
-    assert.ok(performance.now() - begin < 5_000);
+    const {user, system} = process.cpuUsage(before);
+    assert.ok(user + system < 5_000_000);
 });

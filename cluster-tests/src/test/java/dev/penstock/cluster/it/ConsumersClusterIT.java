@@ -29,7 +29,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import software.amazon.awssdk.core.exception.SdkServiceException;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.DeleteMessageBatchRequestEntry;
 import software.amazon.awssdk.services.sqs.model.DeleteMessageBatchResponse;
@@ -86,13 +85,11 @@ class ConsumersClusterIT {
 
         BrokerApi survivor = node(cluster, (killed + 1) % 3);
         assertThat(unheard).hasSize(10);
+        cluster.electedLeader();
 
         // The answer was lost, as far as the client knows: the same attempt brings the same messages by the same
         // handles.
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
-                .ignoreExceptionsInstanceOf(SdkServiceException.class)
-                .untilAsserted(() -> assertThat(attempt(cluster, survivor)).isEqualTo(unheard));
+        assertThat(attempt(cluster, survivor)).isEqualTo(unheard);
         // Exclusive: nothing comes before the leases run out, and no acked message comes at all.
         Received early = receive(survivor, "leases", 20);
         if (System.nanoTime() - leasedNanos.get() < LEASE.toNanos()) {

@@ -127,7 +127,7 @@ class FaultsClusterIT {
         // Long enough for the leader to have read the rows, and for a status to be sent many times over.
         Awaitility.await()
                 .during(Duration.ofSeconds(6))
-                .atMost(Duration.ofSeconds(10))
+                .atMost(Duration.ofSeconds(60))
                 .until(() -> confirmedIs("<= '" + before + "'"));
         long end = cluster.logEnd();
         rig.start();

@@ -121,7 +121,7 @@ class LocalClusterIT {
 
         watchdog.abandon();
 
-        Awaitility.await().atMost(Duration.ofSeconds(10)).untilAsserted(() -> {
+        Awaitility.await().untilAsserted(() -> {
             assertThat(cluster.process("n1").isAlive()).isFalse();
             assertThat(cluster.process("n2").isAlive()).isFalse();
             assertThat(file).doesNotExist();

@@ -29,8 +29,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class HttpLimitsIT {
 
-    private static final HttpLimits SHORT = HttpLimits.defaults()
-            .withTimes(Duration.ofMillis(150), Duration.ofMillis(150), Duration.ofMillis(400), Duration.ofMillis(400));
+    /** A test shortens only the limit that it is about, because a busy machine would reach another one first. */
+    private static final Duration SHORT = Duration.ofMillis(150);
+
+    private static final Duration LONG = Duration.ofMinutes(5);
 
     private @Nullable TestNode node;
 
@@ -158,7 +160,7 @@ class HttpLimitsIT {
 
     @Test
     void shouldEndAHeaderThatDrips() throws IOException {
-        TestNode started = start(SHORT);
+        TestNode started = start(HttpLimits.defaults().withTimes(SHORT, LONG, LONG, LONG));
         try (RawClient client = started.connect()) {
             client.send("GET /health/live HTTP/1.1\r\nHost: n\r\n");
 
@@ -170,7 +172,7 @@ class HttpLimitsIT {
 
     @Test
     void shouldEndABodyThatDrips() throws IOException {
-        TestNode started = start(SHORT);
+        TestNode started = start(HttpLimits.defaults().withTimes(LONG, SHORT, LONG, LONG));
         try (RawClient client = started.connect()) {
             client.send("POST / HTTP/1.1\r\nHost: n\r\nX-Amz-Target: AmazonSQS.ReceiveMessage\r\n"
                     + "Content-Length: 100\r\n\r\n{");
@@ -186,7 +188,7 @@ class HttpLimitsIT {
 
     @Test
     void shouldCloseAnIdleConnection() throws IOException {
-        TestNode started = start(SHORT);
+        TestNode started = start(HttpLimits.defaults().withTimes(LONG, LONG, SHORT, LONG));
         try (RawClient client = started.connect()) {
             assertThat(client.rest()).isEmpty();
         }
@@ -195,11 +197,11 @@ class HttpLimitsIT {
 
     @Test
     void shouldLetALongPollStandLongerThanTheIdleTime() throws IOException {
-        TestNode started = start(SHORT);
+        TestNode started = start(HttpLimits.defaults().withTimes(LONG, LONG, Duration.ofSeconds(2), LONG));
         started.groups.with("orders", GroupConfig.Ordering.NONE);
         try (RawClient client = started.connect()) {
             RawClient.RawResponse response =
-                    client.call("POST", "/v1/groups/orders/receive", TestNode.ADMIN, "{\"wait\":\"800ms\"}");
+                    client.call("POST", "/v1/groups/orders/receive", TestNode.ADMIN, "{\"wait\":\"2500ms\"}");
 
             assertThat(response.status()).isEqualTo(200);
         }
@@ -207,7 +209,7 @@ class HttpLimitsIT {
 
     @Test
     void shouldCloseAConnectionWhoseClientTakesNothing() throws IOException {
-        TestNode started = start(SHORT);
+        TestNode started = start(HttpLimits.defaults().withTimes(LONG, LONG, LONG, SHORT));
         started.log.append(1_000);
         try (RawClient client = started.connect()) {
             // The response exceeds all buffers on the way; the client reads none of it.
@@ -215,9 +217,8 @@ class HttpLimitsIT {
             client.send(RawClient.request("GET", "/v1/streams/main/events?limit=1000", TestNode.ADMIN, "")
                     .repeat(200));
 
-            await().atMost(Duration.ofSeconds(8))
-                    .untilAsserted(() ->
-                            assertThat(started.counters.hits(Limit.WRITE_STALL)).isEqualTo(1));
+            await().untilAsserted(() ->
+                    assertThat(started.counters.hits(Limit.WRITE_STALL)).isEqualTo(1));
         }
         await().untilAsserted(
                         () -> assertThat(started.counters.unsentResponseBytes()).isZero());

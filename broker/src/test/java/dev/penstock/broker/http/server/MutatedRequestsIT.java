@@ -32,9 +32,12 @@ class MutatedRequestsIT {
 
     private static final int REQUESTS = Integer.getInteger("penstock.requests", 20_000);
 
-    /** Requests that are not complete, or swallow the one behind them, end by their deadline: a short one. */
+    /**
+     * Requests that are not complete, or swallow the one behind them, end by their deadline: a short one. The idle time is longer,
+     * because it also runs between a client's connect and its request.
+     */
     private static final HttpLimits LIMITS = HttpLimits.defaults()
-            .withTimes(Duration.ofMillis(40), Duration.ofMillis(40), Duration.ofMillis(40), Duration.ofSeconds(10));
+            .withTimes(Duration.ofMillis(40), Duration.ofMillis(40), Duration.ofSeconds(2), Duration.ofSeconds(10));
 
     private static final int CLIENTS = 4;
 

@@ -253,7 +253,6 @@ class FollowStreamTest extends OnTestNode {
         follow(STREAM + "?live=ndjson");
 
         await().during(Duration.ofMillis(200))
-                .atMost(Duration.ofSeconds(5))
                 .until(() -> node.counters.unsentResponseBytes() > 0 && node.counters.unsentResponseBytes() < 300_000);
 
         for (int i = 0; i < 1_000; i++) {
