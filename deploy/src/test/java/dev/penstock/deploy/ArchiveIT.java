@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.penstock.testcontainers.PenstockContainer;
 import dev.penstock.testkit.FreePorts;
+import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestEndpoint;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -63,6 +64,7 @@ class ArchiveIT {
         shell.export("XDG_STATE_HOME", directory.resolve("state"));
         shell.export("XDG_CACHE_HOME", Path.of("target/cache").toAbsolutePath());
         shell.export("PENSTOCK_NO_RECORDING", 1);
+        TestCluster.LONG_WAITS.forEach(shell::export);
         shell.export("PENSTOCK_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
         shell.run("cp -R " + Shell.quoted(unpacked) + "/archive/. .");
     }

@@ -3,6 +3,7 @@ package dev.penstock.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,6 +56,7 @@ class FirstHourIT {
         shell.export("PYTHONDONTWRITEBYTECODE", 1);
         shell.export("PATH", home.resolve("bin") + ":" + System.getenv("PATH"));
         shell.export("HOME", home);
+        TestCluster.LONG_WAITS.forEach(shell::export);
         shell.export("XDG_STATE_HOME", home.resolve("state"));
         shell.export("XDG_CACHE_HOME", Path.of("target/cache").toAbsolutePath());
     }

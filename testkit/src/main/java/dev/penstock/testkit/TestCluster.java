@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,7 +37,15 @@ public abstract class TestCluster {
     public static final String PUBLICATION = "penstock";
 
     /** A line of the configuration with which a busy machine causes no election. A killed leader is still replaced at once. */
-    public static final String LONG_TIMEOUTS = "timeouts: { election_min: 3s, election_max: 6s, leader_wait: 30s }";
+    public static final String LONG_TIMEOUTS =
+            "timeouts: { election_min: 3s, election_max: 6s, step_down_wait: 6s, leader_wait: 30s }";
+
+    /**
+     * The waits of {@link #LONG_TIMEOUTS} as variables, for a node whose configuration the test does not write. With the defaults even a
+     * single node steps down when its JVM has paused for 2 seconds, and a request that takes 5 seconds ends with {@code OUTCOME_UNKNOWN}.
+     */
+    public static final Map<String, String> LONG_WAITS =
+            Map.of("PENSTOCK_TIMEOUTS__STEP_DOWN_WAIT", "6s", "PENSTOCK_TIMEOUTS__LEADER_WAIT", "30s");
 
     public static final String LOCAL_WEBHOOKS = "webhooks: { allowed_networks: [127.0.0.1] }";
 
@@ -110,6 +119,19 @@ public abstract class TestCluster {
                 .timeout(TIMEOUT)
                 .build();
         return http.send(request, HttpResponse.BodyHandlers.ofString());
+    }
+
+    /** Asks a node to make another one the leader, and returns the response with which the transfer has ended. */
+    public final HttpResponse<String> transferLeader(int asked, int to) {
+        return endOfChange(() -> send(asked, "POST", "/v1/cluster/transfer-leader", "{\"to\":\"n" + (to + 1) + "\"}"));
+    }
+
+    /** A change of members that takes long gets a 202, after which the same request waits for the same change. */
+    public static HttpResponse<String> endOfChange(Callable<HttpResponse<String>> request) {
+        return await("the end of a change of members")
+                .atMost(TIMEOUT)
+                .pollDelay(Duration.ZERO)
+                .until(request, response -> response.statusCode() != 202);
     }
 
     /** Waits until a node leads and reads a source. */

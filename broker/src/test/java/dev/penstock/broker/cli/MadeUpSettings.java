@@ -16,6 +16,7 @@ import dev.penstock.broker.features.documents.DocumentSettings;
 import dev.penstock.broker.node.Node;
 import dev.penstock.broker.node.NodeSettings;
 import dev.penstock.client.PenstockClient;
+import dev.penstock.testkit.TestCluster;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -49,7 +50,7 @@ record MadeUpSettings(Path home, URI node) {
         Path file = Files.writeString(home.resolve("penstock.yaml"), CONFIGURATION.formatted(SECRET, port, port + 100));
         checkConfiguration(file, arguments[2]);
         checkLevel();
-        Node node = Node.open(ConfigLoader.load(file, Map.of()).config());
+        Node node = Node.open(ConfigLoader.load(file, TestCluster.LONG_WAITS).config());
         try (node) {
             new MadeUpSettings(home, URI.create("http://127.0.0.1:" + port)).check(arguments[2]);
         }

@@ -6,6 +6,7 @@ import dev.penstock.broker.cli.common.CliEnvironment;
 import dev.penstock.broker.node.Node;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.testkit.FreePorts;
+import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestPostgres;
 import java.io.IOException;
 import java.net.URI;
@@ -32,7 +33,7 @@ public final class NewNode implements AutoCloseable {
                 Files.readString(file)
                         .replace(":7800'", ":" + ports.get(0) + "'")
                         .replace(":7900'", ":" + ports.get(1) + "'"));
-        NodeConfig config = ConfigLoader.load(file, Map.of()).config();
+        NodeConfig config = ConfigLoader.load(file, TestCluster.LONG_WAITS).config();
         node = Node.open(config);
         String url = "http://localhost:" + ports.get(0);
         String token =

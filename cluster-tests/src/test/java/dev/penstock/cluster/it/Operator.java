@@ -8,6 +8,7 @@ import dev.penstock.client.PenstockClient;
 import dev.penstock.local.process.BrokerProgram;
 import dev.penstock.local.process.ManagedProcess;
 import dev.penstock.testkit.FreePorts;
+import dev.penstock.testkit.TestCluster;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -108,7 +109,9 @@ final class Operator implements AutoCloseable {
 
     void start(String... ids) throws IOException {
         for (String id : ids) {
-            List<String> command = new ArrayList<>(BrokerProgram.command());
+            List<String> command = new ArrayList<>(List.of("env"));
+            TestCluster.LONG_WAITS.forEach((name, value) -> command.add(name + "=" + value));
+            command.addAll(BrokerProgram.command());
             command.addAll(List.of("start", "--config", configuration(id).toString()));
             nodes.put(
                     id,

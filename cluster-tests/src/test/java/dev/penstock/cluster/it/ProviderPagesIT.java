@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.penstock.local.process.BrokerProgram;
 import dev.penstock.testkit.FreePorts;
+import dev.penstock.testkit.TestCluster;
 import dev.penstock.testkit.TestPostgres;
 import dev.penstock.testkit.Weight;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -132,13 +134,10 @@ class ProviderPagesIT {
     }
 
     private String run(String commands) throws Exception {
-        Map<String, String> variables = Map.of(
-                "PATH",
-                BrokerProgram.home() + ":" + System.getenv("PATH"),
-                "PENSTOCK_NO_BUILD",
-                "1",
-                "PENSTOCK_NO_RECORDING",
-                "1");
+        Map<String, String> variables = new HashMap<>(TestCluster.LONG_WAITS);
+        variables.put("PATH", BrokerProgram.home() + ":" + System.getenv("PATH"));
+        variables.put("PENSTOCK_NO_BUILD", "1");
+        variables.put("PENSTOCK_NO_RECORDING", "1");
         Application shell = Application.start(directory, variables, "bash", "-euc", commands);
         try {
             shell.awaitExit(0);

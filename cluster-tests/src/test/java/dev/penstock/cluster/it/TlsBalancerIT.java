@@ -3,9 +3,11 @@ package dev.penstock.cluster.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.testkit.FreePorts;
+import dev.penstock.testkit.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -58,13 +60,14 @@ class TlsBalancerIT {
     }
 
     private Application shell(String commands) throws IOException {
-        Map<String, String> variables = Map.of(
+        Map<String, String> variables = new HashMap<>(TestCluster.LONG_WAITS);
+        variables.putAll(Map.of(
                 "PATH", Path.of("..").toRealPath() + ":" + System.getenv("PATH") + ":/usr/sbin",
                 "PENSTOCK_NO_BUILD", "1",
                 "CLASSPATH", System.getProperty("java.class.path"),
                 "AWS_EC2_METADATA_DISABLED", "true",
                 "AWS_CONFIG_FILE", "/dev/null",
-                "AWS_SHARED_CREDENTIALS_FILE", "/dev/null");
+                "AWS_SHARED_CREDENTIALS_FILE", "/dev/null"));
         return Application.start(directory, variables, "sh", "-euc", commands);
     }
 

@@ -9,6 +9,7 @@ import dev.penstock.broker.cli.CliRun;
 import dev.penstock.broker.cli.common.CliEnvironment;
 import dev.penstock.broker.node.Node;
 import dev.penstock.testkit.FreePorts;
+import dev.penstock.testkit.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,8 @@ record BackupNodes(Path directory) {
     }
 
     void withNode(String file, Consumer<CliEnvironment> use) throws Exception {
-        NodeConfig config = ConfigLoader.load(Path.of(file), Map.of()).config();
+        NodeConfig config =
+                ConfigLoader.load(Path.of(file), TestCluster.LONG_WAITS).config();
         try (Node node = Node.open(config)) {
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> node.raft().leaderView().leadership().leads()

@@ -128,7 +128,7 @@ class HarmlessMirrorsIT {
         // Only a fill that begins again would bring this row back.
         sql(COPY, "delete from b where id = 1");
         sql(SOURCE, "update b set v = 'taken' where id % 100 = 0; delete from b where id % 200 = 0");
-        call("POST", "/v1/cluster/transfer-leader", "{'to':'n%d'}".formatted(1 + (cluster.leader() + 1) % 3));
+        cluster.client().members().transferLeader("n" + (cluster.follower() + 1));
         call("PATCH", "/v1/sinks/long", "{'verify_rate':0}");
         cluster.client().waitFor(name, TIMEOUT);
 

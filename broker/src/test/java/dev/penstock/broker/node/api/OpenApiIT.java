@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -158,7 +159,7 @@ class OpenApiIT {
     }
 
     private void run(Example example) throws Exception {
-        HttpResponse<String> answer = send(
+        Callable<HttpResponse<String>> request = () -> send(
                 example.operation().method(),
                 living(example.target()),
                 switch (example.name()) {
@@ -167,6 +168,10 @@ class OpenApiIT {
                     default -> ADMIN;
                 },
                 living(example.body()));
+
+        HttpResponse<String> answer = example.operation().path().startsWith("/v1/cluster/")
+                ? TestCluster.endOfChange(request)
+                : request.call();
 
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(example.status());
         new ResponseCheck(document).check(example, answer);

@@ -44,10 +44,7 @@ class UnfitNodesIT {
 
             for (int unfit : List.of(forgotten, keyless)) {
                 long term = cluster.client().cluster().term();
-                String to = "{\"to\":\"" + id(unfit) + "\"}";
-                assertThat(cluster.send(fit, "POST", "/v1/cluster/transfer-leader", to)
-                                .statusCode())
-                        .isEqualTo(200);
+                assertThat(cluster.transferLeader(fit, unfit).statusCode()).isEqualTo(200);
                 await().atMost(TIMEOUT)
                         .until(() -> cluster.electedLeader() == fit
                                 && cluster.client().cluster().term() > term);

@@ -211,10 +211,8 @@ final class Trial implements AutoCloseable {
 
     private void moveLeader() {
         synchronized (LEADER) {
-            api.send(
-                    "POST",
-                    "cluster/transfer-leader",
-                    "{'to':'n" + (1 + api.cluster().follower()) + "'}");
+            String target = "{'to':'n" + (1 + api.cluster().follower()) + "'}";
+            TestCluster.endOfChange(() -> api.send("POST", "cluster/transfer-leader", target));
         }
     }
 

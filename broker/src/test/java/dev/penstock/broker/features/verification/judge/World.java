@@ -192,11 +192,7 @@ final class World implements AutoCloseable {
             case "go-back" -> goBack(step);
             case "transfer-leader" -> {
                 synchronized (LEADER) {
-                    cluster.send(
-                            cluster.leader(),
-                            "POST",
-                            "/v1/cluster/transfer-leader",
-                            "{\"to\":\"n" + (1 + n % 3) + "\"}");
+                    cluster.transferLeader(cluster.leader(), n % 3);
                 }
             }
             case "row-security" -> hideRow();
