@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param leader id of the leader; null while there is none
  * @param featureLevel feature level of the cluster; lower than that of a node until an upgrade is finished
  * @param skippedEntries entries of the Raft log that operators skipped, because no node could apply them
- * @param node id of the node that has answered; null for 0.1.0
- * @param mayFail number of further members that can fail while the cluster still serves; null for 0.1.0
+ * @param node id of the node that has answered
+ * @param mayFail number of further members that can fail while the cluster still serves
  * @param history null until the cluster has one
  */
 public record ClusterInfo(
@@ -22,8 +22,8 @@ public record ClusterInfo(
         List<Source> sources,
         int featureLevel,
         List<SkippedEntry> skippedEntries,
-        @Nullable String node,
-        @Nullable Integer mayFail,
+        String node,
+        Integer mayFail,
         @Nullable History history) {
 
     public ClusterInfo {
@@ -62,7 +62,7 @@ public record ClusterInfo(
      * @param featureLevel feature level of its version; null while it does not respond
      * @param version of its program; null while it does not respond
      * @param commit that its program was built from; null if the version is
-     * @param inStep whether it follows the leader closely enough to count for the majority; null if 0.1.0 has answered
+     * @param inStep whether it follows the leader closely enough to count for the majority
      * @param lagEntries committed entries of the Raft log that it has not applied; null while it does not respond
      * @param disk null while it does not respond
      */
@@ -78,7 +78,7 @@ public record ClusterInfo(
             @Nullable Integer featureLevel,
             @Nullable String version,
             @Nullable String commit,
-            @Nullable Boolean inStep,
+            Boolean inStep,
             @Nullable Long lagEntries,
             @Nullable Disk disk) {}
 

@@ -63,18 +63,6 @@ public final class Sources {
             tables = List.copyOf(tables);
         }
 
-        /** Source with the default format of bigint values. */
-        public NewSource(
-                String name,
-                String url,
-                @Nullable String password,
-                @Nullable String passwordFile,
-                @Nullable String slot,
-                @Nullable String publication,
-                List<String> tables) {
-            this(name, url, password, passwordFile, slot, publication, tables, null);
-        }
-
         @Override
         public String toString() {
             return "NewSource[" + name + "]";

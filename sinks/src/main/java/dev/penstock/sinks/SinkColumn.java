@@ -23,17 +23,6 @@ public record SinkColumn(
         boolean unparsed,
         boolean omitted) {
 
-    /** Makes a column whose value is not omitted. */
-    public SinkColumn(
-            String name,
-            Optional<ColumnType> type,
-            JsonSlice value,
-            Optional<JsonSlice> oldValue,
-            boolean oldValueOmitted,
-            boolean unparsed) {
-        this(name, type, value, oldValue, oldValueOmitted, unparsed, false);
-    }
-
     /** Returns true for a large value that an update has left alone. The event lacks it, so the destination must keep what it has. */
     public boolean unchanged() {
         return value.length() == 0 && !omitted;

@@ -229,7 +229,8 @@ public abstract class TestCluster {
     /** Adds the source, and waits until it captures changes. */
     public final void addSource() {
         client().sources()
-                .add(new Sources.NewSource(stream(), sourceUrl(), PASSWORD, null, stream(), PUBLICATION, List.of()));
+                .add(new Sources.NewSource(
+                        stream(), sourceUrl(), PASSWORD, null, stream(), PUBLICATION, List.of(), null));
         await("the source " + stream())
                 .atMost(TIMEOUT)
                 .until(

@@ -137,7 +137,7 @@ class AddedTableClusterIT {
                 "create publication far for table stop");
         String url = postgres.readerUrl(TestPostgres.DATABASE).replace(":" + postgres.port(), ":" + relay.port())
                 + "?sslmode=require";
-        client.sources().add(new Sources.NewSource(SOURCE, url, null, null, SOURCE, SOURCE, List.of()));
+        client.sources().add(new Sources.NewSource(SOURCE, url, null, null, SOURCE, SOURCE, List.of(), null));
         until(() -> client.sources().show(SOURCE).phase().equals("ready"));
     }
 

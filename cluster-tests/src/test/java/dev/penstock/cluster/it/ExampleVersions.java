@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,8 +16,8 @@ import org.junit.jupiter.params.provider.ArgumentsProvider;
 import org.junit.jupiter.params.support.ParameterDeclarations;
 
 /**
- * Finds an example as it is today, and as it is in each release that has the turn. Versions with the same code count once, so a release
- * costs time only after its example has been changed.
+ * Finds an example as it is today, and as it is in the newest release. The second counts only if its code differs, so the release costs
+ * time only after its example has been changed.
  */
 final class ExampleVersions implements ArgumentsProvider {
     private static final Pattern PROGRAM = Pattern.compile("(?s)```(?:java|python|ts)\n.*?```");
@@ -34,16 +33,11 @@ final class ExampleVersions implements ArgumentsProvider {
     /** Returns absolute paths, today's first. */
     static List<Path> of(String example) throws IOException, InterruptedException {
         Path today = ReleasedFiles.CHECKOUT.resolve(example);
-        Map<String, Path> byCode = new LinkedHashMap<>(Map.of(code(today), today));
-        for (String release : ReleasedFiles.releases()) {
-            for (Path root : ReleasedFiles.of(release).stream().toList()) {
-                Path released = root.resolve(example);
-                if (Files.exists(released)) {
-                    byCode.putIfAbsent(code(released), released);
-                }
-            }
-        }
-        return List.copyOf(byCode.values());
+        Path released = ReleasedFiles.root()
+                .map(root -> root.resolve(example))
+                .filter(Files::exists)
+                .orElse(today);
+        return code(released).equals(code(today)) ? List.of(today) : List.of(today, released);
     }
 
     private static String code(Path example) throws IOException {

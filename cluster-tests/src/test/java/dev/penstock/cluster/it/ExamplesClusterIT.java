@@ -123,7 +123,7 @@ class ExamplesClusterIT {
     }
 
     private static Webhooks.Settings to(String url) {
-        return new Webhooks.Settings(url, null, null, null, null, null, Map.of());
+        return new Webhooks.Settings(url, null, null, null, null, null, Map.of(), null, null);
     }
 
     private static GroupSpec ofOrders(String name) {

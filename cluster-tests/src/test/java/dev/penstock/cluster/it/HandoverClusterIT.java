@@ -51,7 +51,9 @@ class HandoverClusterIT {
             // given: a webhook with requests on their way, and consumers that have just acknowledged
             String url = endpoint.url("/");
             client.webhooks()
-                    .create(group("handover-hook"), new Webhooks.Settings(url, null, null, null, null, null, Map.of()));
+                    .create(
+                            group("handover-hook"),
+                            new Webhooks.Settings(url, null, null, null, null, null, Map.of(), null, null));
             client.createGroup(group("handover").visibleAfter(Duration.ofMinutes(10)));
             Rows.insert(cluster, ROWS);
             int leader = cluster.leader();

@@ -108,7 +108,7 @@ class HostedPostgresClusterIT {
                 "create table near.load (id int primary key)",
                 "create publication hosted for table near.load, " + Neighbours.TABLES);
         String url = postgres.readerUrl(TestPostgres.DATABASE) + "?sslmode=require&channel_binding=require";
-        client.sources().add(new Sources.NewSource(NAME, url, null, null, NAME, NAME, List.of()));
+        client.sources().add(new Sources.NewSource(NAME, url, null, null, NAME, NAME, List.of(), null));
         await().atMost(TestCluster.TIMEOUT)
                 .until(() -> client.sources().show(NAME).phase().equals("ready"));
         client.createGroup(GroupSpec.named(NAME).on(NAME).visibleAfter(Duration.ofSeconds(10)));

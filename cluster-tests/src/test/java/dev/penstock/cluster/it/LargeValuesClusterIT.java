@@ -79,7 +79,14 @@ class LargeValuesClusterIT {
                 "create publication penstock for all tables");
         client.sources()
                 .add(new Sources.NewSource(
-                        STREAM, source.readerUrl(TestPostgres.DATABASE), null, null, null, "penstock", List.of()));
+                        STREAM,
+                        source.readerUrl(TestPostgres.DATABASE),
+                        null,
+                        null,
+                        null,
+                        "penstock",
+                        List.of(),
+                        null));
         until(() -> client.sources().show(STREAM).phase().equals("ready"));
         source.execute("select pg_create_logical_replication_slot('judge', 'test_decoding')");
         copies.execute("create schema fitting; set search_path = fitting; " + TABLES[0] + "; " + TABLES[1]);

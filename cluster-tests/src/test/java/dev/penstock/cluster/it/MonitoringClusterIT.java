@@ -152,7 +152,9 @@ class MonitoringClusterIT {
         PenstockClient client = cluster.client();
         String closed = "http://127.0.0.1:" + FreePorts.one();
         client.webhooks()
-                .create(GroupSpec.named("hook"), new Webhooks.Settings(closed, null, null, null, null, null, Map.of()));
+                .create(
+                        GroupSpec.named("hook"),
+                        new Webhooks.Settings(closed, null, null, null, null, null, Map.of(), null, null));
         client.sinks()
                 .create(
                         GroupSpec.named("audit"),

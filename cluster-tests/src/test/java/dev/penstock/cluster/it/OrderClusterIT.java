@@ -99,8 +99,8 @@ class OrderClusterIT {
                     .inOrder()
                     .ofTables(List.of("public.orders"))
                     .matching("record.note like 'round %'");
-            Webhooks.Settings endpoint =
-                    new Webhooks.Settings(receiver.url(), null, null, Duration.ofSeconds(1), null, null, Map.of());
+            Webhooks.Settings endpoint = new Webhooks.Settings(
+                    receiver.url(), null, null, Duration.ofSeconds(1), null, null, Map.of(), null, null);
             String secret = cluster.client().webhooks().create(group, endpoint).secret();
             receiver.verifyBy(secret);
             postgres.execute(

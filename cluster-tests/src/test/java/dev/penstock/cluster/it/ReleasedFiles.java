@@ -5,14 +5,13 @@ import dev.penstock.testkit.RunReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
 
-/** The manuals and the examples of the releases, which git writes below {@code target}. Thread-safe. */
+/** The manual and the examples of the newest release, which git writes below {@code target}. Thread-safe. */
 final class ReleasedFiles {
     static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
 
@@ -23,17 +22,17 @@ final class ReleasedFiles {
             tar -x -f "$1/files.tar" -C "$1"
             """;
 
-    private static final Map<String, Path> EXTRACTED = new HashMap<>();
+    private static @Nullable Path extracted;
 
     private ReleasedFiles() {}
 
-    /** Returns the commits of the releases that have the turn, the newest first. */
-    static List<String> releases() throws IOException {
+    /** Returns the commit of the newest release, which is the first one in the changelog. */
+    private static String commit() throws IOException {
         return RELEASE.matcher(Files.readString(CHECKOUT.resolve("CHANGELOG.md")))
                 .results()
-                .map(heading -> heading.group(1))
-                .filter(commit -> !isResting(commit))
-                .toList();
+                .findFirst()
+                .orElseThrow()
+                .group(1);
     }
 
     /** Returns whether {@code .ci/run} has left the release to another run. */
@@ -45,8 +44,9 @@ final class ReleasedFiles {
     }
 
     /** Returns the root of the release's files, or nothing if the checkout lacks the commit. */
-    static synchronized Optional<Path> of(String commit) throws IOException, InterruptedException {
-        if (!EXTRACTED.containsKey(commit) && hasCommit(commit)) {
+    static synchronized Optional<Path> root() throws IOException, InterruptedException {
+        String commit = commit();
+        if (extracted == null && hasCommit(commit)) {
             Path root = Path.of("target/released-files", commit).toAbsolutePath();
             FileTrees.delete(Files.createDirectories(root));
             NpmProject.runIn(
@@ -56,14 +56,14 @@ final class ReleasedFiles {
                     EXTRACT,
                     commit,
                     Files.createDirectories(root).toString());
-            EXTRACTED.put(commit, root);
+            extracted = root;
         }
-        return Optional.ofNullable(EXTRACTED.get(commit));
+        return Optional.ofNullable(extracted);
     }
 
     /** Skips the test if the checkout lacks the commit. */
-    static void assumePresent(String commit) throws IOException, InterruptedException {
-        Assumptions.assumeTrue(of(commit).isPresent(), RunReport.MISSING_RELEASE + commit);
+    static void assumePresent() throws IOException, InterruptedException {
+        Assumptions.assumeTrue(root().isPresent(), RunReport.MISSING_RELEASE + commit());
     }
 
     /** Git ends with 1 if it lacks the commit. If it cannot read the repository, the extraction fails with the reason. */

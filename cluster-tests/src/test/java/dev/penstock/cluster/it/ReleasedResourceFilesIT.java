@@ -32,10 +32,9 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Applies each resource file in the manuals and the examples of the releases. Only its hosts are replaced. */
+/** Applies each resource file in the manual and the examples of the newest release. Only its hosts are replaced. */
 @Tag("slow")
 @OnSharedCluster(perTest = true)
 class ReleasedResourceFilesIT {
@@ -73,23 +72,18 @@ class ReleasedResourceFilesIT {
         this.cluster = cluster;
     }
 
-    /** Returns each text once, or one empty text for a release whose commit is missing. */
-    static Stream<Arguments> files() throws IOException, InterruptedException {
-        List<Arguments> files = new ArrayList<>();
+    /** Returns each text once, or one empty text if the commit of the release is missing. */
+    static Stream<Named<String>> files() throws IOException, InterruptedException {
+        Optional<Path> root = ReleasedFiles.root();
+        if (root.isEmpty()) {
+            return Stream.of(Named.of("no files", ""));
+        }
+        List<Named<String>> files = new ArrayList<>();
         Set<String> known = new HashSet<>();
-        for (String release : ReleasedFiles.releases()) {
-            Optional<Path> root = ReleasedFiles.of(release);
-            if (root.isEmpty()) {
-                files.add(Arguments.of(release, ""));
-                continue;
-            }
-            try (Stream<Path> paths = Files.walk(root.get())) {
-                for (Path path : paths.sorted().toList()) {
-                    String name = root.get().relativize(path).toString();
-                    textsIn(path)
-                            .filter(known::add)
-                            .forEach(text -> files.add(Arguments.of(release, Named.of(name, text))));
-                }
+        try (Stream<Path> paths = Files.walk(root.get())) {
+            for (Path path : paths.sorted().toList()) {
+                String name = root.get().relativize(path).toString();
+                textsIn(path).filter(known::add).forEach(text -> files.add(Named.of(name, text)));
             }
         }
         return files.stream();
@@ -107,8 +101,8 @@ class ReleasedResourceFilesIT {
 
     @ParameterizedTest
     @MethodSource("files")
-    void shouldApplyExportAndDeliver(String release, String text) throws Exception {
-        ReleasedFiles.assumePresent(release);
+    void shouldApplyExportAndDeliver(String text) throws Exception {
+        ReleasedFiles.assumePresent();
         prepareDatabase(text);
         try (TestEndpoint endpoint = new TestEndpoint(number -> 200)) {
             String file = text.replaceAll(

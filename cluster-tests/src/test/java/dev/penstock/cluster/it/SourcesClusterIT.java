@@ -93,7 +93,7 @@ class SourcesClusterIT {
         postgres.executeIn(
                 crm, "create table leads(id bigint primary key)", "create publication penstock for table leads");
         sources.add(new Sources.NewSource(
-                crm, postgres.url(TestCluster.ROLE, crm), TestCluster.PASSWORD, null, crm, null, List.of()));
+                crm, postgres.url(TestCluster.ROLE, crm), TestCluster.PASSWORD, null, crm, null, List.of(), null));
         // What is committed before there is a slot is for a backfill.
         Awaitility.await()
                 .atMost(TestCluster.TIMEOUT)

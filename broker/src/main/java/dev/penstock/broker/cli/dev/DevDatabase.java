@@ -71,7 +71,7 @@ public final class DevDatabase {
     }
 
     Sources.NewSource asSource(String stream) {
-        return new Sources.NewSource(stream, login.text(), null, null, name, name, List.of());
+        return new Sources.NewSource(stream, login.text(), null, null, name, name, List.of(), null);
     }
 
     void select(PublicationSql.Selection selection) {

@@ -60,7 +60,7 @@ record NodeAnswer(String url, String json, ClusterInfo cluster, List<Alert> aler
 
     /** The id of the node, or its URL if it does not say. */
     String name() {
-        return Objects.requireNonNullElse(cluster.node(), url);
+        return cluster.node();
     }
 
     boolean hasLeader() {

@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -72,9 +71,7 @@ record NodeAnswers(List<NodeAnswer> answers, Map<String, String> failures) {
 
     long mayFail() {
         NodeAnswer preferred = preferred();
-        return preferred.hasLeader()
-                ? Objects.requireNonNullElse(preferred.cluster().mayFail(), 0)
-                : 0;
+        return preferred.hasLeader() ? preferred.cluster().mayFail() : 0;
     }
 
     int exitCode() {

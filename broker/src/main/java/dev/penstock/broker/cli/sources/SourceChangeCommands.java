@@ -111,7 +111,8 @@ final class SourceChangeCommands {
                             nodePasswordFile,
                             slot,
                             publication,
-                            tables),
+                            tables,
+                            null),
                     given);
             show(session, added);
         }

@@ -157,8 +157,8 @@ final class SourceTableCommands {
                 return databases.tables(orOnlySource(database, "SOURCE"));
             }
             DatabaseArgument target = DatabaseArgument.parse(database, "", session.cli());
-            return databases.tables(
-                    new Sources.NewSource("main", target.url().text(), target.password(), null, null, null, List.of()));
+            return databases.tables(new Sources.NewSource(
+                    "main", target.url().text(), target.password(), null, null, null, List.of(), null));
         }
     }
 

@@ -246,7 +246,7 @@ class EveryDestinationTest {
     @Test
     void shouldTakeNullAsTheDefaultOnlyUnderThePathOfSinks() {
         Map<String, Object> unset = Collections.singletonMap("batch_size", null);
-        Webhooks.Settings none = new Webhooks.Settings(null, null, null, null, null, null, Map.of());
+        Webhooks.Settings none = new Webhooks.Settings(null, null, null, null, null, null, Map.of(), null, null);
         run("webhooks update hook --batch-size 7");
 
         assertThat(client.webhooks()

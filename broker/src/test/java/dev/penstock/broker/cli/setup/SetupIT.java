@@ -55,7 +55,7 @@ class SetupIT {
                 "postgres", "create database " + name, "create role " + name + " login password 's3cret'");
         String url = "psql 'postgresql://" + name + ":s3cret@localhost:" + node.postgres.port() + "/" + name
                 + "?sslmode=prefer&channel_binding=prefer'";
-        return new Sources.NewSource(name, url, null, null, null, null, List.of(tables));
+        return new Sources.NewSource(name, url, null, null, null, null, List.of(tables), null);
     }
 
     private static List<String> failed(DatabaseReport report) {
@@ -88,7 +88,7 @@ class SetupIT {
         }
         String missing = "postgresql://shop@localhost:" + node.postgres.port() + "/missing";
         assertThatThrownBy(() -> databases.fix(
-                        new Sources.NewSource("shop", missing, null, null, null, null, List.of()),
+                        new Sources.NewSource("shop", missing, null, null, null, null, List.of(), null),
                         List.of(full),
                         OWNER))
                 .hasMessageContaining("cannot connect to the database, so nothing was run");
@@ -184,9 +184,16 @@ class SetupIT {
     @Test
     void shouldSayWhyItCannotAskADatabase() {
         String missing = "postgresql://postgres@localhost:" + node.postgres.port() + "/missing";
-        Sources.NewSource source = new Sources.NewSource("x", missing, null, null, null, null, List.of());
+        Sources.NewSource source = new Sources.NewSource("x", missing, null, null, null, null, List.of(), null);
         Sources.NewSource pasted = new Sources.NewSource(
-                "x", missing.replace("postgres@", "postgres:[YOUR-PASSWORD]@"), null, null, null, null, List.of());
+                "x",
+                missing.replace("postgres@", "postgres:[YOUR-PASSWORD]@"),
+                null,
+                null,
+                null,
+                null,
+                List.of(),
+                null);
 
         assertThat(failed(databases.check(source))).containsExactly("connection");
         assertThatThrownBy(() -> databases.tables(source)).hasMessageContaining("missing");

@@ -96,8 +96,8 @@ class FirstSourceIT {
     @Test
     void shouldShowTheRefusalsOfTheClusterInTheCheck() {
         for (Sources.NewSource source : List.of(
-                new Sources.NewSource("second", url, "first", null, "old", "pub", List.of()),
-                new Sources.NewSource("neondb", url, "first", null, "fresh", "pub", List.of()))) {
+                new Sources.NewSource("second", url, "first", null, "old", "pub", List.of(), null),
+                new Sources.NewSource("neondb", url, "first", null, "fresh", "pub", List.of(), null))) {
             List<Finding> failed = failed(databases.check(source));
 
             assertThat(failed).extracting(Finding::check).containsExactly("source");

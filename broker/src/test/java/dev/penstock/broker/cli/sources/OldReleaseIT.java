@@ -102,7 +102,8 @@ class OldReleaseIT {
         assertThat(run(true, "doctor --config " + home.resolve("localhost/penstock.yaml")))
                 .contains(RISK);
 
-        Sources.NewSource source = new Sources.NewSource("filed", url, null, null, null, null, List.of("public.t"));
+        Sources.NewSource source =
+                new Sources.NewSource("filed", url, null, null, null, null, List.of("public.t"), null);
         assertThat(cluster.client()
                         .sources()
                         .databases()

@@ -65,7 +65,7 @@ class SourceDefaultsIT {
         sql("ids", "insert into t values (9007199254740993)");
         SourceInfo byApi = cluster.client()
                 .sources()
-                .add(new Sources.NewSource("numbers", url, null, null, null, null, List.of()));
+                .add(new Sources.NewSource("numbers", url, null, null, null, null, List.of(), null));
 
         assertThat(run("tail ids --at earliest --limit 1").out()).contains("\"9007199254740993\"");
         assertThat(byApi.warnings()).anyMatch(warning -> warning.contains("JavaScript rounds"));

@@ -191,7 +191,8 @@ class TimersIT {
                 "Africa/Lagos",
                 null,
                 null,
-                List.of("owners WHERE name = 'marked-name'"), null);
+                List.of("owners WHERE name = 'marked-name'"),
+                null);
         assertThat(cluster.client().timers().add("expiry", null, rule).toString())
                 .contains("marked-pin", "marked-name");
         PenstockClient viewer = new PenstockClient(

@@ -58,7 +58,8 @@ class ReleasedApiTest {
             gather(name + " body", body.getValue().get("schema"), true);
         }
         document.responses(operation).forEach((status, response) -> {
-            // A route may stop refusing for a conflict, such as an unfinished upgrade. The codes of problems have lines of their own.
+            // A route may stop refusing for a conflict, such as an unfinished upgrade. The codes of problems have lines
+            // of their own.
             if (!status.equals("409")) {
                 lines.add(name + " " + status);
             }
