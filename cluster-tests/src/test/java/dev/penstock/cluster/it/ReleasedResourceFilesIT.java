@@ -144,9 +144,15 @@ class ReleasedResourceFilesIT {
         VARIABLE.matcher(file)
                 .results()
                 .map(name -> name.group(1))
-                .forEach(name -> variables.put(
-                        name, name.contains("PASSWORD") ? TestCluster.PASSWORD : "whsec_" + "A".repeat(32)));
+                .forEach(name -> variables.put(name, valueOf(name)));
         return Files.writeString(home.resolve("resources.yaml"), file).toString();
+    }
+
+    private String valueOf(String variable) {
+        if (variable.equals("DATABASE_URL")) {
+            return cluster.postgres().url();
+        }
+        return variable.contains("PASSWORD") ? TestCluster.PASSWORD : "whsec_" + "A".repeat(32);
     }
 
     private String penstock(String... arguments) {

@@ -58,7 +58,6 @@ record NodeAnswer(String url, String json, ClusterInfo cluster, List<Alert> aler
         return JSON.treeToValue(JSON.readTree(json).path("workers"), new TypeReference<List<WorkerLag>>() {});
     }
 
-    /** The id of the node, or its URL if it does not say. */
     String name() {
         return cluster.node();
     }
