@@ -1,4 +1,4 @@
-"""Programs written against the newest release find its names and their members, and can call them with the same arguments.
+"""Programs written against the newest release find its names and their members, and can call them as before.
 
 PENSTOCK_RELEASED_WRITE=FILE writes the list of this version.
 """
