@@ -466,7 +466,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem.UNKNOWN_GROUP"
         "409":
-          $ref: "#/components/responses/Problem.GROUP_CHANGED.UPGRADE_UNFINISHED"
+          $ref: "#/components/responses/Problem.GROUP_CHANGED"
         "410":
           $ref: "#/components/responses/Problem.OFFSET_ABANDONED.OFFSET_TRIMMED"
         "503":
@@ -512,7 +512,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem.UNKNOWN_GROUP"
         "409":
-          $ref: "#/components/responses/Problem.GROUP_CHANGED.UPGRADE_UNFINISHED"
+          $ref: "#/components/responses/Problem.GROUP_CHANGED"
         "410":
           $ref: "#/components/responses/Problem.OFFSET_ABANDONED"
         "503":
@@ -559,7 +559,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem.NOT_FOUND.UNKNOWN_GROUP"
         "409":
-          $ref: "#/components/responses/Problem.GROUP_CHANGED.UPGRADE_UNFINISHED"
+          $ref: "#/components/responses/Problem.GROUP_CHANGED"
         "410":
           $ref: "#/components/responses/Problem.OFFSET_ABANDONED"
         "503":
@@ -606,7 +606,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem.UNKNOWN_GROUP"
         "409":
-          $ref: "#/components/responses/Problem.GROUP_CHANGED.UPGRADE_UNFINISHED"
+          $ref: "#/components/responses/Problem.GROUP_CHANGED"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
   /v1/groups/{group}/receive:
@@ -1526,8 +1526,6 @@ paths:
           $ref: "#/components/responses/Problem.FORBIDDEN"
         "404":
           $ref: "#/components/responses/Problem.UNKNOWN_STREAM"
-        "409":
-          $ref: "#/components/responses/Problem.UPGRADE_UNFINISHED"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
     delete:
@@ -1602,8 +1600,6 @@ paths:
           $ref: "#/components/responses/Problem.FORBIDDEN"
         "404":
           $ref: "#/components/responses/Problem.UNKNOWN_STREAM"
-        "409":
-          $ref: "#/components/responses/Problem.UPGRADE_UNFINISHED"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OVERLOADED"
   /v1/streams/{stream}/events:
@@ -2723,7 +2719,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem.NOT_FOUND"
         "409":
-          $ref: "#/components/responses/Problem.DOCUMENTS_CONFLICT.UPGRADE_UNFINISHED"
+          $ref: "#/components/responses/Problem.DOCUMENTS_CONFLICT"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
   /v1/timers/{timer}/resume:
@@ -2762,7 +2758,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem.NOT_FOUND"
         "409":
-          $ref: "#/components/responses/Problem.DOCUMENTS_CONFLICT.UPGRADE_UNFINISHED"
+          $ref: "#/components/responses/Problem.DOCUMENTS_CONFLICT"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
   /v1/timers/{timer}/fire:
@@ -2800,7 +2796,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem.NOT_FOUND"
         "409":
-          $ref: "#/components/responses/Problem.DOCUMENTS_CONFLICT.UPGRADE_UNFINISHED"
+          $ref: "#/components/responses/Problem.DOCUMENTS_CONFLICT"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
   /v1/timers/{timer}/dismiss:
@@ -2838,7 +2834,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem.NOT_FOUND"
         "409":
-          $ref: "#/components/responses/Problem.DOCUMENTS_CONFLICT.UPGRADE_UNFINISHED"
+          $ref: "#/components/responses/Problem.DOCUMENTS_CONFLICT"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
   /v1/streams/{stream}/tables:
@@ -2900,8 +2896,6 @@ paths:
           $ref: "#/components/responses/Problem.FORBIDDEN"
         "404":
           $ref: "#/components/responses/Problem.UNKNOWN_STREAM"
-        "409":
-          $ref: "#/components/responses/Problem.UPGRADE_UNFINISHED"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OVERLOADED"
   /v1/streams/{stream}/tables/{table}:
@@ -2964,8 +2958,6 @@ paths:
           $ref: "#/components/responses/Problem.FORBIDDEN"
         "404":
           $ref: "#/components/responses/Problem.NOT_FOUND.UNKNOWN_STREAM"
-        "409":
-          $ref: "#/components/responses/Problem.UPGRADE_UNFINISHED"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OVERLOADED"
   /v1/streams/{stream}/row-types:
@@ -3933,7 +3925,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem.UNKNOWN_GROUP.UNKNOWN_STREAM"
         "409":
-          $ref: "#/components/responses/Problem.SOURCE_CONFLICT.BACKFILL_EXISTS.UPGRADE_UNFINISHED"
+          $ref: "#/components/responses/Problem.SOURCE_CONFLICT.BACKFILL_EXISTS"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
     get:
@@ -4888,8 +4880,6 @@ paths:
           $ref: "#/components/responses/Problem.FORBIDDEN"
         "404":
           $ref: "#/components/responses/Problem.UNKNOWN_GROUP"
-        "409":
-          $ref: "#/components/responses/Problem.UPGRADE_UNFINISHED"
         "503":
           $ref: "#/components/responses/Problem.OVERLOADED"
   /v1/me:
@@ -6351,7 +6341,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem.UNKNOWN_GROUP"
         "409":
-          $ref: "#/components/responses/Problem.GROUP_CHANGED.MASTER_KEY.UPGRADE_UNFINISHED"
+          $ref: "#/components/responses/Problem.GROUP_CHANGED.MASTER_KEY"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
   /v1/sinks/{sink}/verification:
@@ -6472,7 +6462,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem.UNKNOWN_GROUP"
         "409":
-          $ref: "#/components/responses/Problem.SOURCE_CONFLICT.FILL_REFUSED.MASTER_KEY.UPGRADE_UNFINISHED"
+          $ref: "#/components/responses/Problem.SOURCE_CONFLICT.FILL_REFUSED.MASTER_KEY"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
     get:
@@ -7105,12 +7095,6 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-    Problem.UPGRADE_UNFINISHED:
-      description: The cluster's upgrade is not finished (`UPGRADE_UNFINISHED`).
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
     Problem.SOURCE_CONFLICT:
       description: The state of the source does not allow this (`SOURCE_CONFLICT`).
       content:
@@ -7164,12 +7148,6 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-    Problem.DOCUMENTS_CONFLICT.UPGRADE_UNFINISHED:
-      description: Different documents or another timer have this name (`DOCUMENTS_CONFLICT`). The cluster's upgrade is not finished (`UPGRADE_UNFINISHED`).
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
     Problem.SOURCE_CONFLICT.BACKFILL_EXISTS:
       description: The state of the source does not allow this (`SOURCE_CONFLICT`). Another backfill prevents this (`BACKFILL_EXISTS`).
       content:
@@ -7184,12 +7162,6 @@ components:
             $ref: "#/components/schemas/Problem"
     Problem.UNKNOWN_GROUP.UNKNOWN_STREAM:
       description: No such group (`UNKNOWN_GROUP`). No such stream (`UNKNOWN_STREAM`).
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-    Problem.SOURCE_CONFLICT.BACKFILL_EXISTS.UPGRADE_UNFINISHED:
-      description: The state of the source does not allow this (`SOURCE_CONFLICT`). Another backfill prevents this (`BACKFILL_EXISTS`). The cluster's upgrade is not finished (`UPGRADE_UNFINISHED`).
       content:
         application/problem+json:
           schema:
@@ -7214,6 +7186,12 @@ components:
             $ref: "#/components/schemas/Problem"
     Problem.UPGRADE_UNFINISHED.MEMBER_CHANGE_REFUSED.MEMBER_CHANGE_RUNNING:
       description: The cluster's upgrade is not finished (`UPGRADE_UNFINISHED`). The members cannot be changed in this way (`MEMBER_CHANGE_REFUSED`). Another change of members is running (`MEMBER_CHANGE_RUNNING`).
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem.UPGRADE_UNFINISHED:
+      description: The cluster's upgrade is not finished (`UPGRADE_UNFINISHED`).
       content:
         application/problem+json:
           schema:
@@ -7272,8 +7250,8 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-    Problem.SOURCE_CONFLICT.FILL_REFUSED.MASTER_KEY.UPGRADE_UNFINISHED:
-      description: The state of the source does not allow this (`SOURCE_CONFLICT`). A stream cannot be filled with this range of the archive (`FILL_REFUSED`). The master key is missing or not the same on all nodes (`MASTER_KEY`). The cluster's upgrade is not finished (`UPGRADE_UNFINISHED`).
+    Problem.SOURCE_CONFLICT.FILL_REFUSED.MASTER_KEY:
+      description: The state of the source does not allow this (`SOURCE_CONFLICT`). A stream cannot be filled with this range of the archive (`FILL_REFUSED`). The master key is missing or not the same on all nodes (`MASTER_KEY`).
       content:
         application/problem+json:
           schema:
@@ -8021,7 +7999,7 @@ components:
           description: The number of further members that can fail while the cluster still serves.
         history:
           $ref: "#/components/schemas/ClusterHistory"
-          description: Missing until an upgrade from a version without histories is finished.
+          description: Missing until a leader has stored it.
         nodes:
           type: array
           items:
@@ -8076,7 +8054,7 @@ components:
       - ancestors
     ClusterNode:
       type: object
-      description: "What a node does not report, because it does not respond or has an older version, is null or 0."
+      description: "What a node does not report, because it does not respond, is null or 0."
       properties:
         id:
           type: string
@@ -8745,6 +8723,34 @@ components:
           - sink
           - pulse
           description: The messages and dead letters of a webhook or a sink need the scope `admin`.
+        kind:
+          type: string
+          enum:
+          - group
+          - queue
+          - pulse
+          - webhook
+          - sink
+          - archive
+        abilities:
+          type: array
+          items:
+            type: string
+            enum:
+            - receive
+            - send
+            - lease
+            - seek
+            - end
+            - filter
+            - rows
+            - delay
+            - dead_letters
+            - trim
+            - hide_columns
+            - reshape
+            - backfill
+          description: What a consumer of this kind can do. A request that needs another ability is refused.
         withheld:
           type: array
           items:
@@ -8867,6 +8873,8 @@ components:
       - ordering
       - created_at
       - delivery
+      - kind
+      - abilities
       - state
       - floor
       - scan
@@ -9811,6 +9819,34 @@ components:
           - sink
           - pulse
           description: The messages and dead letters of a webhook or a sink need the scope `admin`.
+        kind:
+          type: string
+          enum:
+          - group
+          - queue
+          - pulse
+          - webhook
+          - sink
+          - archive
+        abilities:
+          type: array
+          items:
+            type: string
+            enum:
+            - receive
+            - send
+            - lease
+            - seek
+            - end
+            - filter
+            - rows
+            - delay
+            - dead_letters
+            - trim
+            - hide_columns
+            - reshape
+            - backfill
+          description: What a consumer of this kind can do. A request that needs another ability is refused.
         withheld:
           type: array
           items:
@@ -9933,6 +9969,8 @@ components:
       - ordering
       - created_at
       - delivery
+      - kind
+      - abilities
     GroupChange:
       type: object
       properties:
@@ -13687,6 +13725,34 @@ components:
           description: "For a sink that keeps a copy, how many of its tables have each state."
         transform:
           $ref: "#/components/schemas/Transform"
+        kind:
+          type: string
+          enum:
+          - group
+          - queue
+          - pulse
+          - webhook
+          - sink
+          - archive
+        abilities:
+          type: array
+          items:
+            type: string
+            enum:
+            - receive
+            - send
+            - lease
+            - seek
+            - end
+            - filter
+            - rows
+            - delay
+            - dead_letters
+            - trim
+            - hide_columns
+            - reshape
+            - backfill
+          description: What a consumer of this kind can do. A request that needs another ability is refused.
         state:
           type: string
           enum:
@@ -13758,6 +13824,8 @@ components:
       - reason
       - failure
       - gap
+      - kind
+      - abilities
       - state
       - failing_since
       - paused_until
@@ -13942,17 +14010,52 @@ components:
           type: string
         description:
           type: string
+        kind:
+          type: string
+          enum:
+          - group
+          - queue
+          - pulse
+          - webhook
+          - sink
+          - archive
+        abilities:
+          type: array
+          items:
+            type: string
+            enum:
+            - receive
+            - send
+            - lease
+            - seek
+            - end
+            - filter
+            - rows
+            - delay
+            - dead_letters
+            - trim
+            - hide_columns
+            - reshape
+            - backfill
+          description: What a consumer of this kind can do. A request that needs another ability is refused.
         settings:
           type: array
           items:
             $ref: "#/components/schemas/SinkSetting"
+        shared_settings:
+          type: array
+          items:
+            type: string
       required:
       - name
       - description
+      - kind
+      - abilities
       - settings
+      - shared_settings
     SinkTypes:
       type: object
-      description: "The types of sinks. Each also has these `settings`, unless one of its own has the same name."
+      description: The types of sinks. Each also has those of these `settings` that its `shared_settings` names.
       properties:
         types:
           type: array
@@ -15737,6 +15840,34 @@ components:
           description: "Why it is disabled, or why nothing can be sent."
         transform:
           $ref: "#/components/schemas/Transform"
+        kind:
+          type: string
+          enum:
+          - group
+          - queue
+          - pulse
+          - webhook
+          - sink
+          - archive
+        abilities:
+          type: array
+          items:
+            type: string
+            enum:
+            - receive
+            - send
+            - lease
+            - seek
+            - end
+            - filter
+            - rows
+            - delay
+            - dead_letters
+            - trim
+            - hide_columns
+            - reshape
+            - backfill
+          description: What a consumer of this kind can do. A request that needs another ability is refused.
         state:
           type: string
           enum:
@@ -15813,6 +15944,8 @@ components:
       - proxy
       - client_certificate
       - reason
+      - kind
+      - abilities
       - state
       - failing_since
       - paused_until

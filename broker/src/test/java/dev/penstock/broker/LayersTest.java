@@ -5,14 +5,20 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsid
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.EventBatch;
+import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.StreamState;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -105,6 +111,7 @@ class LayersTest {
                 .that()
                 .resideInAnyPackage(
                         BASE + "alerts",
+                        BASE + "kinds",
                         BASE + "ports",
                         BASE + "status",
                         "dev.penstock.expressions..",
@@ -178,6 +185,26 @@ class LayersTest {
                 .should()
                 .callMethod(EventBatch.class, "bodies")
                 .check(CLASSES);
+    }
+
+    /** The machine keeps its own predicates. All other code asks a kind, so that a new kind cannot be forgotten. */
+    @Test
+    void shouldAskTheKindOfAConsumerOrStreamAndNotTheMarksOfTheMachine() {
+        Set<String> marks = Set.of(
+                GroupConfig.class.getName() + ".isSink()",
+                MachineView.class.getName() + ".isPushed(" + GroupState.class.getName() + ")",
+                StreamState.class.getName() + ".isFilled()",
+                StreamState.class.getName() + ".isInternal()",
+                StreamState.class.getName() + ".isFilledName(java.lang.String)");
+
+        assertThat(CLASSES.stream()
+                        .flatMap(type -> type.getMethods().stream())
+                        .filter(method -> marks.contains(method.getFullName())))
+                .hasSameSizeAs(marks)
+                .flatMap(JavaMethod::getAccessesToSelf)
+                .allSatisfy(access -> assertThat(access.getOriginOwner().getPackageName())
+                        .as(access.getDescription())
+                        .startsWith("dev.penstock.storage."));
     }
 
     @Test

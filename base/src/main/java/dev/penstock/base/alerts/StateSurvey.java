@@ -1,5 +1,6 @@
 package dev.penstock.base.alerts;
 
+import dev.penstock.base.kinds.GroupDelivery;
 import dev.penstock.base.status.BackupStatus;
 import dev.penstock.base.status.DocumentStatus;
 import dev.penstock.storage.model.BackfillWait;
@@ -148,8 +149,11 @@ public record StateSurvey(
 
         public Subject subject() {
             return new Subject(
-                    sink.map(one -> one.isWebhook ? Subject.Kind.WEBHOOK : Subject.Kind.SINK)
-                            .orElse(Subject.Kind.GROUP),
+                    switch (sink.map(Sink::delivery).orElse(GroupDelivery.PULL)) {
+                        case PULL, PULSE -> Subject.Kind.GROUP;
+                        case WEBHOOK -> Subject.Kind.WEBHOOK;
+                        case SINK -> Subject.Kind.SINK;
+                    },
                     name);
         }
     }
@@ -172,7 +176,7 @@ public record StateSurvey(
      * @param stale why its copies may differ from their sources after a migration; empty if nothing is known
      */
     public record Sink(
-            boolean isWebhook,
+            GroupDelivery delivery,
             Failure disabled,
             Failure failure,
             Optional<HeldRow> held,

@@ -1,5 +1,6 @@
 package dev.penstock.base.status;
 
+import dev.penstock.base.kinds.ConsumerKind;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -44,6 +45,17 @@ public record Worker(Kind kind, String name, long backfill) {
 
     public Worker(Kind kind, String name) {
         this(kind, name, 0);
+    }
+
+    /** Returns the worker that delivers to a consumer. */
+    public static Worker of(ConsumerKind kind, String consumer) {
+        return new Worker(
+                switch (kind.delivery()) {
+                    case PULL, PULSE -> Kind.GROUP;
+                    case WEBHOOK -> Kind.WEBHOOK;
+                    case SINK -> Kind.SINK;
+                },
+                consumer);
     }
 
     /** Returns the name that users see, such as {@code main/3} for a backfill. */

@@ -34,7 +34,7 @@ public final class GroupSettings {
             .byDefault(GroupConfig.DEFAULT_VISIBILITY_MILLIS)
             .safe();
 
-    private static final Setting<Long> DELAY = Setting.released(
+    static final Setting<Long> DELAY = Setting.released(
                     "delay",
                     ValueType.duration(MAX_MILLIS),
                     "Time for which each event is hidden before its first delivery, at most 12h.")
@@ -48,21 +48,21 @@ public final class GroupSettings {
             .byDefault(0, "no limit")
             .safe();
 
-    private static final Setting<String> DEAD_LETTER_GROUP = Setting.released(
+    static final Setting<String> DEAD_LETTER_GROUP = Setting.released(
                     "dead_letter_group",
                     ValueType.text("GROUP", (text, name) -> checkGroup(text)),
                     "Group of the same stream and ordering that receives the dead letters as messages.")
             .byDefault("", "dead letters are kept")
             .safe();
 
-    private static final Setting<String> MODE = Setting.released(
+    static final Setting<String> MODE = Setting.released(
                     "mode",
                     ValueType.words("changes", "rows"),
                     "rows: deliver only the newest version of a row, and no deletes.")
             .byDefault("changes")
             .safe();
 
-    private static final Setting<String> RETENTION = Setting.released(
+    static final Setting<String> RETENTION = Setting.released(
                     "retention",
                     ValueType.words("trim", "hold"),
                     "hold: retention keeps the events that this group has not acknowledged.")
@@ -96,10 +96,6 @@ public final class GroupSettings {
                             VISIBILITY_TIMEOUT, DELAY, MAX_DELIVERIES, DEAD_LETTER_GROUP, MODE, RETENTION),
                     FURTHER.stream())
             .toList();
-
-    /** A webhook has the timeout of its requests in place of a visibility timeout. */
-    public static final List<Setting<?>> OF_WEBHOOKS =
-            ALL.stream().filter(setting -> !setting.equals(VISIBILITY_TIMEOUT)).toList();
 
     private GroupSettings() {}
 

@@ -1,7 +1,6 @@
 package dev.penstock.storage.model;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -49,8 +48,6 @@ public record GroupConfig(
 
     /** The further setting with the type of a sink. The machine only looks whether it is there. */
     public static final int SINK_TAG = 10;
-
-    public static final String ARCHIVE_TYPE = "archive";
 
     /** The further setting with the limit of messages in flight. The machine only reports when a lease of such a group ends. */
     public static final int MAX_IN_FLIGHT_TAG = 43;
@@ -121,14 +118,9 @@ public record GroupConfig(
                 TaggedFields.NONE);
     }
 
-    /** Returns whether the leader writes the group's messages to a destination other than a webhook's endpoint. */
+    /** Returns whether the leader writes the group's messages to a destination other than a webhook's endpoint. Only the machine asks this. */
     public boolean isSink() {
         return settings.has(SINK_TAG);
-    }
-
-    /** Returns whether it is the group of a sink that archives its whole stream. */
-    public boolean isArchive() {
-        return isSink() && new String(settings.get(SINK_TAG), StandardCharsets.UTF_8).equals(ARCHIVE_TYPE);
     }
 
     /** Returns the offset from which the group gets no events, or {@link Long#MAX_VALUE} if it has no end. */

@@ -1,5 +1,6 @@
 package dev.penstock.broker.cli.destinations;
 
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ConfirmOption;
@@ -18,7 +19,7 @@ import dev.penstock.client.SinkInfo;
 import dev.penstock.client.Transform;
 import dev.penstock.client.WebhookInfo;
 import dev.penstock.client.Webhooks;
-import dev.penstock.expressions.settings.GroupSettings;
+import dev.penstock.expressions.settings.KindSettings;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -89,7 +90,7 @@ public final class WebhooksCommand extends ParentCommand {
         private Ordering ordering = Ordering.none;
 
         @Mixin
-        private final SettingOptions settings = SettingOptions.ofGroup(GroupSettings.OF_WEBHOOKS);
+        private final SettingOptions settings = SettingOptions.ofGroup(KindSettings.of(ConsumerKind.WEBHOOK));
 
         @Mixin
         private final TransformOptions transform = new TransformOptions();

@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.events;
 
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.text.Offsets;
@@ -268,7 +269,7 @@ public final class Positions {
     /** Returns the end of a refusal, which names the command that brings deleted events back, if an archive has them. */
     private static String inArchive(MachineView view, StreamState stream, StartPosition position, Object text) {
         return view.sinks().stream()
-                .filter(sink -> sink.streamId() == stream.id() && sink.config().isArchive())
+                .filter(sink -> sink.streamId() == stream.id() && ConsumerKind.of(view, sink) == ConsumerKind.ARCHIVE)
                 .filter(sink -> ArchiveProgress.of(view.record(sink, SinkRecord.Kind.ARCHIVE))
                         .reaches(position))
                 .findFirst()

@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.planning;
 
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.expressions.EventShape;
 import dev.penstock.expressions.FilterResult;
@@ -111,20 +112,20 @@ public final class GroupFilter {
 
     /** The filter of a group as it is. Throws as {@link #compile} does. */
     public static GroupFilter of(GroupState group) {
-        if (group.config().isArchive()) {
-            return new GroupFilter(
-                    new FilterNames(List.of()),
-                    EnumSet.allOf(Action.class),
-                    true,
-                    true,
-                    null,
-                    "",
-                    null,
-                    group.id(),
-                    true);
-        }
-        return group.config().queue().isPresent()
-                ? new GroupFilter(
+        return switch (ConsumerKind.ofConfig(group.config())) {
+            case ARCHIVE ->
+                new GroupFilter(
+                        new FilterNames(List.of()),
+                        EnumSet.allOf(Action.class),
+                        true,
+                        true,
+                        null,
+                        "",
+                        null,
+                        group.id(),
+                        true);
+            case QUEUE ->
+                new GroupFilter(
                         new FilterNames(List.of()),
                         EnumSet.of(Action.MESSAGE),
                         true,
@@ -133,10 +134,12 @@ public final class GroupFilter {
                         "",
                         group,
                         group.id(),
-                        false)
-                : compile(group.config().filter(), group.config().mode(), group.id(), followsMigrations(group.config()))
+                        false);
+            case GROUP, PULSE, WEBHOOK, SINK ->
+                compile(group.config().filter(), group.config().mode(), group.id(), followsMigrations(group.config()))
                         .followingTables(group.followsTables())
                         .withRemovalsAndEndOf(group);
+        };
     }
 
     private GroupFilter withRemovalsAndEndOf(GroupState group) {

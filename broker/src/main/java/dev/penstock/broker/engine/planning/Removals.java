@@ -1,5 +1,7 @@
 package dev.penstock.broker.engine.planning;
 
+import dev.penstock.base.kinds.Ability;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.expressions.EventAt;
 import dev.penstock.expressions.FilterResult;
@@ -36,7 +38,7 @@ public final class Removals {
         this.former = formerTexts.stream()
                 .map(text -> Where.compile(text).rowCondition())
                 .toList();
-        this.ofSink = group.config().isSink();
+        this.ofSink = !ConsumerKind.ofConfig(group.config()).can(Ability.LEASE);
         this.createdMicros = group.createdWallMillis() * 1_000;
     }
 

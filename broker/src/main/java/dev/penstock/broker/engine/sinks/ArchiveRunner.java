@@ -91,7 +91,7 @@ final class ArchiveRunner implements SinkRunner {
             thread.execute(() -> close(outdated));
         }
         Archiver current = archiver == null || isOutdated
-                ? new Archiver(parts.delivery().log(), turn, spec.archiving().orElseThrow(), group, term)
+                ? new Archiver(parts.delivery().log(), turn, spec.archiving(), group, term)
                 : archiver;
         archiver = current;
         isOutdated = false;

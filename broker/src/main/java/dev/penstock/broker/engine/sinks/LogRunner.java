@@ -171,10 +171,7 @@ final class LogRunner implements SinkRunner {
     private SinkReader readerOf(Run run) {
         if (reader == null || !reader.isFor(run.group)) {
             reader = new SinkReader(
-                    parts.delivery().log(),
-                    parts.delivery().filterFailures(),
-                    run.group,
-                    run.spec.writing().orElseThrow());
+                    parts.delivery().log(), parts.delivery().filterFailures(), run.group, run.spec.writing());
         }
         return reader;
     }

@@ -67,7 +67,7 @@ final class Progress {
             if (written > 0 && !readResult.leavesOpen()) {
                 lastWritten = Optional.of(new Checkpoint.Confirmed(
                         readResult.events().get(written - 1).offset() + 1,
-                        run.spec.writing().orElseThrow().place()));
+                        run.spec.writing().place()));
             }
         } else if (!readResult.sequence().continues()) {
             confirmed = readResult.messages()[written];

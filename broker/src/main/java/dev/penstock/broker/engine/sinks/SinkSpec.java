@@ -4,7 +4,6 @@ import dev.penstock.broker.engine.sinks.archive.Archiving;
 import dev.penstock.broker.engine.sinks.log.Writing;
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.types.settings.SinkLimits;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -13,7 +12,6 @@ import java.util.function.Supplier;
  * @param destination is equal for two revisions that send to the same place
  * @param failingSinceWallMillis the value last given to {@link SinkCatalog#recordFailingSince}, or 0
  * @param sinks makes a sink that is not open yet
- * @param writing is empty for a webhook, whose events are leased because they fail one by one
  */
 public record SinkSpec(
         String group,
@@ -23,20 +21,27 @@ public record SinkSpec(
         long failingSinceWallMillis,
         SinkLimits limits,
         Supplier<Sink> sinks,
-        Optional<Writing> writing,
-        Optional<Archiving> archiving) {
+        Mode mode) {
 
-    /** Makes that of a sink which gets batches. */
-    public SinkSpec(
-            String group,
-            long revision,
-            Object destination,
-            boolean ordered,
-            long failingSinceWallMillis,
-            SinkLimits limits,
-            Supplier<Sink> sinks,
-            Optional<Writing> writing) {
-        this(group, revision, destination, ordered, failingSinceWallMillis, limits, sinks, writing, Optional.empty());
+    /** How the events reach the destination. Each mode has a {@link SinkRunner} of its own. */
+    public sealed interface Mode {}
+
+    /** The events are leased, because they fail one by one. */
+    public record Leased() implements Mode {}
+
+    /** The log is written in batches, and one position is stored. */
+    public record Batches(Writing writing) implements Mode {}
+
+    /** The log is written as the files of an archive. */
+    public record Files(Archiving archiving) implements Mode {}
+
+    /** A runner gets only revisions of its own mode, and only it calls the method of that mode. */
+    Writing writing() {
+        return ((Batches) mode).writing();
+    }
+
+    Archiving archiving() {
+        return ((Files) mode).archiving();
     }
 
     /** Returns whether this revision differs from an earlier one only in the runner's own record of failures. */

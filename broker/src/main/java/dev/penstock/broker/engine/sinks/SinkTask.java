@@ -31,9 +31,9 @@ public final class SinkTask implements AutoCloseable {
     private static final long DRAIN_MILLIS = 50;
 
     /** A webhook may get the name of a deleted sink whose runner is still there. */
-    private record Key(String group, boolean followsLog, boolean archives) {
+    private record Key(String group, Class<? extends SinkSpec.Mode> mode) {
         Key(SinkSpec spec) {
-            this(spec.group(), spec.writing().isPresent(), spec.archiving().isPresent());
+            this(spec.group(), spec.mode().getClass());
         }
     }
 
@@ -130,10 +130,10 @@ public final class SinkTask implements AutoCloseable {
     }
 
     private SinkRunner newRunner(SinkSpec spec) {
-        if (spec.archiving().isPresent()) {
+        if (spec.mode() instanceof SinkSpec.Files) {
             return new ArchiveRunner(parts, catalog, spec, turn);
         }
-        return spec.writing().isPresent()
+        return spec.mode() instanceof SinkSpec.Batches
                 ? new LogRunner(parts, catalog, spec, memory)
                 : new LeaseRunner(parts, catalog, spec, memory, connections);
     }
@@ -154,9 +154,9 @@ public final class SinkTask implements AutoCloseable {
             catalog.active(sends).forEach(spec -> active.put(new Key(spec), spec));
             memory.shareAmong(active.size());
             connections.shareAmong(active.values().stream()
-                    .filter(spec -> spec.writing().isEmpty())
+                    .filter(spec -> spec.mode() instanceof SinkSpec.Leased)
                     .toList());
-            anyFollowsLog = active.keySet().stream().anyMatch(Key::followsLog);
+            anyFollowsLog = active.values().stream().anyMatch(spec -> spec.mode() instanceof SinkSpec.Batches);
             if (draining) {
                 active.clear();
             }

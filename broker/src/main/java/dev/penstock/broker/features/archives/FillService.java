@@ -1,6 +1,7 @@
 package dev.penstock.broker.features.archives;
 
 import dev.penstock.base.aws.AwsIdentity;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.DaemonThreads;
@@ -74,7 +75,7 @@ public final class FillService implements AutoCloseable {
     public Origin originOf(String name) {
         try (MachineView view = ports.state().openView()) {
             StoredSink sink = StoredSink.of(view, GroupCommandExecutor.named(view, name))
-                    .filter(found -> found.group().config().isArchive())
+                    .filter(found -> found.kind() == ConsumerKind.ARCHIVE)
                     .orElseThrow(() -> new Refused(
                             ErrorCode.INVALID_REQUEST,
                             "expected a sink of the type archive, but '" + name + "' is none"));

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.destinations;
 
+import dev.penstock.base.kinds.GroupDelivery;
 import dev.penstock.base.net.Ignored;
 import dev.penstock.base.pacing.ExponentialBackoff;
 import dev.penstock.base.ports.SourceView;
@@ -38,7 +39,7 @@ final class Revivals {
     void look(List<StoredSink> sinks, long wallMillis) {
         next.values().removeIf(attempt -> wallMillis > attempt.dueMillis + BACKOFF.maxMillis());
         for (StoredSink sink : sinks) {
-            if (sink.isWebhook() || sink.disabled().isEmpty() || SinkPositions.needsDecision(sink.disabled())) {
+            if (!hasHarmlessTest(sink) || sink.disabled().isEmpty() || SinkPositions.needsDecision(sink.disabled())) {
                 continue;
             }
             Attempt attempt = next.computeIfAbsent(sink.group().id(), first -> Attempt.scheduled(1, wallMillis));
@@ -47,6 +48,10 @@ final class Revivals {
                 Ignored.outcome(CompletableFuture.completedFuture(sink).thenCompose(this::revive));
             }
         }
+    }
+
+    private static boolean hasHarmlessTest(StoredSink sink) {
+        return sink.kind().delivery() == GroupDelivery.SINK;
     }
 
     private CompletableFuture<?> revive(StoredSink sink) {

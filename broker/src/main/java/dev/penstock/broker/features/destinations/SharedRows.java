@@ -1,5 +1,7 @@
 package dev.penstock.broker.features.destinations;
 
+import dev.penstock.base.kinds.Ability;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.features.destinations.copies.CopyPlan;
 import dev.penstock.broker.features.destinations.copies.CopyStatus;
@@ -19,7 +21,8 @@ final class SharedRows {
     private SharedRows() {}
 
     static Optional<String> conflict(MachineView view, GroupState sink) {
-        if (!sink.config().isSink() || GroupFilter.of(sink).removals().isEmpty()) {
+        if (ConsumerKind.of(view, sink).can(Ability.LEASE)
+                || GroupFilter.of(sink).removals().isEmpty()) {
             return Optional.empty();
         }
         Optional<Long> place = sharable(sink).map(DestinationId::place);

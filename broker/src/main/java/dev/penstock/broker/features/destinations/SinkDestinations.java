@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.settings.Setting;
@@ -86,7 +87,7 @@ public record SinkDestinations(List<SinkType> types, SinkPorts ports, SettingCod
     }
 
     StoredForm form(String type) {
-        return type.equals(StoredSink.WEBHOOK)
+        return ConsumerKind.ofSinkType(type) == ConsumerKind.WEBHOOK
                 ? new EndpointRow(codec, ports.wallClock())
                 : new TaggedForm(codec, ports.state(), cluster);
     }

@@ -7,6 +7,7 @@ import dev.penstock.base.alerts.StateSurvey;
 import dev.penstock.base.alerts.StateSurvey.Group;
 import dev.penstock.base.alerts.StateSurvey.Sink;
 import dev.penstock.base.alerts.Words;
+import dev.penstock.base.kinds.GroupDelivery;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -18,22 +19,25 @@ public final class SinkRules {
 
     public static List<GroupRule> all() {
         return List.of(
-                ofSinks(
+                of(
+                        GroupDelivery.WEBHOOK,
                         AlertCode.WEBHOOK_DISABLED,
-                        sink -> sink.isWebhook() && !sink.disabled().isEmpty(),
+                        sink -> !sink.disabled().isEmpty(),
                         SinkRules::webhookDisabled),
-                ofSinks(
+                of(
+                        GroupDelivery.WEBHOOK,
                         AlertCode.WEBHOOK_FAILING,
-                        sink -> sink.isWebhook() && !sink.failure().isEmpty(),
+                        sink -> !sink.failure().isEmpty(),
                         SinkRules::webhookFailing),
-                ofSinks(
+                of(
+                        GroupDelivery.SINK,
                         AlertCode.SINK_DISABLED,
-                        sink -> !sink.isWebhook() && !sink.disabled().isEmpty(),
+                        sink -> !sink.disabled().isEmpty(),
                         SinkRules::disabled),
-                ofSinks(
+                of(
+                        GroupDelivery.SINK,
                         AlertCode.SINK_FAILING,
-                        sink -> !sink.isWebhook()
-                                && !sink.failure().isEmpty()
+                        sink -> !sink.failure().isEmpty()
                                 && !sink.hangs()
                                 && sink.held().isEmpty(),
                         SinkRules::failing),
@@ -41,6 +45,11 @@ public final class SinkRules {
                 ofSinks(AlertCode.SINK_HANGING, Sink::hangs, SinkRules::hanging),
                 ofSinks(AlertCode.SINK_GAP, sink -> sink.gapWallMillis().isPresent(), SinkRules::gap),
                 ofSinks(AlertCode.SINK_STALE, sink -> !sink.stale().isEmpty(), SinkRules::stale));
+    }
+
+    private static GroupRule of(
+            GroupDelivery delivery, AlertCode code, Predicate<Sink> applies, Function<Group, Finding> finding) {
+        return ofSinks(code, sink -> sink.delivery() == delivery && applies.test(sink), finding);
     }
 
     private static GroupRule ofSinks(AlertCode code, Predicate<Sink> applies, Function<Group, Finding> finding) {

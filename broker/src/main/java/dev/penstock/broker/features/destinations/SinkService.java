@@ -1,5 +1,7 @@
 package dev.penstock.broker.features.destinations;
 
+import dev.penstock.base.kinds.ConsumerKind;
+import dev.penstock.base.kinds.GroupDelivery;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.ErrorCode;
@@ -112,7 +114,7 @@ public final class SinkService {
     }
 
     public StoredSink webhookNamed(String name) {
-        return named(name, "webhook", StoredSink::isWebhook);
+        return named(name, "webhook", sink -> sink.kind() == ConsumerKind.WEBHOOK);
     }
 
     private StoredSink named(String name, String kind, Predicate<StoredSink> isOfKind) {
@@ -133,9 +135,9 @@ public final class SinkService {
 
     /** Creates a sink, or returns the one that has the same settings. A webhook is created only once, because of its secret. */
     public CompletableFuture<Created> create(Wanted sink, StartPosition start) {
-        boolean isWebhook = sink.type.name().equals(StoredSink.WEBHOOK);
+        boolean signs = sink.type.settings().contains(EndpointSettings.SECRET);
         Optional<SigningSecret> secret =
-                isWebhook && sink.values.get(EndpointSettings.SECRET).isEmpty()
+                signs && sink.values.get(EndpointSettings.SECRET).isEmpty()
                         ? Optional.of(SigningSecret.create(new SecureRandom()))
                         : Optional.empty();
         StoredForm.Write write = creation(
@@ -150,7 +152,7 @@ public final class SinkService {
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(explained(sink.name, failure)))
                 .thenApply(created -> {
                     // The state machine compares only the groups, and not their endpoints.
-                    if (isWebhook && created.existed()) {
+                    if (write.parts().webhook().isPresent() && created.existed()) {
                         throw nameIsTaken(sink.name).withLogIndex(created.logIndex());
                     }
                     return changed(new Created(created, secret));
@@ -185,7 +187,7 @@ public final class SinkService {
         if (refused.code() != ErrorCode.GROUP_EXISTS || known.isEmpty()) {
             return refused;
         }
-        return known.get().config().isSink()
+        return groups.kindOf(known.get()).delivery() == GroupDelivery.SINK
                 ? new Refused(
                         ErrorCode.GROUP_EXISTS,
                         "sink '" + name + "' exists with other settings; update it, or choose another name")
@@ -298,7 +300,7 @@ public final class SinkService {
 
     private boolean keepsRows(GroupConfig sink) {
         SinkFields fields = SinkFields.of(sink);
-        return sink.isSink() && destinations.type(fields.type()).keepsRows(fields.settings());
+        return !fields.type().isEmpty() && destinations.type(fields.type()).keepsRows(fields.settings());
     }
 
     /** Returns what the sink has found at its destination while this node was leading, since its settings were last changed. */

@@ -1,5 +1,7 @@
 package dev.penstock.broker.features.destinations;
 
+import dev.penstock.base.kinds.Ability;
+import dev.penstock.base.kinds.GroupDelivery;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.ReadWhenApplied;
 import dev.penstock.base.ports.Refused;
@@ -87,18 +89,26 @@ public final class StoredSinks implements SinkCatalog {
         names(sinks, sink -> sink.group().paused())
                 .forEach(name -> activity(name).forgetFailure());
         // A former leader keeps the counters of its webhooks.
-        webhookNames = leads ? names(sinks, StoredSink::isWebhook) : webhookNames;
+        Map<Boolean, List<StoredSink>> byObserver =
+                sinks.stream().collect(Collectors.partitioningBy(StoredSinks::isReportedAsWebhook));
+        List<StoredSink> webhooks = byObserver.getOrDefault(true, List.of());
+        List<StoredSink> others = byObserver.getOrDefault(false, List.of());
+        webhookNames = leads ? names(webhooks, sink -> true) : webhookNames;
         webhookObserver.existing(
-                webhookNames,
-                names(sinks, sink -> sink.isWebhook() && !sink.disabled().isEmpty()));
+                webhookNames, names(webhooks, sink -> !sink.disabled().isEmpty()));
         sinkObserver.existing(
-                names(sinks, sink -> !sink.isWebhook()),
-                names(sinks, sink -> !sink.isWebhook() && !sink.disabled().isEmpty()));
+                names(others, sink -> true),
+                names(others, sink -> !sink.disabled().isEmpty()));
         return sinks.stream()
                 .filter(sink ->
                         preparations.prepare(sink.group()) && !sink.group().paused())
                 .flatMap(sink -> opened(sink).spec.stream())
                 .toList();
+    }
+
+    /** Webhooks have metrics and alerts of their own. */
+    private static boolean isReportedAsWebhook(StoredSink sink) {
+        return sink.kind().delivery() == GroupDelivery.WEBHOOK;
     }
 
     private static Set<String> names(List<StoredSink> sinks, Predicate<StoredSink> wanted) {
@@ -145,14 +155,15 @@ public final class StoredSinks implements SinkCatalog {
 
     /** A webhook without messages does not fail, whatever became of its last batch. */
     private Failure failure(StoredSink sink, SinkActivity activity) {
-        if (sink.group().paused() || (sink.isWebhook() && sink.group().unsettledRows() == 0)) {
+        if (sink.group().paused()
+                || (sink.kind().can(Ability.LEASE) && sink.group().unsettledRows() == 0)) {
             return Failure.NONE;
         }
         if (sink.failingSinceWallMillis() != 0 && activity.attempts().isEmpty()) {
             return Failure.of("its requests fail");
         }
         return activity.failure(wallClock.millis())
-                .map(outcome -> sink.isWebhook()
+                .map(outcome -> isReportedAsWebhook(sink)
                         ? Failure.of(withStatusOnly(outcome, activity.blamesEvents))
                         : outcome.failure().map(ErrorText::cut))
                 .orElse(Failure.NONE);
@@ -198,7 +209,7 @@ public final class StoredSinks implements SinkCatalog {
     private static Failure faultOf(StoredSink sink, RuntimeException e) {
         String fault = e instanceof Refused ? String.valueOf(e.getMessage()) : "its type fails with " + e.getClass();
         boolean quotesSettings =
-                !sink.isWebhook() && e instanceof Refused refused && refused.code() != ErrorCode.MASTER_KEY;
+                !isReportedAsWebhook(sink) && e instanceof Refused refused && refused.code() != ErrorCode.MASTER_KEY;
         return quotesSettings ? Failure.foreign(fault) : Failure.of(fault);
     }
 
@@ -220,6 +231,7 @@ public final class StoredSinks implements SinkCatalog {
 
     /** A webhook needs no position, and its endpoint learns of a gap from the event itself. */
     private SinkSpec spec(StoredSink sink, SettingValues values, Destination to) {
+        SinkSpec.Mode mode = mode(sink, to);
         return new SinkSpec(
                 sink.name(),
                 sink.revision(),
@@ -227,9 +239,19 @@ public final class StoredSinks implements SinkCatalog {
                 sink.group().config().ordering() == GroupConfig.Ordering.KEY,
                 sink.failingSinceWallMillis(),
                 to.limits(),
-                sink.isWebhook() ? to.sinks() : () -> positions.around(to, sink.group()),
-                sink.isWebhook() ? Optional.empty() : Optional.of(writing(sink)),
-                to.archive().map(files -> new Archiving(files, writing(sink).place(), scratch)));
+                mode instanceof SinkSpec.Leased ? to.sinks() : () -> positions.around(to, sink.group()),
+                mode);
+    }
+
+    private SinkSpec.Mode mode(StoredSink sink, Destination to) {
+        return switch (sink.kind()) {
+            case WEBHOOK -> new SinkSpec.Leased();
+            case SINK -> new SinkSpec.Batches(writing(sink));
+            case ARCHIVE ->
+                new SinkSpec.Files(
+                        new Archiving(to.archive().orElseThrow(), writing(sink).place(), scratch));
+            case GROUP, QUEUE, PULSE -> throw new IllegalStateException("the leader does not push to " + sink.name());
+        };
     }
 
     private Writing writing(StoredSink sink) {
@@ -307,7 +329,7 @@ public final class StoredSinks implements SinkCatalog {
         Opened known = opened.get(group);
         if (known != null) {
             activity(group).add(attempt);
-            (known.sink.isWebhook() ? webhookObserver : sinkObserver).sent(group, attempt);
+            (isReportedAsWebhook(known.sink) ? webhookObserver : sinkObserver).sent(group, attempt);
         }
     }
 }

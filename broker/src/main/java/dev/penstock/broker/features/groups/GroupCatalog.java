@@ -1,5 +1,7 @@
 package dev.penstock.broker.features.groups;
 
+import dev.penstock.base.kinds.ConsumerKind;
+import dev.penstock.base.kinds.GroupDelivery;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.LeaderView;
 import dev.penstock.base.ports.Streams;
@@ -139,7 +141,8 @@ public final class GroupCatalog {
     private static Optional<GroupDelivery> delivery(MachineView view, Map<Integer, Summary> known, int id) {
         return Optional.ofNullable(known.get(id))
                 .map(Summary::delivery)
-                .or(() -> view.group(id).map(group -> GroupDelivery.of(view, group)));
+                .or(() ->
+                        view.group(id).map(group -> ConsumerKind.of(view, group).delivery()));
     }
 
     /** @param deleted number of deletions before the view was opened */
@@ -182,7 +185,7 @@ public final class GroupCatalog {
                             one -> one.group().id(),
                             one -> new Summary(
                                     one.group().name(),
-                                    one.delivery(),
+                                    one.kind().delivery(),
                                     one.backlog(),
                                     one.group().leased(),
                                     one.oldestUnsettledMillis())));

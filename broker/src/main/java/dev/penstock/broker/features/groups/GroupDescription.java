@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.groups;
 
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Numbering;
 import java.util.OptionalLong;
@@ -21,7 +22,7 @@ public record GroupDescription(
         SortedMap<String, String> attributes,
         String stream,
         Numbering numbering,
-        GroupDelivery delivery,
+        ConsumerKind kind,
         long lowWatermark,
         long backlog,
         long delayedBacklog,

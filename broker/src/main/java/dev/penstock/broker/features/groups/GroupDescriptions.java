@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.groups;
 
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.GroupCommandExecutor;
 import dev.penstock.broker.engine.delivery.FilterFailures;
@@ -128,7 +129,7 @@ final class GroupDescriptions {
                 AcceptedLoss.without(view.attributes(group)),
                 stream.name(),
                 stream.numbering(),
-                GroupDelivery.of(view, group),
+                ConsumerKind.of(view, group),
                 lowWatermark,
                 backlog.events(),
                 backlog.delayed(),

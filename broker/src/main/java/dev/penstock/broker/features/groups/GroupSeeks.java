@@ -1,5 +1,7 @@
 package dev.penstock.broker.features.groups;
 
+import dev.penstock.base.kinds.Ability;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.ErrorCode;
@@ -79,11 +81,7 @@ public final class GroupSeeks {
 
     /** Returns the resolved position. The latest one may lie beyond the group's end, because that is how a queue is purged. */
     private StartPosition checked(MachineView view, GroupState group, StartPosition to, TaggedFields end) {
-        if (group.config().isArchive()) {
-            throw new Refused(
-                    ErrorCode.INVALID_REQUEST,
-                    "an archive has each event once, so it cannot be moved; create another one with an empty target");
-        }
+        ConsumerKind.of(view, group).require(Ability.SEEK, group.name());
         StreamState stream = view.stream(group.streamId()).orElseThrow();
         StartPosition resolved = positions.resolved(view, stream, to);
         if (!end.isEmpty() || !(to instanceof StartPosition.Latest)) {

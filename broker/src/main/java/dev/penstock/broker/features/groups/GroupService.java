@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.groups;
 
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.CommandSubmitter;
@@ -281,10 +282,8 @@ public final class GroupService implements AutoCloseable {
         }
     }
 
-    public GroupDelivery deliveryOf(GroupState group) {
-        try (MachineView view = state.openView()) {
-            return GroupDelivery.of(view, group);
-        }
+    public ConsumerKind kindOf(GroupState group) {
+        return writer.kindOf(group);
     }
 
     public AppliedState appliedState() {

@@ -1,6 +1,8 @@
 package dev.penstock.broker.features.groups;
 
 import dev.penstock.base.alerts.Stall;
+import dev.penstock.base.kinds.Ability;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.engine.delivery.ConsumerWork;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
@@ -45,7 +47,9 @@ public final class GroupStalls {
         Map<Integer, Stall> found = new HashMap<>();
         for (GroupState group : all) {
             ConsumerWork work = groups.activities().of(group.name()).work();
-            if (work.receives() + work.extensions() > 0 && !group.paused() && !view.isPushed(group)) {
+            if (work.receives() + work.extensions() > 0
+                    && !group.paused()
+                    && ConsumerKind.of(view, group).can(Ability.RECEIVE)) {
                 Watched key = new Watched(group.id(), group.generation(), view.appliedTerm());
                 StallWatch watch = watches.getOrDefault(key, new StallWatch(work));
                 kept.put(key, watch);

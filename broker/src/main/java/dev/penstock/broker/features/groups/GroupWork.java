@@ -1,6 +1,8 @@
 package dev.penstock.broker.features.groups;
 
 import dev.penstock.base.alerts.DueWork;
+import dev.penstock.base.kinds.Ability;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.status.Worker;
 import dev.penstock.broker.engine.delivery.ConsumerWork;
@@ -47,7 +49,7 @@ public final class GroupWork {
             } catch (RuntimeException unreadable) {
                 // The delivery fails on the same events, and logs why. The other groups must still be watched.
                 DueWork stuck = DueWork.step(
-                        new Worker(kindOf(view, group), group.name()),
+                        Worker.of(ConsumerKind.of(view, group), group.name()),
                         DueWork.Mark.of(view.lowWatermark(group)),
                         DueWork.Turn.GO_ON);
                 found.put(group.id(), new Found(List.of(stuck), false));
@@ -57,8 +59,9 @@ public final class GroupWork {
     }
 
     private Found of(MachineView view, GroupState group, long wallMillis) {
-        Worker worker = new Worker(kindOf(view, group), group.name());
-        boolean isPushed = worker.kind() != Worker.Kind.GROUP;
+        ConsumerKind kind = ConsumerKind.of(view, group);
+        Worker worker = Worker.of(kind, group.name());
+        boolean isPushed = !kind.can(Ability.RECEIVE);
         if (group.paused() || (isPushed && view.takeover().paused())) {
             return new Found(List.of(DueWork.none(worker)), false);
         }
@@ -87,13 +90,6 @@ public final class GroupWork {
 
     private static DueWork.Turn turnOf(boolean isOurs) {
         return isOurs ? DueWork.Turn.GO_ON : DueWork.Turn.OTHERS;
-    }
-
-    private static Worker.Kind kindOf(MachineView view, GroupState group) {
-        if (view.webhook(group).isPresent()) {
-            return Worker.Kind.WEBHOOK;
-        }
-        return group.config().isSink() ? Worker.Kind.SINK : Worker.Kind.GROUP;
     }
 
     /** Returns whether the consumers have asked for more than they have got since the last look. */

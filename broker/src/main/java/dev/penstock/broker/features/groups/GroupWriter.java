@@ -1,5 +1,8 @@
 package dev.penstock.broker.features.groups;
 
+import dev.penstock.base.kinds.Ability;
+import dev.penstock.base.kinds.ConsumerKind;
+import dev.penstock.base.kinds.GroupDelivery;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.ErrorCode;
@@ -13,6 +16,7 @@ import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.settings.GroupEnd;
 import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.expressions.Where;
+import dev.penstock.expressions.settings.KindSettings;
 import dev.penstock.sinks.types.settings.SinkFields;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.GroupCommand;
@@ -99,10 +103,14 @@ public final class GroupWriter {
             Command command = new GroupCommand.CreateGroupWithParts(create, tags, parts).simplest();
             return groupCount.within(name, () -> execute(name, command));
         };
-        if (config.isSink()) {
-            return sinkCount.within(name, creation);
-        }
-        return parts.webhook().isPresent() ? webhookCount.within(name, creation) : creation.get();
+        GroupDelivery delivery = parts.webhook().isPresent()
+                ? GroupDelivery.WEBHOOK
+                : ConsumerKind.ofConfig(config).delivery();
+        return switch (delivery) {
+            case PULL, PULSE -> creation.get();
+            case WEBHOOK -> webhookCount.within(name, creation);
+            case SINK -> sinkCount.within(name, creation);
+        };
     }
 
     private GroupCommand.CreateGroup checked(String name, String stream, StartPosition start, GroupConfig config) {
@@ -149,11 +157,10 @@ public final class GroupWriter {
             checks.forEach(check -> check.accept(group, change));
             return command(group, change, parts);
         });
-        return updated.thenCompose(done -> resumes(change)
-                        && (done.group().config().isSink()
-                                || webhookOf(done.group()).isPresent())
-                ? retries.afterRepair(name).thenApply(retried -> done)
-                : updated);
+        return updated.thenCompose(
+                done -> resumes(change) && !kindOf(done.group()).can(Ability.RECEIVE)
+                        ? retries.afterRepair(name).thenApply(retried -> done)
+                        : updated);
     }
 
     CompletableFuture<Updated> update(String name, Function<GroupState, Edit> edits) {
@@ -175,7 +182,9 @@ public final class GroupWriter {
     }
 
     private Command command(GroupState group, GroupChange change, Function<GroupState, GroupParts> parts) {
-        requireReadable(change.applyTo(group.config()));
+        GroupConfig after = change.applyTo(group.config());
+        KindSettings.checkChange(kindOf(group), group.name(), group.config(), after);
+        requireReadable(after);
         TaggedFields settings =
                 resumes(change) ? change.settings().followedBy(SinkFields.resuming(group.config())) : change.settings();
         // A setting that keeps its value needs no feature level.
@@ -228,6 +237,12 @@ public final class GroupWriter {
                                 .build(),
                         Optional.empty())))
                 .orElse(parts);
+    }
+
+    ConsumerKind kindOf(GroupState group) {
+        try (MachineView view = state.openView()) {
+            return ConsumerKind.of(view, group);
+        }
     }
 
     private Optional<WebhookState> webhookOf(GroupState group) {

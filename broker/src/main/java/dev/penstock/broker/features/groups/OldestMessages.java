@@ -1,5 +1,7 @@
 package dev.penstock.broker.features.groups;
 
+import dev.penstock.base.kinds.Ability;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
@@ -88,7 +90,7 @@ final class OldestMessages {
         if (storedMillis(group.readPosition()) < YOUNG_MILLIS) {
             return Optional.empty();
         }
-        if (group.config().isSink()) {
+        if (!ConsumerKind.of(view, group).can(Ability.LEASE)) {
             return Optional.of(new Message(group.readPosition(), 0)).filter(next -> ageMillis(next) > 0);
         }
         // The periodic samples do the counting.

@@ -1,6 +1,8 @@
 package dev.penstock.broker.features.groups;
 
 import dev.penstock.base.alerts.UnusedQueue;
+import dev.penstock.base.kinds.Ability;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.LeaderView;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.text.MeantGroup;
@@ -95,8 +97,9 @@ public final class UnusedQueues {
         if (queues.isEmpty()) {
             return Map.of();
         }
-        List<GroupState> pulled =
-                all.stream().filter(group -> !view.isPushed(group)).toList();
+        List<GroupState> pulled = all.stream()
+                .filter(group -> ConsumerKind.of(view, group).can(Ability.RECEIVE))
+                .toList();
         Map<String, List<String>> ofChanges = pulled.stream()
                 .filter(group -> group.config().queue().isEmpty())
                 .map(UnusedQueues::queueName)

@@ -219,7 +219,7 @@ public final class StateSurveyor {
                 .orElse(OptionalLong.empty());
         if (group.paused()) {
             return new StateSurvey.Sink(
-                    sink.isWebhook(),
+                    sink.kind().delivery(),
                     sink.disabled(),
                     Failure.NONE,
                     Optional.empty(),
@@ -231,7 +231,7 @@ public final class StateSurveyor {
         }
         Failure failure = status.fault().isEmpty() ? status.failure() : status.fault();
         return new StateSurvey.Sink(
-                sink.isWebhook(),
+                sink.kind().delivery(),
                 Failure.NONE,
                 failure,
                 status.held().map(held -> new StateSurvey.HeldRow(held.inWords(), held.key())),

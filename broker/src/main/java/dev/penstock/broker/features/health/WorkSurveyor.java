@@ -1,6 +1,7 @@
 package dev.penstock.broker.features.health;
 
 import dev.penstock.base.alerts.DueWork;
+import dev.penstock.base.kinds.Ability;
 import dev.penstock.base.status.DocumentStatus;
 import dev.penstock.broker.features.archives.FillWork;
 import dev.penstock.broker.features.destinations.CopyRecords;
@@ -67,7 +68,7 @@ public final class WorkSurveyor {
                     wallMillis));
         }
         for (StoredSink sink : StoredSink.all(view)) {
-            if (!sink.isWebhook() && read.contains(sink.stream())) {
+            if (!sink.kind().can(Ability.LEASE) && read.contains(sink.stream())) {
                 CopyRecords.status(view, sink.group(), wallMillis)
                         .flatMap(copy -> CopyWork.of(
                                 copy, copySteps.applyAsLong(sink.group().id())))

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.sources;
 
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.settings.GroupEnd;
 import dev.penstock.broker.http.bind.Doc;
@@ -12,6 +13,7 @@ import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -38,15 +40,15 @@ public record BackfillRecipients(
                         && names.stream().anyMatch(tablesOf(group, view.tables(streamId), documents)))
                 .sorted(Comparator.comparing(GroupState::name))
                 .toList();
-        return new BackfillRecipients(
-                all.stream()
-                        .filter(group -> view.webhook(group).isEmpty())
-                        .map(GroupState::name)
-                        .toList(),
-                all.stream()
-                        .filter(group -> view.webhook(group).isPresent())
-                        .map(GroupState::name)
-                        .toList());
+        return of(view, all);
+    }
+
+    static BackfillRecipients of(MachineView view, List<GroupState> recipients) {
+        List<String> groups = new ArrayList<>();
+        List<String> webhooks = new ArrayList<>();
+        recipients.forEach(
+                one -> (ConsumerKind.of(view, one) == ConsumerKind.WEBHOOK ? webhooks : groups).add(one.name()));
+        return new BackfillRecipients(List.copyOf(groups), List.copyOf(webhooks));
     }
 
     /** Tells the tables whose rows the group can get. A filter that only a newer version can read may select anything. */

@@ -1,5 +1,7 @@
 package dev.penstock.broker.features.sources;
 
+import dev.penstock.base.kinds.Ability;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.ErrorCode;
@@ -42,6 +44,7 @@ public final class ExclusiveBackfills {
     public Target target(String source, String name, List<String> tables, String where, boolean paced) {
         try (MachineView view = state.openView()) {
             GroupState group = GroupCommandExecutor.named(view, name);
+            ConsumerKind.of(view, group).require(Ability.BACKFILL, name);
             if (view.source(source)
                     .filter(its -> its.streamId() == group.streamId())
                     .isEmpty()) {
@@ -65,9 +68,7 @@ public final class ExclusiveBackfills {
             return new Target(
                     group,
                     selected,
-                    view.webhook(group).isPresent()
-                            ? new BackfillRecipients(List.of(), List.of(name))
-                            : new BackfillRecipients(List.of(name), List.of()),
+                    BackfillRecipients.of(view, List.of(group)),
                     MissedBackfills.of(view, group.streamId(), group.id(), selected, where));
         }
     }
@@ -116,7 +117,9 @@ public final class ExclusiveBackfills {
 
     /** A sink is never paced, because it needs large batches, and may make Postgres hold a table's rows until it has them all. */
     private static BackfillCommand command(GroupState group, boolean paced, BackfillCommand.BackfillForGroup start) {
-        return paced && !group.config().isSink() ? new BackfillCommand.PacedBackfill(start) : start;
+        return paced && ConsumerKind.ofConfig(group.config()).can(Ability.LEASE)
+                ? new BackfillCommand.PacedBackfill(start)
+                : start;
     }
 
     /** Starts a backfill of all rows. One that the group has in progress has passed some rows, so it is canceled, and its rate is kept. */

@@ -1,11 +1,11 @@
 package dev.penstock.broker.features.sources;
 
 import dev.penstock.base.alerts.WithheldColumn;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.broker.engine.events.StreamRulesCache;
 import dev.penstock.broker.engine.planning.CompiledFilters;
 import dev.penstock.broker.engine.planning.GroupFilter;
-import dev.penstock.broker.engine.planning.PulseMark;
 import dev.penstock.broker.features.sources.warnings.GoneNames;
 import dev.penstock.broker.features.sources.warnings.GroupNeeds;
 import dev.penstock.broker.features.sources.warnings.Withholdings;
@@ -98,7 +98,7 @@ public final class MigrationCheck {
             return false;
         }
         try (MachineView view = state.openView()) {
-            return !PulseMark.isOn(view, group);
+            return ConsumerKind.of(view, group) != ConsumerKind.PULSE;
         }
     }
 

@@ -1,9 +1,9 @@
 package dev.penstock.broker.features.streams;
 
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.planning.LogBatch;
-import dev.penstock.broker.engine.planning.PulseMark;
 import dev.penstock.broker.engine.planning.QueueRetention;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.RetentionCommand;
@@ -119,7 +119,10 @@ final class StreamTrim {
     /** The filter of a named stream of Prisma Pulse is its client's, and may be another at the next connection. */
     private Optional<GroupFilter> filterOf(GroupState group) {
         return filters.computeIfAbsent(
-                group.id(), id -> PulseMark.isOn(view, group) ? Optional.empty() : GroupFilter.ifReadable(group));
+                group.id(),
+                id -> ConsumerKind.of(view, group) == ConsumerKind.PULSE
+                        ? Optional.empty()
+                        : GroupFilter.ifReadable(group));
     }
 
     /** The trim, and the end of the messages that hold it up although their queue's own retention is over. */

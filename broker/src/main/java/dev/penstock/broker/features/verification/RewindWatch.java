@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.verification;
 
+import dev.penstock.base.kinds.Ability;
 import dev.penstock.base.net.Ignored;
 import dev.penstock.broker.features.destinations.Rewinds;
 import dev.penstock.broker.features.destinations.SinkService;
@@ -39,7 +40,7 @@ final class RewindWatch {
 
     void look(Collection<StoredSink> all) {
         Set<String> names = all.stream()
-                .filter(sink -> !sink.isWebhook())
+                .filter(sink -> !sink.kind().can(Ability.LEASE))
                 .map(StoredSink::name)
                 .collect(Collectors.toSet());
         last.keySet().retainAll(names);

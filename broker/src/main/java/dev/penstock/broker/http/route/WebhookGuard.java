@@ -1,5 +1,7 @@
 package dev.penstock.broker.http.route;
 
+import dev.penstock.base.kinds.Ability;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
@@ -39,14 +41,14 @@ public final class WebhookGuard {
 
     /** Throws {@link HttpFailure} (FORBIDDEN) if the group is a webhook's or a sink's and the key lacks {@code admin}. */
     public void check(Identity identity, String group) {
-        if (!admits(identity, group)) {
-            throw forbidden(identity, group);
-        }
+        pushedKind(identity, group).ifPresent(kind -> {
+            throw forbidden(identity, group, kind);
+        });
     }
 
     /** False if the group is a webhook's or a sink's and the key lacks {@code admin}. */
     public boolean admits(Identity identity, String group) {
-        return identity.may(Scope.ADMIN) || !GroupName.isValid(group) || !isPushed(group);
+        return pushedKind(identity, group).isEmpty();
     }
 
     /**
@@ -57,31 +59,33 @@ public final class WebhookGuard {
         if (identity.may(Scope.ADMIN)) {
             return;
         }
-        boolean isPushed = isPushed(received.deliveries().get(0).lease().groupId())
-                .orElseThrow(() -> new Refused(ErrorCode.UNKNOWN_GROUP, "group '" + group + "' was deleted meanwhile"));
-        if (isPushed) {
-            throw forbidden(identity, group);
+        try (MachineView view = state.openView()) {
+            ConsumerKind kind = view.group(received.deliveries().get(0).lease().groupId())
+                    .map(found -> ConsumerKind.of(view, found))
+                    .orElseThrow(
+                            () -> new Refused(ErrorCode.UNKNOWN_GROUP, "group '" + group + "' was deleted meanwhile"));
+            if (!kind.can(Ability.RECEIVE)) {
+                throw forbidden(identity, group, kind);
+            }
         }
     }
 
-    private static HttpFailure forbidden(Identity identity, String group) {
+    private static HttpFailure forbidden(Identity identity, String group, ConsumerKind kind) {
         return new HttpFailure(
                 ErrorCode.FORBIDDEN,
-                "the key '" + identity.keyId() + "' lacks the scope admin, which is needed because group '" + group
-                        + "' delivers its messages to a webhook or a sink");
+                "the key '" + identity.keyId() + "' lacks the scope admin, and "
+                        + kind.refusal(Ability.RECEIVE, group));
     }
 
-    /** False if there is no such group. */
-    private boolean isPushed(String name) {
-        try (MachineView view = state.openView()) {
-            return view.group(name).filter(view::isPushed).isPresent();
+    /** Returns the kind of the group if it keeps this key from its messages. */
+    private Optional<ConsumerKind> pushedKind(Identity identity, String name) {
+        if (identity.may(Scope.ADMIN) || !GroupName.isValid(name)) {
+            return Optional.empty();
         }
-    }
-
-    /** Empty if the group with this id was deleted. */
-    private Optional<Boolean> isPushed(int groupId) {
         try (MachineView view = state.openView()) {
-            return view.group(groupId).map(view::isPushed);
+            return view.group(name)
+                    .map(group -> ConsumerKind.of(view, group))
+                    .filter(kind -> !kind.can(Ability.RECEIVE));
         }
     }
 }

@@ -56,9 +56,8 @@ public final class Duties {
         // A sink that the cluster has disabled goes on by itself when it works again.
         sinks.all().stream()
                 .filter(sink -> !sink.group().paused() || !sink.disabled().isEmpty())
-                .forEach(sink -> duties.add(Duty.local(
-                        new Worker(sink.isWebhook() ? Worker.Kind.WEBHOOK : Worker.Kind.SINK, sink.name()),
-                        () -> sinks.obstacle(sink))));
+                .forEach(sink ->
+                        duties.add(Duty.local(Worker.of(sink.kind(), sink.name()), () -> sinks.obstacle(sink))));
         return duties;
     }
 

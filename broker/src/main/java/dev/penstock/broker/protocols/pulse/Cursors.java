@@ -2,12 +2,13 @@ package dev.penstock.broker.protocols.pulse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.penstock.base.kinds.ConsumerKind;
+import dev.penstock.base.kinds.PulseMark;
 import dev.penstock.base.net.Ignored;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
-import dev.penstock.broker.engine.planning.PulseMark;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.broker.http.Json;
@@ -278,7 +279,7 @@ public final class Cursors {
         boolean sameStream = view.stream(group.streamId())
                 .filter(of -> of.name().equals(stream))
                 .isPresent();
-        if (!sameStream || !PulseMark.isOn(view, group)) {
+        if (!sameStream || ConsumerKind.of(view, group) != ConsumerKind.PULSE) {
             throw new Refused(
                     ErrorCode.GROUP_EXISTS,
                     "the consumer group '" + name + "' is used otherwise; give the stream another name");

@@ -8,7 +8,6 @@ import dev.penstock.sinks.types.settings.SinkLimits;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +30,7 @@ class HealthTest {
                 wallMillis,
                 SinkLimits.DEFAULT,
                 () -> new FileSink(Path.of("")),
-                Optional.empty());
+                new SinkSpec.Leased());
     }
 
     @Test

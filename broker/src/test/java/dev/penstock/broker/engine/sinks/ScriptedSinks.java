@@ -13,7 +13,6 @@ import dev.penstock.storage.model.StartPosition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -55,7 +54,7 @@ final class ScriptedSinks implements SinkCatalog {
                 0,
                 limits,
                 () -> sink(name, script),
-                Optional.of(writing)));
+                new SinkSpec.Batches(writing)));
     }
 
     private Sink sink(String name, Script script) {

@@ -14,6 +14,7 @@ import dev.penstock.base.alerts.StateSurvey.Group;
 import dev.penstock.base.alerts.StateSurvey.Unsent;
 import dev.penstock.base.alerts.UnusedQueue;
 import dev.penstock.base.alerts.WithheldColumn;
+import dev.penstock.base.kinds.GroupDelivery;
 import dev.penstock.base.status.BackupStatus;
 import dev.penstock.base.status.DiskSpeed;
 import dev.penstock.base.status.DocumentStatus;
@@ -157,7 +158,7 @@ public final class Scenes {
                         0,
                         false,
                         Optional.of(new StateSurvey.Sink(
-                                true,
+                                GroupDelivery.WEBHOOK,
                                 Failure.of("it is gone"),
                                 Failure.NONE,
                                 Optional.empty(),
@@ -173,7 +174,7 @@ public final class Scenes {
                         0,
                         false,
                         Optional.of(new StateSurvey.Sink(
-                                true,
+                                GroupDelivery.WEBHOOK,
                                 Failure.NONE,
                                 Failure.of("it fails"),
                                 Optional.empty(),
@@ -186,7 +187,7 @@ public final class Scenes {
             case SINK_FAILING -> sink("", "it is down", false, OptionalLong.empty());
             case SINK_HELD ->
                 sink(new StateSurvey.Sink(
-                        false,
+                        GroupDelivery.SINK,
                         Failure.NONE,
                         Failure.of("the column note is missing"),
                         Optional.of(new StateSurvey.HeldRow("offset 7 (insert of public.orders)", "{\"id\":1}")),
@@ -198,7 +199,7 @@ public final class Scenes {
             case SINK_HANGING -> sink("", "it did not respond in time", true, OptionalLong.empty());
             case SINK_STALE ->
                 sink(new StateSurvey.Sink(
-                        false,
+                        GroupDelivery.SINK,
                         Failure.NONE,
                         Failure.NONE,
                         Optional.empty(),
@@ -209,7 +210,7 @@ public final class Scenes {
                         StateSurvey.Verified.NOTHING));
             case SINK_DIFFERS ->
                 sink(new StateSurvey.Sink(
-                        false,
+                        GroupDelivery.SINK,
                         Failure.NONE,
                         Failure.NONE,
                         Optional.empty(),
@@ -220,7 +221,7 @@ public final class Scenes {
                         new StateSurvey.Verified(2, Failure.NONE)));
             case SINK_UNVERIFIED ->
                 sink(new StateSurvey.Sink(
-                        false,
+                        GroupDelivery.SINK,
                         Failure.NONE,
                         Failure.NONE,
                         Optional.empty(),
@@ -344,7 +345,7 @@ public final class Scenes {
 
     private static Scene sink(String disabled, String failure, boolean hangs, OptionalLong gap) {
         return sink(new StateSurvey.Sink(
-                false,
+                GroupDelivery.SINK,
                 Failure.of(disabled),
                 Failure.of(failure),
                 Optional.empty(),

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.penstock.base.alerts.StateSurvey;
 import dev.penstock.base.alerts.UnusedQueue;
+import dev.penstock.base.kinds.GroupDelivery;
 import dev.penstock.broker.engine.delivery.ReceiveRequest;
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.engine.planning.LargeEventTurn;
@@ -57,7 +58,7 @@ class StateSurveyorTest {
                 group -> List.of(),
                 served.groups.filterFailures(),
                 (source, table) -> false,
-                sink -> sink.isWebhook()
+                sink -> sink.row().isPresent()
                         ? served.sinks.seen(sink)
                         : new SinkStatus("", Failure.NONE, Failure.of("it is down"), Optional.empty(), false, 0),
                 (source, backfill) -> Optional.empty(),
@@ -216,7 +217,7 @@ class StateSurveyorTest {
         assertThat(groups.get(0).sink()).map(StateSurvey.Sink::disabled).hasValue(Failure.foreign("wrong password"));
         assertThat(groups.get(1).sink())
                 .hasValue(new StateSurvey.Sink(
-                        false,
+                        GroupDelivery.SINK,
                         Failure.NONE,
                         Failure.of("it is down"),
                         Optional.empty(),

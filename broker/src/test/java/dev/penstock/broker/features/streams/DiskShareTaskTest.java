@@ -2,9 +2,9 @@ package dev.penstock.broker.features.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.base.kinds.PulseMark;
 import dev.penstock.base.ports.LocalLog;
 import dev.penstock.broker.engine.events.Events;
-import dev.penstock.broker.engine.planning.PulseMark;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;

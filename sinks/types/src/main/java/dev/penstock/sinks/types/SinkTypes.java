@@ -42,10 +42,10 @@ public final class SinkTypes {
 
     /** Returns what the destination of a group reads of each event, by the name of the setting. */
     public static Map<String, ValueExpression> expressions(GroupConfig config) {
-        if (!config.isSink()) {
+        SinkFields sink = SinkFields.of(config);
+        if (sink.type().isEmpty()) {
             return WEBHOOK.expressions(setting -> setting.in(config.settings()));
         }
-        SinkFields sink = SinkFields.of(config);
         return ALL.stream()
                 .filter(type -> type.name().equals(sink.type()))
                 .findFirst()

@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.sinks.archive;
 
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
@@ -102,7 +103,8 @@ public final class Archiver implements AutoCloseable {
     private Seen look() {
         try (MachineView view = log.state().openView()) {
             GroupState sink = view.group(group)
-                    .filter(found -> found.config().isArchive() && (groupId == 0 || found.id() == groupId))
+                    .filter(found -> ConsumerKind.of(view, found) == ConsumerKind.ARCHIVE
+                            && (groupId == 0 || found.id() == groupId))
                     .orElseThrow(() -> new Refused(ErrorCode.UNKNOWN_GROUP, "the sink was deleted"));
             groupId = sink.id();
             return new Seen(

@@ -6,6 +6,7 @@ import dev.penstock.broker.engine.delivery.HeldEvent;
 import dev.penstock.broker.features.destinations.SinkDestinations;
 import dev.penstock.broker.features.destinations.SinkStatus;
 import dev.penstock.broker.features.destinations.copies.CopyStatus;
+import dev.penstock.broker.features.groups.api.KindMembers;
 import dev.penstock.broker.features.sources.BackfillRecipients;
 import dev.penstock.broker.features.sources.warnings.Warning;
 import dev.penstock.broker.features.streams.api.Warnings;
@@ -55,6 +56,7 @@ record Described(
     /** The members that both forms have. */
     @Redact(WithoutWarnings.class)
     record Progress(
+            @JsonUnwrapped KindMembers kind,
             @Safe @Words({"active", "paused", "disabled"}) String state,
 
             @Safe @Doc("The time since which all batches have failed, if that is a minute or more.") @Nullable
@@ -184,6 +186,7 @@ record Described(
         // A held event waits for its next attempt, although it has no message in the group.
         long held = status.held().isPresent() && group.unsettledRows() == 0 ? Math.min(1, backlog) : 0;
         return new Progress(
+                KindMembers.of(sink.kind()),
                 state,
                 time(sink.failingSinceWallMillis()),
                 time(status.pausedUntilWallMillis()),

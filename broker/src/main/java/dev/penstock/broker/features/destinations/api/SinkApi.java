@@ -7,6 +7,7 @@ import static dev.penstock.base.ports.ErrorCode.UNKNOWN_GROUP;
 import static dev.penstock.base.ports.ErrorCode.UPGRADE_UNFINISHED;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.DefaultStream;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.engine.planning.GroupFilter;
@@ -252,9 +253,8 @@ public record SinkApi(
     private ObjectNode withReleasedDefault(ObjectNode body) {
         boolean keeps = !body.hasNonNull("max_deliveries")
                 && groups.state(body.path("name").asText())
-                        .map(GroupState::config)
-                        .filter(known ->
-                                known.isSink() && known.maxDeliveries() == SinkSettings.RELEASED_MAX_DELIVERIES)
+                        .filter(known -> groups.kindOf(known) == ConsumerKind.SINK
+                                && known.config().maxDeliveries() == SinkSettings.RELEASED_MAX_DELIVERIES)
                         .isPresent();
         return keeps ? body.deepCopy().put("max_deliveries", SinkSettings.RELEASED_MAX_DELIVERIES) : body;
     }

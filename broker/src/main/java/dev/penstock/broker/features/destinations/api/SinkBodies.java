@@ -3,6 +3,7 @@ package dev.penstock.broker.features.destinations.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.broker.http.bind.As;
 import dev.penstock.broker.http.bind.Codec;
@@ -10,6 +11,7 @@ import dev.penstock.broker.http.bind.Doc;
 import dev.penstock.broker.http.bind.None;
 import dev.penstock.broker.http.bind.Schemas;
 import dev.penstock.broker.http.bind.SettingMembers;
+import dev.penstock.expressions.settings.KindSettings;
 import dev.penstock.sinks.types.SinkTypes;
 import dev.penstock.sinks.types.settings.SinkSettings;
 import dev.penstock.sinks.types.spi.SinkType;
@@ -144,7 +146,7 @@ final class SinkBodies {
         return with(
                         schemas,
                         SinkRequests.CommonChange.class,
-                        Setting.joined(SinkSettings.SHARED, SinkSettings.OF_GROUP),
+                        Setting.joined(SinkSettings.SHARED, KindSettings.of(ConsumerKind.SINK)),
                         true)
                 .put(
                         "description",

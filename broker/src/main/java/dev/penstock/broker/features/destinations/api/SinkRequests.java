@@ -17,6 +17,7 @@ import dev.penstock.broker.http.bind.None;
 import dev.penstock.broker.http.bind.RecordReader;
 import dev.penstock.broker.http.route.GroupNames;
 import dev.penstock.expressions.settings.GroupSettings;
+import dev.penstock.expressions.settings.KindSettings;
 import dev.penstock.sinks.types.spi.SinkType;
 import dev.penstock.sinks.types.spi.StoredSink;
 import dev.penstock.storage.model.EventFilter;
@@ -66,6 +67,7 @@ record SinkRequests(SinkDestinations destinations, DefaultStream defaultStream) 
                 .orElseThrow(() -> HttpFailure.invalid("the member 'name' is missing"));
         GroupConfig group = common.group.config(
                 SettingValues.read(GroupSettings.ALL, body), destinations.codec(), name, Optional.empty());
+        KindSettings.check(type.kind(), name, group);
         String stream = common.group.stream().orElseGet(defaultStream::required);
         return new Creation(
                 new SinkService.Wanted(name, stream, type, group, SettingValues.read(type.allSettings(), body)),
@@ -96,6 +98,8 @@ record SinkRequests(SinkDestinations destinations, DefaultStream defaultStream) 
                 destinations.codec(),
                 sink.name(),
                 Optional.of(sink.group()));
+        GroupConfig stored = sink.group().config();
+        KindSettings.checkChange(sink.kind(), sink.name(), stored, group.applyTo(stored));
         // A change of no part of a secret must not replace one that is unreadable.
         SettingValues values = SettingValues.read(type.allSettings(), body)
                 .only(setting ->

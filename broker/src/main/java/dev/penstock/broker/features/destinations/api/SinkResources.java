@@ -2,6 +2,7 @@ package dev.penstock.broker.features.destinations.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.DefaultStream;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.SettingValues;
@@ -16,6 +17,7 @@ import dev.penstock.broker.engine.resources.ResourceStore;
 import dev.penstock.broker.features.destinations.SinkService;
 import dev.penstock.broker.features.groups.api.ConsumerDefinition;
 import dev.penstock.broker.features.groups.api.ConsumerResources;
+import dev.penstock.expressions.settings.KindSettings;
 import dev.penstock.sinks.types.SinkTypes;
 import dev.penstock.sinks.types.settings.SinkSettings;
 import dev.penstock.sinks.types.spi.SinkType;
@@ -83,7 +85,7 @@ public record SinkResources(Kind kind, SinkService sinks, DefaultStream defaultS
                 selector,
                 type.map(SinkType::allSettings).orElse(SinkSettings.SHARED),
                 ConsumerDefinition.SELECTION,
-                type.map(SinkType::groupSettings).orElse(SinkSettings.OF_GROUP));
+                type.map(SinkType::groupSettings).orElseGet(() -> KindSettings.of(ConsumerKind.SINK)));
     }
 
     @Override
@@ -157,7 +159,9 @@ public record SinkResources(Kind kind, SinkService sinks, DefaultStream defaultS
     private SinkService.Wanted wanted(Resource sink) {
         ObjectNode members = sink.members().deepCopy();
         return requests()
-                .creation(kind == Kind.WEBHOOK ? members.put("type", StoredSink.WEBHOOK) : members, Optional.empty())
+                .creation(
+                        kind == Kind.WEBHOOK ? members.put("type", SinkTypes.WEBHOOK.name()) : members,
+                        Optional.empty())
                 .sink();
     }
 

@@ -6,6 +6,7 @@ import static dev.penstock.base.ports.ErrorCode.MASTER_KEY;
 import static dev.penstock.base.ports.ErrorCode.UNKNOWN_STREAM;
 import static dev.penstock.base.ports.ErrorCode.UPGRADE_UNFINISHED;
 
+import dev.penstock.base.kinds.GroupDelivery;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.SourceView;
 import dev.penstock.broker.features.destinations.SinkService;
@@ -160,7 +161,8 @@ public final class SinkRoutes {
     }
 
     private Reply<Sinks> list(Selection selection) {
-        return Reply.ok(new Sinks(api.list(at, sink -> selection.all || !sink.isWebhook())));
+        return Reply.ok(
+                new Sinks(api.list(at, sink -> selection.all || sink.kind().delivery() == GroupDelivery.SINK)));
     }
 
     private Reply<SinkAttempts> attempts(Call<Results.AttemptQuery, None> call) {

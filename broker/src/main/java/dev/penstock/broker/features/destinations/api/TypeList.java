@@ -2,9 +2,11 @@ package dev.penstock.broker.features.destinations.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.ValueType;
+import dev.penstock.broker.features.groups.api.KindMembers;
 import dev.penstock.broker.http.bind.Doc;
 import dev.penstock.broker.http.bind.Safe;
 import dev.penstock.sinks.types.settings.SinkSettings;
@@ -13,14 +15,16 @@ import java.util.List;
 import java.util.Optional;
 
 @JsonTypeName("SinkTypes")
-@Doc("The types of sinks. Each also has these `settings`, unless one of its own has the same name.")
+@Doc("The types of sinks. Each also has those of these `settings` that its `shared_settings` names.")
 record TypeList(@Safe List<Type> types, @Safe List<SinkSetting> settings) {
 
     @JsonTypeName("SinkType")
     record Type(
             @Safe String name,
             @Safe String description,
-            @Safe List<SinkSetting> settings) {}
+            @JsonUnwrapped KindMembers kind,
+            @Safe List<SinkSetting> settings,
+            @Safe List<String> sharedSettings) {}
 
     record SinkSetting(
             @Safe String name,
@@ -34,11 +38,16 @@ record TypeList(@Safe List<Type> types, @Safe List<SinkSetting> settings) {
             @Safe boolean secret) {}
 
     static TypeList of(List<SinkType> types) {
-        return new TypeList(
-                types.stream()
-                        .map(type -> new Type(type.name(), type.description(), described(type.settings())))
-                        .toList(),
-                described(SinkSettings.SHARED));
+        return new TypeList(types.stream().map(TypeList::described).toList(), described(SinkSettings.SHARED));
+    }
+
+    private static Type described(SinkType type) {
+        List<String> shared = type.allSettings().stream()
+                .filter(setting -> !type.settings().contains(setting))
+                .map(Setting::name)
+                .toList();
+        return new Type(
+                type.name(), type.description(), KindMembers.of(type.kind()), described(type.settings()), shared);
     }
 
     private static List<SinkSetting> described(List<Setting<?>> settings) {

@@ -10,6 +10,7 @@ import static dev.penstock.base.ports.ErrorCode.UPGRADE_UNFINISHED;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.SourceView;
 import dev.penstock.broker.features.destinations.SinkService;
 import dev.penstock.broker.features.destinations.SinkTester;
@@ -97,8 +98,9 @@ public final class WebhookRoutes {
                 API.get("/v1/webhooks", Access.admin().orView())
                         .named("listWebhooks", "List all webhooks, sorted by name.")
                         .returns(200, Webhooks.class, "All webhooks.")
-                        .handle(call ->
-                                api.readers().read(() -> Reply.ok(new Webhooks(api.list(at, StoredSink::isWebhook)))))
+                        .handle(call -> api.readers()
+                                .read(() -> Reply.ok(
+                                        new Webhooks(api.list(at, sink -> sink.kind() == ConsumerKind.WEBHOOK)))))
                         .onLeader(Repeat.SAFE),
                 // A repeated creation or rotation would not return the secret that is used.
                 API.post("/v1/webhooks", Access.admin())
@@ -154,7 +156,7 @@ public final class WebhookRoutes {
         if (body.has("type")) {
             throw HttpFailure.invalid("unknown member 'type'; POST /v1/sinks takes it");
         }
-        return body.deepCopy().put("type", StoredSink.WEBHOOK);
+        return body.deepCopy().put("type", SinkTypes.WEBHOOK.name());
     }
 
     private static ObjectNode asChangeOfSink(SinkBodies.WebhookChange change) {

@@ -1,6 +1,8 @@
 package dev.penstock.broker.features.groups.api;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.base.kinds.Ability;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
@@ -8,7 +10,6 @@ import dev.penstock.base.settings.SettingValues;
 import dev.penstock.base.text.DurationText;
 import dev.penstock.broker.engine.events.Positions;
 import dev.penstock.broker.engine.events.StreamRulesCache;
-import dev.penstock.broker.engine.planning.PulseMark;
 import dev.penstock.broker.engine.resources.Change;
 import dev.penstock.broker.engine.resources.Checks;
 import dev.penstock.broker.engine.resources.Kind;
@@ -61,7 +62,7 @@ public record ConsumerResources(
         List<ObjectNode> all = new ArrayList<>();
         try (MachineView view = state.openView()) {
             for (GroupState group : view.groups()) {
-                if (kindOf(view, group) == kind && !PulseMark.isOn(view, group)) {
+                if (sectionOf(ConsumerKind.of(view, group)).equals(Optional.of(kind))) {
                     ObjectNode members = members(view, group);
                     own.add(members, view, group);
                     all.add(members);
@@ -71,14 +72,14 @@ public record ConsumerResources(
         return all;
     }
 
-    private static Kind kindOf(MachineView view, GroupState group) {
-        if (view.webhook(group).isPresent()) {
-            return Kind.WEBHOOK;
-        }
-        if (group.config().isSink()) {
-            return Kind.SINK;
-        }
-        return group.config().queue().isPresent() ? Kind.QUEUE : Kind.GROUP;
+    /** The client of Prisma Pulse creates its streams, so a resource file has none of them. */
+    private static Optional<Kind> sectionOf(ConsumerKind kind) {
+        return switch (kind.delivery()) {
+            case PULL -> Optional.of(kind.can(Ability.SEND) ? Kind.QUEUE : Kind.GROUP);
+            case WEBHOOK -> Optional.of(Kind.WEBHOOK);
+            case SINK -> Optional.of(Kind.SINK);
+            case PULSE -> Optional.empty();
+        };
     }
 
     private ObjectNode members(MachineView view, GroupState group) {
@@ -288,7 +289,8 @@ public record ConsumerResources(
     private void checkName(Resource group, boolean ordered, Checks checks) {
         checks.require(GroupName.isValid(group.name(), ordered), "name", "expected " + GroupName.RULE);
         checks.require(
-                inView(view -> view.group(group.name()).filter(known -> PulseMark.isOn(view, known)))
+                inView(view -> view.group(group.name())
+                                .filter(known -> ConsumerKind.of(view, known) == ConsumerKind.PULSE))
                         .isEmpty(),
                 "name",
                 "a stream of Prisma Pulse has this name; choose another one");

@@ -11,10 +11,12 @@ import static dev.penstock.base.ports.ErrorCode.UPGRADE_UNFINISHED;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.base.kinds.Ability;
+import dev.penstock.base.kinds.ConsumerKind;
+import dev.penstock.base.kinds.PulseMark;
 import dev.penstock.base.ports.DefaultStream;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.settings.SettingValues;
-import dev.penstock.broker.engine.planning.PulseMark;
 import dev.penstock.broker.engine.settings.GroupEnd;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.GroupWriter;
@@ -38,6 +40,7 @@ import dev.penstock.broker.http.route.Reply;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
 import dev.penstock.expressions.settings.GroupSettings;
+import dev.penstock.expressions.settings.KindSettings;
 import dev.penstock.expressions.settings.SettingCodec;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
@@ -137,22 +140,27 @@ record CreationApi(
         String name = request.name();
         String stream = request.consumer().stream().orElseGet(defaultStream::required);
         Optional<GroupState> known = groups.state(name);
-        boolean isPulse = request.delivery().equals(Optional.of("pulse"));
+        ConsumerKind kind = request.delivery().equals(Optional.of("pulse")) ? ConsumerKind.PULSE : ConsumerKind.GROUP;
+        boolean isPulse = kind == ConsumerKind.PULSE;
         GroupConfig given = request.consumer().config(request.settings(), codec, name, known);
         // A replay begins among the oldest events, which retention would delete first.
         if (request.until().isPresent() && !body.hasNonNull("retention")) {
             given = new GroupChange.Builder().hold(true).build().applyTo(given);
         }
         GroupConfig config = inOrderOf(known, isPulse ? PulseGroup.config(given, body) : given);
+        KindSettings.check(kind, name, config);
         request.delivery().ifPresent(word -> requireDelivery(name, word));
         if (known.isEmpty()) {
             GroupMembers.checkDeadLetterGroup(groups, name, config.deadLetterGroup());
         }
         StartPosition start = request.consumer().start();
         GroupBackfill.Wanted wanted = request.consumer().wantedBackfill();
-        if (request.until().isPresent() && (isPulse || wanted != GroupBackfill.Wanted.NONE)) {
-            throw HttpFailure.invalid(
-                    "expected 'until' without a backfill, whose rows would come after the end, and not for Prisma Pulse");
+        request.until().ifPresent(until -> kind.require(Ability.END, name));
+        if (wanted != GroupBackfill.Wanted.NONE) {
+            kind.require(Ability.BACKFILL, name);
+            if (request.until().isPresent()) {
+                throw HttpFailure.invalid("expected 'until' without a backfill, whose rows would come after the end");
+            }
         }
         if (wanted == GroupBackfill.Wanted.NONE) {
             return request.until()
@@ -182,8 +190,9 @@ record CreationApi(
     }
 
     private void requireDelivery(String name, String wanted) {
-        String present =
-                groups.state(name).map(group -> groups.deliveryOf(group).word()).orElse(wanted);
+        String present = groups.state(name)
+                .map(group -> groups.kindOf(group).delivery().word())
+                .orElse(wanted);
         if (!present.equals(wanted)) {
             throw new Refused(GROUP_EXISTS, "group '" + name + "' exists with another delivery: " + present);
         }
@@ -222,7 +231,9 @@ record CreationApi(
         return groups.state(name)
                 .<Throwable>map(group -> new Refused(
                                 GROUP_EXISTS,
-                                group.config().queue().isPresent() ? isQueue(name) : differs(group, start, config))
+                                groups.kindOf(group) == ConsumerKind.QUEUE
+                                        ? isQueue(name)
+                                        : differs(group, start, config))
                         .withLogIndex(refused.logIndex().orElse(-1)))
                 .orElse(refused);
     }
@@ -240,9 +251,8 @@ record CreationApi(
     private String differs(GroupState known, StartPosition start, GroupConfig config) {
         GroupState wanted = GroupState.created(
                 known.id(), known.name(), known.streamId(), 0, known.startOffset(), config, start, 0);
-        ObjectNode now =
-                RecordWriter.tree(GroupSetup.of(known, "", groups.numberingOf(known), groups.deliveryOf(known)));
-        ObjectNode asked = RecordWriter.tree(GroupSetup.of(wanted, "", Numbering.PLAIN, groups.deliveryOf(known)));
+        ObjectNode now = RecordWriter.tree(GroupSetup.of(known, "", groups.numberingOf(known), groups.kindOf(known)));
+        ObjectNode asked = RecordWriter.tree(GroupSetup.of(wanted, "", Numbering.PLAIN, groups.kindOf(known)));
         Set<String> names = new TreeSet<>();
         now.fieldNames().forEachRemaining(names::add);
         asked.fieldNames().forEachRemaining(names::add);

@@ -1,13 +1,10 @@
 package dev.penstock.broker.features.groups.api;
 
 import dev.penstock.base.ports.DefaultStream;
-import dev.penstock.broker.features.groups.GroupDelivery;
-import dev.penstock.broker.features.groups.GroupDescription;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.sources.FilterCheck;
 import dev.penstock.broker.features.streams.api.StreamSelection;
 import dev.penstock.broker.features.streams.api.TransformMembers;
-import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.bind.RecordReader;
 import dev.penstock.broker.http.route.GroupNames;
 import dev.penstock.broker.http.route.ReaderPool;
@@ -54,7 +51,7 @@ public record FreshPublication(FilterCheck check, DefaultStream defaultStream) {
             if (transform.isNone() || !isNew(transform, groups.state(name))) {
                 return handler.handle(exchange);
             }
-            return readers.read(() -> takingTransforms(groups, groups.describe(name)))
+            return readers.read(() -> groups.describe(name))
                     .thenCompose(found -> check.refresh(found.stream()).thenApply(refreshed -> found))
                     .thenComposeAsync(
                             found -> {
@@ -65,14 +62,6 @@ public record FreshPublication(FilterCheck check, DefaultStream defaultStream) {
                             },
                             exchange.executor());
         };
-    }
-
-    private static GroupDescription takingTransforms(GroupService groups, GroupDescription found) {
-        if (groups.deliveryOf(found.group()) == GroupDelivery.PULSE) {
-            throw HttpFailure.invalid("expected no 'transform': the group only holds the position of a client of Prisma"
-                    + " Pulse, which reads the stream as it is stored");
-        }
-        return found;
     }
 
     private static boolean isNew(Transform transform, Optional<GroupState> group) {

@@ -87,7 +87,7 @@ record Group(
     static Group created(
             GroupState group, String stream, GroupService groups, BackfillService backfills, Optional<Begun> begun) {
         return new Group(
-                GroupSetup.of(group, stream, groups.numberingOf(group), groups.deliveryOf(group)),
+                GroupSetup.of(group, stream, groups.numberingOf(group), groups.kindOf(group)),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(Missing.of(backfills.missing(group, stream))),
@@ -100,7 +100,7 @@ record Group(
 
     static Group changed(GroupState group, String stream, GroupService groups, List<Warning> warnings) {
         return new Group(
-                GroupSetup.of(group, stream, groups.numberingOf(group), groups.deliveryOf(group)),
+                GroupSetup.of(group, stream, groups.numberingOf(group), groups.kindOf(group)),
                 Optional.of(State.of(group)),
                 Optional.empty(),
                 Optional.empty(),
@@ -112,7 +112,7 @@ record Group(
         GroupState group = described.group();
         GroupNeeds missing = backfills.missing(group, described.stream());
         return new Group(
-                GroupSetup.of(group, described.stream(), described.numbering(), described.delivery()),
+                GroupSetup.of(group, described.stream(), described.numbering(), described.kind()),
                 Optional.of(State.of(group)),
                 Optional.of(GroupProgress.of(described, missing, activity)),
                 Optional.of(Missing.of(missing)),

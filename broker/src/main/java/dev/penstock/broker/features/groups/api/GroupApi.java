@@ -7,9 +7,9 @@ import static dev.penstock.base.ports.ErrorCode.UPGRADE_UNFINISHED;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.penstock.base.kinds.GroupDelivery;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.features.groups.GroupCatalog;
-import dev.penstock.broker.features.groups.GroupDelivery;
 import dev.penstock.broker.features.groups.GroupDescription;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.GroupWriter;

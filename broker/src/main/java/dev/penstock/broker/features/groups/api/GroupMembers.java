@@ -1,10 +1,8 @@
 package dev.penstock.broker.features.groups.api;
 
-import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.http.HttpFailure;
-import dev.penstock.expressions.settings.DeliveryLimits;
 import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.expressions.settings.SettingCodec;
 import dev.penstock.storage.model.EventFilter;
@@ -25,14 +23,7 @@ public final class GroupMembers {
             SettingCodec codec,
             String name,
             Optional<GroupState> known) {
-        if (known.isPresent() && known.get().config().isSink()) {
-            for (Setting<?> limit : DeliveryLimits.SETTINGS) {
-                if (values.get(limit).isPresent()) {
-                    throw HttpFailure.invalid("'" + limit.name() + "' is a setting of groups and webhooks, but '" + name
-                            + "' is a sink, which leases no messages");
-                }
-            }
-        }
+
         GroupChange.Builder change = GroupSettings.releasedChange(values);
         filter.ifPresent(change::filter);
         TaggedFields stored = known.map(group -> group.config().settings()).orElse(TaggedFields.NONE);

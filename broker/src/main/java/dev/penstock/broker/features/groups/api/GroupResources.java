@@ -1,11 +1,11 @@
 package dev.penstock.broker.features.groups.api;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.base.kinds.PulseMark;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.base.settings.ValueType;
 import dev.penstock.base.text.DurationText;
-import dev.penstock.broker.engine.planning.PulseMark;
 import dev.penstock.broker.engine.resources.Change;
 import dev.penstock.broker.engine.resources.Checks;
 import dev.penstock.broker.engine.resources.Kind;

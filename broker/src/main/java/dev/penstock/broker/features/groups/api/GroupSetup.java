@@ -2,8 +2,9 @@ package dev.penstock.broker.features.groups.api;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.base.kinds.ConsumerKind;
+import dev.penstock.base.kinds.GroupDelivery;
 import dev.penstock.broker.engine.settings.GroupEnd;
-import dev.penstock.broker.features.groups.GroupDelivery;
 import dev.penstock.broker.features.streams.api.FilterMembers;
 import dev.penstock.broker.features.streams.api.KeyColumnsMember;
 import dev.penstock.broker.features.streams.api.StartPositions;
@@ -47,7 +48,9 @@ record GroupSetup(
         @Safe Instant createdAt,
 
         @Safe @Doc("The messages and dead letters of a webhook or a sink need the scope `admin`.")
-        GroupDelivery delivery) {
+        GroupDelivery delivery,
+
+        @JsonUnwrapped KindMembers kind) {
 
     @Doc("The settings of a queue for messages of your own.")
     record QueueSettings(
@@ -62,7 +65,7 @@ record GroupSetup(
         }
     }
 
-    static GroupSetup of(GroupState group, String stream, Numbering numbering, GroupDelivery delivery) {
+    static GroupSetup of(GroupState group, String stream, Numbering numbering, ConsumerKind kind) {
         GroupConfig config = group.config();
         return new GroupSetup(
                 group.name(),
@@ -85,6 +88,7 @@ record GroupSetup(
                                 Duration.ofMillis(queue.retentionMillis()),
                                 queue.contentBasedDeduplication())),
                 Instant.ofEpochMilli(group.createdWallMillis()),
-                delivery);
+                kind.delivery(),
+                KindMembers.of(kind));
     }
 }

@@ -15,18 +15,8 @@ final class PulseGroup {
 
     private static final List<String> ACTIONS = List.of("insert", "update", "delete");
 
-    /** Pulse's client takes no leases, and gets neither existing rows nor transformed ones. */
-    private static final List<String> WITHOUT_EFFECT = List.of(
-            "transform",
-            "mode",
-            "backfill",
-            "exclusive_backfill",
-            "paced_backfill",
-            "delay",
-            "visibility_timeout",
-            "max_deliveries",
-            "dead_letter_group",
-            "key_columns");
+    /** Pulse's client takes no leases, and gets all events in the order of the stream. */
+    private static final List<String> WITHOUT_EFFECT = List.of("visibility_timeout", "key_columns");
 
     private PulseGroup() {}
 

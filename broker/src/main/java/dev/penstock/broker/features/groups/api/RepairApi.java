@@ -9,10 +9,11 @@ import static dev.penstock.base.ports.ErrorCode.SOURCE_UNAVAILABLE;
 import static dev.penstock.broker.features.groups.api.GroupApi.action;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.penstock.base.kinds.Ability;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.GroupCommandExecutor;
 import dev.penstock.broker.engine.events.EventSearch;
 import dev.penstock.broker.engine.events.StreamScan;
-import dev.penstock.broker.engine.planning.PulseMark;
 import dev.penstock.broker.engine.settings.GroupEnd;
 import dev.penstock.broker.features.groups.GroupSeeks;
 import dev.penstock.broker.features.groups.GroupService;
@@ -149,10 +150,7 @@ record RepairApi(GroupService groups, EventSearch search, ReaderPool readers, Re
         StartPosition until = given.value().get();
         try (MachineView view = groups.appliedState().openView()) {
             GroupState group = GroupCommandExecutor.named(view, name);
-            if (group.config().isSink() || group.config().queue().isPresent() || PulseMark.isOn(view, group)) {
-                throw HttpFailure.invalid(
-                        "expected a group of changes or a webhook with 'until', because a sink, a queue and a stream of Prisma Pulse have no end");
-            }
+            ConsumerKind.of(view, group).require(Ability.END, name);
             if (view.backfills(group.streamId()).stream()
                     .anyMatch(one -> one.groupId() == group.id() && !one.phase().isOver())) {
                 throw HttpFailure.invalid(

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.groups.inspect;
 
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.LeaderView;
 import dev.penstock.base.ports.Refused;
@@ -10,7 +11,6 @@ import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.CompiledFilters;
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.LogBatch;
-import dev.penstock.broker.engine.planning.PulseMark;
 import dev.penstock.broker.features.deadletters.Replays;
 import dev.penstock.broker.features.groups.inspect.GroupInspection.Unsettled;
 import dev.penstock.storage.machine.MachineView;
@@ -254,7 +254,8 @@ public final class EventTrace {
 
         /** A stream of Prisma Pulse acknowledges by a seek, so only its first start counts. */
         private boolean isBeforeStart() {
-            return offset < group.startOffset() && !(isAfterFirstStart() && PulseMark.isOn(view, group));
+            return offset < group.startOffset()
+                    && !(isAfterFirstStart() && ConsumerKind.of(view, group) == ConsumerKind.PULSE);
         }
 
         /** Returns the standing if the group's rows tell it without the filter. */

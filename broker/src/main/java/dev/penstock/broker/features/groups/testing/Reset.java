@@ -1,5 +1,7 @@
 package dev.penstock.broker.features.groups.testing;
 
+import dev.penstock.base.kinds.Ability;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.status.DocumentStatus;
 import dev.penstock.broker.features.deadletters.DeadLetterService;
 import dev.penstock.broker.features.groups.GroupService;
@@ -78,7 +80,7 @@ record Reset(GroupService groups, GroupWaits waits, Builders builders) {
     private List<GroupState> consumers() {
         try (MachineView view = groups.appliedState().openView()) {
             return view.groups().stream()
-                    .filter(group -> !group.config().isSink())
+                    .filter(group -> ConsumerKind.of(view, group).can(Ability.LEASE))
                     .toList();
         }
     }

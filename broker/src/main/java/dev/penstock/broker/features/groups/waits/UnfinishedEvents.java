@@ -1,5 +1,7 @@
 package dev.penstock.broker.features.groups.waits;
 
+import dev.penstock.base.kinds.Ability;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.text.DurationText;
 import dev.penstock.base.text.Offsets;
 import dev.penstock.broker.engine.planning.BatchCache;
@@ -98,8 +100,9 @@ final class UnfinishedEvents {
     }
 
     private static String undelivered(MachineView view, GroupState group) {
-        String state =
-                view.isPushed(group) ? "has not reached the destination" : "has not been received by any consumer";
+        String state = ConsumerKind.of(view, group).can(Ability.RECEIVE)
+                ? "has not been received by any consumer"
+                : "has not reached the destination";
         long delayMillis = group.config().delayMillis();
         return delayMillis == 0
                 ? state

@@ -1,5 +1,7 @@
 package dev.penstock.broker.features.sources.warnings;
 
+import dev.penstock.base.kinds.Ability;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.SourceView.Published;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.settings.RemovalField;
@@ -63,7 +65,7 @@ public final class FilterWarnings {
                                 + (filter.oldValues().isEmpty() ? "" : "; only an update has changes")));
             }
         }
-        if (config.keyColumns().size() > 1 && !config.isSink()) {
+        if (config.keyColumns().size() > 1 && ConsumerKind.ofConfig(config).can(Ability.LEASE)) {
             warnings.add(
                     new Warning(
                             "key_columns orders each table by itself, so changes of two tables do not wait for each other even if their values are equal. To handle a row together with its related rows, consume documents that join them"));

@@ -1,5 +1,7 @@
 package dev.penstock.broker.features.sources.warnings;
 
+import dev.penstock.base.kinds.Ability;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.expressions.EventShape;
 import dev.penstock.expressions.RowMember;
 import dev.penstock.expressions.ValueExpression;
@@ -88,7 +90,7 @@ final class OldValueWarnings {
         return selection
                 .filter
                 .where()
-                .filter(where -> !(config.isSink() && selection.removesRows))
+                .filter(where -> ConsumerKind.ofConfig(config).can(Ability.LEASE) || !selection.removesRows)
                 .flatMap(
                         where -> ofLargeValues(
                                 "the filter",
@@ -145,7 +147,8 @@ final class OldValueWarnings {
 
     /** Other formats name such a value or have a placeholder for it. A sink that replaces whole rows reads it from the source. */
     private Optional<Warning> ofUnnamedValues(GroupConfig config) {
-        if (config.isSink() || !(transform.shape() == Format.ROW || transform.hasBody())) {
+        if (!ConsumerKind.ofConfig(config).can(Ability.LEASE)
+                || !(transform.shape() == Format.ROW || transform.hasBody())) {
             return Optional.empty();
         }
         return warning(

@@ -1,6 +1,6 @@
 package dev.penstock.broker.protocols.sqs.operations;
 
-import dev.penstock.broker.engine.planning.PulseMark;
+import dev.penstock.base.kinds.PulseMark;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.route.Exchange;

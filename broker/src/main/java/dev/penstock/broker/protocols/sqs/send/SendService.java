@@ -1,5 +1,7 @@
 package dev.penstock.broker.protocols.sqs.send;
 
+import dev.penstock.base.kinds.Ability;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.GroupCommandExecutor;
@@ -99,9 +101,7 @@ public final class SendService {
         }
         try (MachineView view = state.openView()) {
             GroupState group = GroupCommandExecutor.named(view, name);
-            if (group.config().queue().isEmpty()) {
-                throw new Refused(ErrorCode.INVALID_REQUEST, "group '" + name + "' is not sent to");
-            }
+            ConsumerKind.of(view, group).require(Ability.SEND, name);
             StreamState stream = view.stream(group.streamId()).orElseThrow();
             requireReading(view, stream);
             boolean ordered = group.config().ordering() == GroupConfig.Ordering.KEY;

@@ -416,7 +416,7 @@ class GroupsApiTest extends OnTestNode {
         assertThat(post("/v1/groups", "{\"name\":\"w\",\"mode\":\"rows\",\"retention\":\"hold\",\"delay\":\"5s\"}")
                         .text())
                 .contains("\"delay\":\"5s\"");
-        assertThat(patch("{\"delay\":0}").text()).doesNotContain("delay");
+        assertThat(patch("{\"delay\":0}").text()).doesNotContain("\"delay\":");
         assertThat(patch("{\"delay\":\"13h\"}").status()).isEqualTo(400);
 
         assertThat(patch("{\"visibility_timeout\":60}").text()).contains("\"mode\":\"rows\"", "\"retention\":\"hold\"");

@@ -30,7 +30,7 @@ class PulseGroupTest extends OnTestNode {
         assertThat(create(PULSE + "'filter':{'tables':['public.*']}").text()).contains("exactly one table");
         assertThat(create(PULSE + "'filter':{'actions':['read']}").text()).contains("only insert, update and delete");
         assertThat(create(PULSE + ORDERS + ",'transform':{'format':'row'}").text())
-                .contains("expected no 'transform'");
+                .contains("is a stream of Prisma Pulse, which cannot have a transform");
     }
 
     @Test

@@ -4,8 +4,8 @@ import static dev.penstock.broker.engine.events.RowChanges.row;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.base.kinds.PulseMark;
 import dev.penstock.broker.engine.events.RowChanges;
-import dev.penstock.broker.engine.planning.PulseMark;
 import dev.penstock.broker.engine.tasks.LeaderSteps;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.OnTestNode;

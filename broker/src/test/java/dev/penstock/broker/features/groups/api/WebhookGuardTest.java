@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The messages of a webhook's group need the scope admin, by every protocol. */
 class WebhookGuardTest extends OnTestNode {
 
-    private static final String REASON = "delivers its messages to a webhook";
+    private static final String REASON = "is a webhook, which cannot give its messages to consumers";
 
     @BeforeEach
     void createGroups() {

@@ -1,10 +1,9 @@
 package dev.penstock.sinks.types.archive;
 
 import dev.penstock.base.config.Sizes;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.ValueType;
-import dev.penstock.expressions.settings.GroupSettings;
-import dev.penstock.expressions.transforms.Transform;
 import dev.penstock.sinks.types.settings.SinkFields;
 import dev.penstock.sinks.types.settings.SinkSettings;
 import dev.penstock.sinks.types.spi.ArchiveFiles;
@@ -13,7 +12,6 @@ import dev.penstock.sinks.types.spi.SinkConfig;
 import dev.penstock.sinks.types.spi.SinkPorts;
 import dev.penstock.sinks.types.spi.SinkType;
 import dev.penstock.storage.backup.BackupTarget;
-import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.TaggedFields;
@@ -56,12 +54,14 @@ public final class ArchiveSinkType implements SinkType {
 
     /** Returns how long an event may wait for its file. That is 0 for a group that is no archive. */
     public static long fileAgeMillis(GroupConfig group) {
-        return group.isArchive() ? FILE_AGE.in(SinkFields.of(group).settings()).orElseThrow() : 0;
+        return ConsumerKind.ofConfig(group) == ConsumerKind.ARCHIVE
+                ? FILE_AGE.in(SinkFields.of(group).settings()).orElseThrow()
+                : 0;
     }
 
     @Override
     public String name() {
-        return GroupConfig.ARCHIVE_TYPE;
+        return ConsumerKind.ARCHIVE.word();
     }
 
     @Override
@@ -81,7 +81,7 @@ public final class ArchiveSinkType implements SinkType {
 
     @Override
     public List<Setting<?>> groupSettings() {
-        return List.of(RETENTION, GroupSettings.TRANSFORM);
+        return Setting.joined(List.of(RETENTION), SinkType.super.groupSettings());
     }
 
     @Override
@@ -101,7 +101,7 @@ public final class ArchiveSinkType implements SinkType {
 
     @Override
     public Destination destination(SinkConfig config, SinkPorts ports) {
-        requireWholeStream(config.group());
+
         Supplier<BackupTarget> target = ArchiveAccess.opener(config.values(), ports, config.timeoutMillis());
         return new Destination(
                         config.get(ArchiveAccess.TARGET),
@@ -109,27 +109,6 @@ public final class ArchiveSinkType implements SinkType {
                         () -> new TargetCheck(target, ports.state(), config.name()))
                 .borrowing(() -> ArchiveAccess.requireKeys(config.values(), ports))
                 .with(new ArchiveFiles(target, Sizes.parseBytes(config.get(FILE_SIZE)), config.get(FILE_AGE)));
-    }
-
-    /** The routes of groups can change what the routes of sinks do not offer. */
-    private static void requireWholeStream(GroupConfig group) {
-        if (!group.filter().equals(EventFilter.ALL)) {
-            throw new IllegalArgumentException("an archive has no filter, so that nothing is missing in it");
-        }
-        Transform transform = GroupSettings.transformOf(group);
-        if (!transform.equals(transform.onlyHiding())) {
-            throw new IllegalArgumentException(
-                    "the transform of an archive can only hide columns and the context, because its events must stay as they are");
-        }
-        boolean isPlain = group.hold()
-                && group.mode() == GroupConfig.Mode.CHANGES
-                && group.delayMillis() == 0
-                && group.maxDeliveries() == 0
-                && group.deadLetterGroup().isEmpty();
-        if (!isPlain) {
-            throw new IllegalArgumentException(
-                    "an archive has the retention hold, and no mode, delay, max_deliveries or dead_letter_group");
-        }
     }
 
     private static void checkSize(String text, String name) {

@@ -58,7 +58,7 @@ public record SinkFields(
         return "sink " + sink;
     }
 
-    /** Reads the fields of a group that {@linkplain GroupConfig#isSink is a sink's}. */
+    /** Reads the fields of a group. They are empty for a webhook, and for a consumer that is no sink. */
     public static SinkFields of(GroupConfig group) {
         TaggedFields fields = group.settings();
         return new SinkFields(

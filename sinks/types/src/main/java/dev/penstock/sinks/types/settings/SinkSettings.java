@@ -2,8 +2,6 @@ package dev.penstock.sinks.types.settings;
 
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.ValueType;
-import dev.penstock.expressions.settings.DeliveryLimits;
-import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import java.util.List;
@@ -39,12 +37,6 @@ public final class SinkSettings {
             .safe();
 
     public static final List<Setting<?>> SHARED = List.of(TIMEOUT, BATCH_SIZE);
-
-    /** The settings of a group that a new sink takes. */
-    public static final List<Setting<?>> OF_GROUP = GroupSettings.ALL.stream()
-            .filter(setting ->
-                    !setting.equals(GroupSettings.VISIBILITY_TIMEOUT) && !DeliveryLimits.SETTINGS.contains(setting))
-            .toList();
 
     private SinkSettings() {}
 

@@ -1,8 +1,10 @@
 package dev.penstock.sinks.types.spi;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.expressions.ValueExpression;
+import dev.penstock.expressions.settings.KindSettings;
 import dev.penstock.sinks.types.settings.SinkSettings;
 import dev.penstock.storage.model.TaggedFields;
 import java.util.LinkedHashMap;
@@ -21,6 +23,11 @@ public interface SinkType {
     /** Returns the word for {@code type} in the API. It is stored, so it never changes. */
     String name();
 
+    /** Returns the kind of consumer that a sink of this type is. */
+    default ConsumerKind kind() {
+        return ConsumerKind.ofSinkType(name());
+    }
+
     /** Returns one sentence that says what the sink does. */
     String description();
 
@@ -37,7 +44,7 @@ public interface SinkType {
 
     /** Returns the settings of a group that a sink of this type takes, with the defaults that they have there. */
     default List<Setting<?>> groupSettings() {
-        return SinkSettings.OF_GROUP;
+        return KindSettings.of(kind());
     }
 
     /** Returns whether a new sink is ordered by key unless its request says otherwise. */

@@ -1,5 +1,7 @@
 package dev.penstock.sinks.types.spi;
 
+import dev.penstock.base.kinds.Ability;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.sinks.types.settings.SinkFields;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Failure;
@@ -21,16 +23,13 @@ import java.util.stream.Stream;
  */
 public record StoredSink(GroupState group, String stream, Optional<WebhookState> row) {
 
-    public static final String WEBHOOK = "webhook";
-
     /** Returns nothing for a group whose consumers pull its messages. */
     public static Optional<StoredSink> of(MachineView view, GroupState group) {
-        Optional<WebhookState> row = view.webhook(group);
-        if (row.isEmpty() && !group.config().isSink()) {
+        if (ConsumerKind.of(view, group).can(Ability.RECEIVE)) {
             return Optional.empty();
         }
         return Optional.of(new StoredSink(
-                group, view.stream(group.streamId()).map(StreamState::name).orElse(""), row));
+                group, view.stream(group.streamId()).map(StreamState::name).orElse(""), view.webhook(group)));
     }
 
     /** Returns a sink as it would be if it were created now. */
@@ -74,12 +73,12 @@ public record StoredSink(GroupState group, String stream, Optional<WebhookState>
         return group.name();
     }
 
-    public boolean isWebhook() {
-        return row.isPresent();
+    public ConsumerKind kind() {
+        return row.isPresent() ? ConsumerKind.WEBHOOK : ConsumerKind.ofConfig(group.config());
     }
 
     public String type() {
-        return isWebhook() ? WEBHOOK : fields().type();
+        return row.isPresent() ? ConsumerKind.WEBHOOK.word() : fields().type();
     }
 
     /** Returns the index of the last change in the Raft log, which also tells this sink from an earlier one with its name. */
@@ -112,11 +111,12 @@ public record StoredSink(GroupState group, String stream, Optional<WebhookState>
         if (!group.paused()) {
             return Failure.NONE;
         }
-        return PlainTexts.note(isWebhook() ? row.orElseThrow().webhook().disabled() : fields().disabled());
+        return PlainTexts.note(row.map(found -> found.webhook().disabled()).orElseGet(() -> fields().disabled()));
     }
 
     /** Returns 0 while the destination works. */
     public long failingSinceWallMillis() {
-        return isWebhook() ? row.orElseThrow().webhook().failingSinceWallMillis() : fields().failingSinceWallMillis();
+        return row.map(found -> found.webhook().failingSinceWallMillis())
+                .orElseGet(() -> fields().failingSinceWallMillis());
     }
 }

@@ -2,16 +2,15 @@ package dev.penstock.sinks.types.webhook;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.httpclient.ClientCertificate;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.ValueType;
 import dev.penstock.expressions.ValueExpression;
-import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.sinks.types.settings.SinkLimits;
 import dev.penstock.sinks.types.spi.Destination;
 import dev.penstock.sinks.types.spi.SinkConfig;
 import dev.penstock.sinks.types.spi.SinkPorts;
 import dev.penstock.sinks.types.spi.SinkType;
-import dev.penstock.sinks.types.spi.StoredSink;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +25,7 @@ public final class WebhookType implements SinkType {
 
     @Override
     public String name() {
-        return StoredSink.WEBHOOK;
+        return ConsumerKind.WEBHOOK.word();
     }
 
     @Override
@@ -37,12 +36,6 @@ public final class WebhookType implements SinkType {
     @Override
     public List<Setting<?>> settings() {
         return EndpointSettings.ALL;
-    }
-
-    /** Deliveries have no limit by default, because each failed request counts as one, also during an outage. */
-    @Override
-    public List<Setting<?>> groupSettings() {
-        return GroupSettings.OF_WEBHOOKS;
     }
 
     @Override

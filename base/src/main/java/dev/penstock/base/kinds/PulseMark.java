@@ -1,4 +1,4 @@
-package dev.penstock.broker.engine.planning;
+package dev.penstock.base.kinds;
 
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupConfig;
@@ -25,13 +25,12 @@ public final class PulseMark {
         return config.queue().isEmpty();
     }
 
-    /** A webhook is never a named stream, even if a node of level 4 has given it the tag. */
-    public static boolean isOn(MachineView view, GroupState group) {
-        String value = view.tags(group).getOrDefault(TAG, "");
-        boolean marked = value.equals(VALUE)
-                || view.stream(group.streamId())
-                        .filter(stream -> stream.name().equals(value))
-                        .isPresent();
-        return marked && fits(group.config()) && !view.isPushed(group);
+    static boolean isOn(MachineView view, GroupState group) {
+        String value = view.tags(group).get(TAG);
+        return value != null
+                && (value.equals(VALUE)
+                        || view.stream(group.streamId())
+                                .filter(stream -> stream.name().equals(value))
+                                .isPresent());
     }
 }
