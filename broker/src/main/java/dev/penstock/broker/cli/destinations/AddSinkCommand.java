@@ -1,5 +1,6 @@
 package dev.penstock.broker.cli.destinations;
 
+import dev.penstock.base.kinds.Ability;
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ConfirmOption;
@@ -16,6 +17,7 @@ import dev.penstock.client.Transform;
 import dev.penstock.sinks.types.SinkTypes;
 import dev.penstock.sinks.types.spi.SinkType;
 import dev.penstock.sinks.types.webhook.EndpointSettings;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -36,6 +39,8 @@ import picocli.CommandLine.Spec;
         description = "Tests a destination, and creates a sink that writes to it.")
 final class AddSinkCommand extends ParentCommand {
 
+    private static final List<String> FILTER_OPTIONS = List.of("--table", "--action", "--where");
+
     @Spec
     void addTypes(CommandSpec spec) {
         SinkTypes.ALL.forEach(type -> spec.addSubcommand(type.name(), of(type)));
@@ -44,7 +49,16 @@ final class AddSinkCommand extends ParentCommand {
     static CommandLine of(SinkType type) {
         CommandLine line = new CommandLine(new OfType(type));
         line.getCommandSpec().usageMessage().description(type.description().replace("%", "%%"));
+        if (!type.kind().can(Ability.FILTER)) {
+            FILTER_OPTIONS.forEach(name -> hide(line.getCommandSpec(), name));
+        }
         return line;
+    }
+
+    /** The option is still parsed, so that the user gets the leader's refusal, which says what to do. */
+    private static void hide(CommandSpec spec, String name) {
+        OptionSpec option = spec.findOption(name);
+        spec.remove(option).addOption(option.toBuilder().hidden(true).build());
     }
 
     @Command

@@ -1,6 +1,7 @@
 package dev.penstock.broker.cli.groups;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.base.kinds.Ability;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
@@ -44,28 +45,41 @@ final class GroupInspectCommands {
                     .row("stream", group.stream())
                     .row("state", group.state())
                     .row("delivery", group.delivery())
-                    .row("ordering", group.ordering())
-                    .row("mode", group.mode())
-                    .row("tables", tables(group))
-                    .row("actions", group.actions().isEmpty() ? "all" : String.join(", ", group.actions()))
-                    .row("where", where(group))
-                    .row("visibility timeout", group.visibilityTimeout())
+                    .row("ordering", group.ordering());
+            if (can(group, Ability.FILTER)) {
+                table.row("mode", group.mode())
+                        .row("tables", tables(group))
+                        .row("actions", group.actions().isEmpty() ? "all" : String.join(", ", group.actions()))
+                        .row("where", where(group));
+            }
+            table.row("visibility timeout", group.visibilityTimeout())
                     .row("low watermark", group.floor())
                     .row("read position", group.scan())
                     .row("backlog", group.backlog())
                     .row("in flight", group.inFlight())
                     .row("delayed", group.delayed())
                     .row("ready", group.ready())
-                    .row("blocked keys", group.parked())
-                    .row("max deliveries", group.maxDeliveries() == 0 ? "unlimited" : group.maxDeliveries())
-                    .row("dead letter group", group.deadLetterGroup())
-                    .row("deliveries exhausted", group.dying())
-                    .row("dead letters", group.deadLetters())
-                    .row("oldest dead letter", group.oldestDeadLetter())
-                    .row("retention", group.retention())
+                    .row("blocked keys", group.parked());
+            if (can(group, Ability.DEAD_LETTERS) || group.deadLetters() > 0) {
+                table.row("max deliveries", group.maxDeliveries() == 0 ? "unlimited" : group.maxDeliveries())
+                        .row("dead letter group", group.deadLetterGroup())
+                        .row("deliveries exhausted", group.dying())
+                        .row("dead letters", group.deadLetters())
+                        .row("oldest dead letter", group.oldestDeadLetter());
+            }
+            table.row("retention", group.retention())
                     .row("lost to it at most", group.lostAtMost())
                     .row("filter failures", group.filterFailures())
                     .row("oldest unsettled", Quantities.age(group.oldestUnsettledAge()));
+
+            addOptional(table, group);
+            table.print(out);
+        }
+
+        private static void addOptional(TextTable table, GroupInfo group) {
+            if (group.json().has("kind")) {
+                table.row("kind", group.json().path("kind").asText());
+            }
             if (!group.until().isEmpty()) {
                 table.row("ends before", group.until());
             }
@@ -81,7 +95,13 @@ final class GroupInspectCommands {
                             value.isContainerNode() ? value.toString() : value.asText());
                 }
             }
-            table.print(out);
+        }
+
+        /** The leader of a cluster that is being upgraded may name no abilities, and then every row is shown. */
+        private static boolean can(GroupInfo group, Ability ability) {
+            JsonNode all = group.json().path("abilities");
+            return all.isMissingNode()
+                    || all.valueStream().anyMatch(one -> one.asText().equals(ability.word()));
         }
 
         private static String where(GroupInfo group) {

@@ -98,6 +98,19 @@ class EveryDestinationTest {
     }
 
     @Test
+    void shouldShowAndOfferOnlyWhatAKindCanHave() {
+        run("groups create mail --pulse --table public.orders");
+
+        assertThat(run("groups show mail"))
+                .containsPattern("kind +pulse")
+                .contains("tables")
+                .doesNotContain("dead letter");
+        assertThat(run("groups show copy")).containsPattern("kind +sink").contains("dead letters");
+        assertThat(run("sinks add archive --help")).doesNotContain("--where", "--table", "--action");
+        assertThat(run("sinks add kafka --help")).contains("--where", "--table", "--action");
+    }
+
+    @Test
     void shouldChangeOnePartOfAFilterAndAskBeforeItAddsTables() {
         for (String update : List.of("sinks update copy ", "webhooks update hook ", "groups update hook ")) {
             run(update + "--set-tables a.t --set-actions insert --clear where");
