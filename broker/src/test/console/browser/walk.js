@@ -184,7 +184,9 @@ export const walk = {
         await type(tab, 'Target', target);
         await press(tab, 'Test the connection');
         await sees(tab, 'accepts the settings');
-        assert.doesNotMatch(await tab.locator('main').textContent() ?? '', /Expression|Batch size/);
+        await press(tab, 'Add a rule for a column');
+        assert.doesNotMatch(await tab.locator('main').textContent() ?? '', /Expression|Batch size|Rename/);
+        await press(tab, 'Delete rule 1');
         await assertAccessible(tab);
         await press(tab, 'Add the destination');
         await sees(tab, 'lake is created.');
@@ -192,7 +194,15 @@ export const walk = {
         assert.deepEqual([sink.type, sink.destination], ['archive', target]);
         await visit(tab, '#/destinations/lake');
         await sees(tab, target);
-        assert.equal(await tab.getByRole('button', {name: 'Seek'}).count(), 0);
+        await sees(tab, 'Archive · the whole stream');
+        assert.doesNotMatch(await tab.locator('main').textContent() ?? '', /Seek|Dead letters|Filter|After failures/);
+        await assertAccessible(tab);
+        await press(tab, 'Edit the settings');
+        const dialog = tab.getByRole('dialog');
+        await sees(dialog, 'Hide the context');
+        assert.doesNotMatch(await dialog.textContent() ?? '', /dead letter|Expression|Retention|Gets|Backoff|The bare row/);
+        await assertAccessible(tab);
+        await tab.keyboard.press('Escape');
         // It would hold the events that a later scene loses.
         await api(node, 'DELETE', 'sinks/lake');
     },

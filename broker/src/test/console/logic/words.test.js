@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import {it} from 'node:test';
-import {groupStatus} from '../../../main/resources/console/logic/consumers.js';
+import {can, groupStatus, showsDeadLetters} from '../../../main/resources/console/logic/consumers.js';
 import {bytes, count, rate, seconds, UNKNOWN} from '../../../main/resources/console/logic/format.js';
 import {agreement, happenings, health} from '../../../main/resources/console/logic/health.js';
 import {allows} from '../../../main/resources/console/logic/scopes.js';
@@ -14,6 +14,11 @@ const cluster = (leader, ...roles) => /** @type {Api.Cluster} */ ({
 it('should never show an unknown figure as 0', () => {
     assert.deepEqual([count, rate, bytes, seconds].map((format) => format(null)), Array(4).fill(UNKNOWN));
     assert.deepEqual([count(0), rate(0.004), bytes(1536), seconds(0.012)], ['0', '0.004/s', '1.5 KiB', '12 ms']);
+});
+
+it('should offer what a kind can do, and everything if the leader names no abilities', () => {
+    assert.deepEqual([can({abilities: ['seek']}, 'seek'), can({abilities: ['backfill']}, 'seek'), can({}, 'seek')], [true, false, true]);
+    assert.deepEqual([0, 1].map((dead) => showsDeadLetters({abilities: [], dead_letters: dead})), [false, true]);
 });
 
 it('should tell an election from the loss of the majority', () => {

@@ -88,6 +88,7 @@ declare namespace Api {
         & {state?: string; event?: Event | Json};
 
     type Webhook = Schema<'Webhook'>;
+    type Ability = Schema<'DescribedGroup'>['abilities'][number];
     type SinkTypes = Schema<'SinkTypes'>;
     type TestResult = Schema<'TestResult'>;
     type Attempt = Schema<'SinkAttempt'>;

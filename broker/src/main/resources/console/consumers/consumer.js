@@ -4,7 +4,7 @@ import {useQuery, useStore} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
 import {me} from '../api/session.js';
 import {href} from '../logic/address.js';
-import {destinationStatus, groupStatus, groupText, isDestination, sectionOf, waiting} from '../logic/consumers.js';
+import {can, destinationStatus, groupStatus, groupText, isDestination, sectionOf, showsDeadLetters, waiting} from '../logic/consumers.js';
 import {count, counted} from '../logic/format.js';
 import {topicOf} from '../logic/manual.js';
 import {allows} from '../logic/scopes.js';
@@ -31,8 +31,10 @@ import {endpointCard} from '../destinations/webhook.js';
 /** @param {Api.Group} group @param {Destination} destination */
 function buttons(group, destination) {
     const {name} = group;
-    const unfinished = (waiting(group) ?? 0) + (group.in_flight ?? 0) + (group.delayed ?? 0);
-    const isArchive = destination && 'type' in destination && destination.type === 'archive';
+    const unfinished = counted((waiting(group) ?? 0) + (group.in_flight ?? 0) + (group.delayed ?? 0), 'unacknowledged message');
+    const lost = showsDeadLetters(group)
+        ? `its position, ${unfinished} and ${counted(group.dead_letters ?? 0, 'dead letter')}`
+        : `its position and ${unfinished}`;
     return [
         button({label: 'Try it', href: href(['try', name])}),
         group.state === 'paused' || destination?.state === 'disabled'
@@ -40,11 +42,10 @@ function buttons(group, destination) {
                 () => `${name} runs again.`)
             : actionButton({label: 'Pause', icon: 'pause'}, actions.controlGroup(group, 'pause'),
                 () => `${name} is paused. Its events wait.`),
-        !isArchive && dialogButton({label: 'Seek', icon: 'history'}, `Seek ${name}`, Seek({group})),
+        can(group, 'seek') && dialogButton({label: 'Seek', icon: 'history'}, `Seek ${name}`, Seek({group})),
         confirmButton({label: 'Delete', look: 'danger'}, {
             question: `Delete the ${isDestination(group) ? 'destination' : 'group'} ${name}?`,
-            consequence: `This deletes its position, ${counted(unfinished, 'unacknowledged message')} and `
-                + `${counted(group.dead_letters ?? 0, 'dead letter')}, and cannot be undone. The stream keeps its events.`,
+            consequence: `This deletes ${lost}, and cannot be undone. The stream keeps its events.`,
             action: actions.deleteGroup(group), done: () => `${name} is deleted.`, next: () => go(href([sectionOf(group)])),
         }),
     ];
@@ -66,8 +67,8 @@ function body(route, group, destination) {
         groupFigures(group),
         h('div.tab-row',
             tabs('Views of the group', [
-                link('Overview', ''), ...(group.delivery === 'sink' ? [] : [link('Messages', 'messages')]),
-                link('Dead letters', 'dead-letters', group.dead_letters),
+                link('Overview', ''), ...(can(group, 'lease') ? [link('Messages', 'messages')] : []),
+                ...(showsDeadLetters(group) ? [link('Dead letters', 'dead-letters', group.dead_letters)] : []),
                 ...(isDestination(group) ? [link('Attempts', 'attempts')] : []),
             ]),
             !view && allows(me().scopes, 'monitor') && rangeSwitch(route)),

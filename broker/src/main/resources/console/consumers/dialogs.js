@@ -2,7 +2,7 @@
 import * as actions from '../api/actions.js';
 import {useForm, useQuery, useSettled} from '../api/hooks.js';
 import {useTables} from '../events/parts.js';
-import {seekText} from '../logic/consumers.js';
+import {can, seekText} from '../logic/consumers.js';
 import {offset, sentence} from '../logic/format.js';
 import {positionForms, positionOf} from '../logic/position.js';
 import {fieldsOf, transformOf} from '../logic/transform.js';
@@ -84,6 +84,15 @@ const limitFields = (fields, set) => fieldRow(
     Field({label: 'Limit in flight', value: fields.inFlight, onInput: (inFlight) => set({inFlight}), placeholder: 'No limit',
         pattern: '[0-9]+'}));
 
+/** @typedef {Pick<Api.Group, 'mode' | 'retention'>} Modes */
+
+/** @param {Api.Group} group @param {Modes} fields @param {(change: Partial<Modes>) => void} set */
+const modeFields = (group, fields, set) => (can(group, 'rows') || can(group, 'trim')) && fieldRow(
+    can(group, 'rows') && Select({label: 'Gets', value: fields.mode, onChange: (mode) => set({mode}),
+        options: [['changes', 'Every change'], ['rows', 'The newest versions, and no deletes']]}),
+    can(group, 'trim') && Select({label: 'Retention', value: fields.retention, onChange: (retention) => set({retention}),
+        options: [['trim', 'Limits of time and size do not wait'], ['hold', 'Keeps its events']]}));
+
 /** @param {Api.Group} group @param {Api.Filter} filter the new one */
 const filterEffects = (group, filter) => [
     tidy(group.filter).tables && !filter.tables && notice('warn', `No table is ticked, so this change lets ${group.name} get all tables.`),
@@ -115,21 +124,20 @@ export const Settings = component(({group}) => {
     };
     const action = Object.keys(change).length > 0 ? actions.updateGroup(group, change) : undefined;
     return actionForm({action, label: 'Save', done: () => `The settings of ${group.name} are saved.`},
-        fieldRow(
-            group.delivery === 'pull' && Field({label: 'Visibility timeout', value: fields.timeout, onInput: (timeout) => set({timeout})}),
+        can(group, 'dead_letters') && fieldRow(
+            can(group, 'receive') && Field({label: 'Visibility timeout', value: fields.timeout, onInput: (timeout) => set({timeout})}),
             maxDeliveriesField(fields.most, (most) => set({most}))),
-        group.delivery !== 'sink' && limitFields(fields, set),
+        can(group, 'lease') && limitFields(fields, set),
         !group.queue && [
-            fieldRow(
-                Select({label: 'Gets', value: fields.mode, onChange: (mode) => set({mode}),
-                    options: [['changes', 'Every change'], ['rows', 'The newest versions, and no deletes']]}),
-                Select({label: 'Retention', value: fields.retention, onChange: (retention) => set({retention}),
-                    options: [['trim', 'Limits of time and size do not wait'], ['hold', 'Keeps its events']]})),
-            filterFields(group.stream, published, fields.filter, (filter) => set({filter})),
-            removalField(fields, group.delivery === 'sink', (removes) => set({removes})),
+            modeFields(group, fields, set),
+            can(group, 'filter') && [
+                filterFields(group.stream, published, fields.filter, (filter) => set({filter})),
+                removalField(fields, group.delivery === 'sink', (removes) => set({removes})),
+            ],
             change.filter && filterEffects(group, change.filter),
             (change.filter ?? change.mode) && FilterTrial({stream: group.stream, filter: fields.filter, settings: {mode: fields.mode}}),
-            group.delivery !== 'pulse' && TransformFields({stream: group.stream, fields: fields.shape, onChange: (shape) => set({shape})}),
+            can(group, 'hide_columns') && TransformFields({stream: group.stream, fields: fields.shape, reshapes: can(group, 'reshape'),
+                onChange: (shape) => set({shape})}),
             change.transform && TransformTrial({stream: group.stream, filter: fields.filter, transform: change.transform}),
         ]);
 });

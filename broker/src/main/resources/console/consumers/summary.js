@@ -2,7 +2,7 @@
 import * as queries from '../api/queries.js';
 import {me} from '../api/session.js';
 import {href} from '../logic/address.js';
-import {filterText, waiting} from '../logic/consumers.js';
+import {can, filterText, showsDeadLetters, waiting} from '../logic/consumers.js';
 import {count, counted, duration, offset, seconds, UNKNOWN} from '../logic/format.js';
 import {allows} from '../logic/scopes.js';
 import {transformText} from '../logic/transform.js';
@@ -48,12 +48,12 @@ const limitFacts = ({backoff, max_backoff: longest = '3600s', max_rate: rate, ma
 
 /** @param {Api.Group} group */
 export const groupFigures = (group) => figures([
-    group.delivery === 'sink'
-        ? ['Not written yet', count((waiting(group) ?? 0) + (group.in_flight ?? 0) + (group.delayed ?? 0))]
-        : ['Waiting', count(waiting(group)), waitingNote(group)],
-    group.delivery !== 'sink' && ['In flight', count(group.in_flight)],
-    group.delivery !== 'sink' && ['Delayed', count(group.delayed)],
-    ['Dead letters', count(group.dead_letters)],
+    can(group, 'lease')
+        ? ['Waiting', count(waiting(group)), waitingNote(group)]
+        : ['Not written yet', count((waiting(group) ?? 0) + (group.in_flight ?? 0) + (group.delayed ?? 0))],
+    can(group, 'lease') && ['In flight', count(group.in_flight)],
+    can(group, 'lease') && ['Delayed', count(group.delayed)],
+    showsDeadLetters(group) && ['Dead letters', count(group.dead_letters)],
     ['Oldest message', group.oldest_unsettled_age === 0 ? 'none' : seconds(group.oldest_unsettled_age)],
     group.delivery === 'pull' && ['Last asked', lastAsked(group), askedNote(group)],
 ]);
@@ -71,16 +71,17 @@ export function settingsCard(group, actions) {
     const events = href(['events'], {stream, tables: filter.tables?.join(','), actions: filter.actions?.join(','), where: filter.where});
     return card({title: 'Settings', actions}, facts([
         ['Stream', isolated(stream)],
-        !group.queue && ['Filter',
+        can(group, 'filter') && ['Filter',
             [isolated(filterText(filter)), group.withheld?.includes('where') && ', and an expression that is withheld',
             h('span.hint', h('a', {href: events}, 'See the events that it selects'))]],
         group.transform ? ['Transform', isolated(transformText(group.transform))] : undefined,
-        !group.queue && ['Gets', group.mode === 'rows' ? 'the newest version of each row, and no deletes' : 'every change'],
+        can(group, 'rows') && ['Gets', group.mode === 'rows' ? 'the newest version of each row, and no deletes' : 'every change'],
         group.remove_unmatched !== undefined && ['Rows that stop matching', group.remove_unmatched ? 'are deleted' : 'stay'],
         ['Order', group.ordering === 'key' ? `in order for each ${group.queue ? 'message group' : 'row'}` : 'any order'],
         group.delivery === 'pull' && ['Visibility timeout', duration(group.visibility_timeout)],
         group.delay !== undefined && ['Delay', duration(group.delay)],
-        ['After failures', most > 0 ? `a dead letter after delivery ${count(most)}` : 'retried without a limit'],
+        can(group, 'dead_letters')
+            && ['After failures', most > 0 ? `a dead letter after delivery ${count(most)}` : 'retried without a limit'],
         ...limitFacts(group),
         sink !== undefined && ['Dead letters go to', nameLink(href(['consumers', sink]), sink)],
         group.until !== undefined && ['Ends', `before offset ${offset(group.until)}`],

@@ -15,10 +15,16 @@ import {tidy} from './filter.js';
 
 /** @typedef {import('../logic/transform.js').TransformFields} Fields @typedef {import('../logic/transform.js').Rule} Rule */
 
-/** @param {Rule} rule @param {number} number @param {string[] | undefined} tables @param {(changed: Rule[]) => void} replace */
-const ruleRow = (rule, number, tables, replace) => fieldRow(
+/** @type {[Rule['kind'], string][]} */
+const RULES = [['exclude', 'Hide'], ['mask', 'Mask'], ['rename', 'Rename'], ['include', 'Keep only']];
+
+/**
+ * @param {Rule} rule @param {number} number @param {string[] | undefined} tables @param {boolean} reshapes
+ * @param {(changed: Rule[]) => void} replace
+ */
+const ruleRow = (rule, number, tables, reshapes, replace) => fieldRow(
     Select({label: `Rule ${number}`, value: rule.kind, onChange: (kind) => replace([{...rule, kind: /** @type {Rule['kind']} */ (kind)}]),
-        options: [['exclude', 'Hide'], ['mask', 'Mask'], ['rename', 'Rename'], ['include', 'Keep only']]}),
+        options: RULES.filter(([kind]) => reshapes || kind !== 'rename')}),
     Field({label: `Table of rule ${number}`, value: rule.table, onInput: (table) => replace([{...rule, table}]), suggestions: tables,
         placeholder: 'All tables'}),
     Field({label: `Column of rule ${number}`, value: rule.column, onInput: (column) => replace([{...rule, column}]),
@@ -34,23 +40,25 @@ const FORMATS = [
     ['sequin', 'As Sequin writes it'], ['body', 'Built by an expression'],
 ];
 
-/** @type {Component<{stream: string, fields: Fields, onChange: (fields: Fields) => void, formats?: [string, string][]}>} */
-export const TransformFields = component(({stream, fields, onChange, formats = FORMATS}) => {
+/** @typedef {{formats?: [string, string][], reshapes?: boolean}} Offer without `reshapes`, a transform can only hide */
+
+/** @type {Component<{stream: string, fields: Fields, onChange: (fields: Fields) => void} & Offer>} */
+export const TransformFields = component(({stream, fields, onChange, formats = FORMATS, reshapes = true}) => {
     const {rules, format, body, context = true} = fields;
     const tables = useTableNames(stream);
     return [
         rules.map((rule, index) =>
-            ruleRow(rule, index + 1, tables, (changed) => onChange({...fields, rules: rules.toSpliced(index, 1, ...changed)}))),
+            ruleRow(rule, index + 1, tables, reshapes, (changed) => onChange({...fields, rules: rules.toSpliced(index, 1, ...changed)}))),
         h('div.actions',
             button({label: 'Add a rule for a column', icon: 'plus', small: true,
                 onClick: () => onChange({...fields, rules: [...rules, {kind: 'exclude', table: '', column: '', to: ''}]})}),
-            h('span.hint', 'A rule hides, masks or renames it for this group. The stream keeps it.')),
+            h('span.hint', `A rule ${reshapes ? 'hides, masks or renames' : 'hides or masks'} it for this group. The stream keeps it.`)),
         rules.length > 0 && checkbox('Allow tables and columns that do not exist yet', fields.allowsUnknown,
             (allowsUnknown) => onChange({...fields, allowsUnknown})),
         checkbox(`Hide the context of transactions${Array.isArray(context) ? `, except ${context.join(', ')}` : ''}`, context !== true,
             (hidden) => onChange({...fields, context: hidden ? false : undefined})),
-        formats.length > 0 && Select({label: 'Message', value: format, onChange: (word) => onChange({...fields, format: word}),
-            options: formats, hint: helpLink('formats', 'Help on formats')}),
+        reshapes && formats.length > 0 && Select({label: 'Message', value: format,
+            onChange: (word) => onChange({...fields, format: word}), options: formats, hint: helpLink('formats', 'Help on formats')}),
         format === 'body' && TextArea({label: 'Expression of the message', value: body, required: true,
             onInput: (text) => onChange({...fields, body: text}),
             hint: ['An example is ', mono('{"text": "Order " + record.id + " is " + record.status}'), '.']}),

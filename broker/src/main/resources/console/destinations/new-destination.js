@@ -6,6 +6,7 @@ import * as queries from '../api/queries.js';
 import {maxDeliveriesField, removalField} from '../consumers/dialogs.js';
 import {WithStream} from '../events/parts.js';
 import {href} from '../logic/address.js';
+import {can} from '../logic/consumers.js';
 import {endpointFieldsOf, endpointOf} from '../logic/endpoint.js';
 import {applies, purposeOf, PURPOSES, typesOf} from '../logic/purposes.js';
 import {changesOf, titleOf} from '../logic/sinks.js';
@@ -19,12 +20,15 @@ import {card, loaded, PageHead, problem} from '../ui/layout.js';
 import {useRunner} from '../ui/runner.js';
 import {helpLink} from '../ui/text.js';
 import {behaviour, consumerOf, firstFields, GroupForm, OldValues, shape, startChoice} from '../walk/group-form.js';
-import {definitionsOf, isAlwaysShown, sinkFields, sinkTest} from './sink.js';
+import {definitionsOf, isAlwaysShown, sinkFields, sinkTest, typeOf} from './sink.js';
 import {endpointFields, testRequest} from './webhook.js';
 
 /** @typedef {{stream: string, choice: Child, table?: string, all: Api.SinkTypes, purpose: import('../logic/purposes.js').Purpose}} Props */
 
 const LABEL = 'Add the destination';
+
+/** The types of a purpose are of one kind. @param {Props['purpose']} purpose */
+const firstType = (purpose) => Object.keys(purpose.types)[0] ?? '';
 
 /** @type {Component<Props>} */
 const NewWebhook = component(({stream, choice, table, all}) => {
@@ -67,16 +71,17 @@ const NewSink = component(({stream, choice, table, all, purpose}) => {
         sinkFields(shown, sink, (changed) => set({sink: changed})),
         sinkTest(actions.testDestination(action),
             button({label: 'Set skip_triggers', small: true, onClick: () => set({sink: {...sink, skip_triggers: 'true'}})}))),
-    shape(stream, fields, set, purpose.formats));
+    shape(stream, fields, set, {formats: purpose.formats}));
 });
 
-/** An archive has no filter, and begins with the oldest event. @type {Component<Props>} */
-const NewArchive = component(({stream, choice, all}) => {
+/** A sink that gets the whole stream, so that there is nothing to select. @type {Component<Props>} */
+const NewUnfiltered = component(({stream, choice, all, purpose}) => {
+    const type = firstType(purpose);
     /** @type {import('../logic/sinks.js').SinkFields} */
     const untouched = {};
     const [fields, set] = useForm({...firstFields(undefined), sink: untouched});
-    const definitions = definitionsOf(all, 'archive');
-    const action = actions.createSink(consumerOf(stream, fields), 'archive', changesOf(definitions, fields.sink), definitions);
+    const definitions = definitionsOf(all, type);
+    const action = actions.createSink(consumerOf(stream, fields), type, changesOf(definitions, fields.sink), definitions);
     const {busy, error, run} = useRunner();
     async function create() {
         await send(action);
@@ -89,19 +94,26 @@ const NewArchive = component(({stream, choice, all}) => {
                 placeholder: 'lake', hint: 'Letters, digits, - and _.'}), choice),
             sinkFields(definitions, fields.sink, (sink) => set({sink}), {}, (one) => isAlwaysShown(one) || one.name === 'endpoint'),
             sinkTest(actions.testDestination(action))),
-        shape(stream, fields, set, []),
+        shape(stream, fields, set, {formats: purpose.formats, reshapes: can(typeOf(all, type), 'reshape')}),
         card({}, equivalent(action), problem(error), h('div.actions', adminButton({label: LABEL, look: 'primary', icon: 'arrow', busy}))));
 });
+
+/** @param {Api.SinkTypes} all @param {Props['purpose']} purpose */
+function formOf(all, purpose) {
+    if (purpose.name === 'endpoint') {
+        return NewWebhook;
+    }
+    return can(typeOf(all, firstType(purpose)), 'filter') ? NewSink : NewUnfiltered;
+}
 
 /** @type {Page} */
 export const page = component(({route}) => {
     const purpose = purposeOf(route.query.purpose);
-    const Form = purpose.name === 'endpoint' ? NewWebhook : purpose.name === 'archive' ? NewArchive : NewSink;
     return h('div.walk.broad',
         PageHead({title: 'Add a destination', parent: ['Destinations', '#/destinations'], help: 'sinks',
             lead: 'Penstock writes the changes there by itself, and tries again until they have arrived.'}),
         card({}, Choice({label: 'What is it for?', value: purpose.name, onChange: (name) => amend({purpose: name}),
             options: PURPOSES.map(({name, title, meaning}) => [name, title, meaning])})),
         loaded(useQuery(queries.sinkTypes()), (all) => WithStream({route, kept: {purpose: purpose.name},
-            view: (stream, choice) => Form({stream, choice, table: route.query.table, all, purpose, key: purpose.name})})));
+            view: (stream, choice) => formOf(all, purpose)({stream, choice, table: route.query.table, all, purpose, key: purpose.name})})));
 });

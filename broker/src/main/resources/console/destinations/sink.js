@@ -16,9 +16,13 @@ import {HINTS} from './hints.js';
 /** @typedef {import('../logic/sinks.js').SinkFields} Fields */
 
 /** @param {Api.SinkTypes} all @param {string} type */
-export const definitionsOf = ({types, settings}, type) => [...types.find(({name}) => name === type)?.settings ?? [], ...settings]
-    .filter((setting, index, all) => all.findIndex(({name}) => name === setting.name) === index)
-    .filter(({name}) => type !== 'archive' || name !== 'batch_size');
+export const typeOf = (all, type) => all.types.find(({name}) => name === type);
+
+/** @param {Api.SinkTypes} all @param {string} type */
+export function definitionsOf(all, type) {
+    const {settings = [], shared_settings: shared} = typeOf(all, type) ?? {};
+    return [...settings, ...all.settings.filter(({name}) => shared?.includes(name) ?? !settings.some((own) => own.name === name))];
+}
 
 /** @param {Api.SinkSetting} setting @param {string} value @param {(text: string) => void} onInput @param {boolean} isStored */
 function field(setting, value, onInput, isStored) {

@@ -4,10 +4,20 @@ import {counted, listed, shortened} from './format.js';
 /** A consumer that has not asked for this long counts as absent. The longest wait of a receive is a minute. */
 const ABSENT_MILLIS = 90_000;
 
-const KINDS = {pull: 'Pull', webhook: 'Webhook', sink: 'Sink', pulse: 'Pulse stream'};
+/** @type {Record<string, string>} */
+const KINDS = {group: 'Pull', queue: 'Queue', pulse: 'Pulse stream', webhook: 'Webhook', sink: 'Sink', archive: 'Archive'};
 
-/** @param {Api.Group} group */
-const kindOf = (group) => (group.queue ? 'Queue' : KINDS[group.delivery ?? 'pull']);
+/** @param {Partial<Api.Group>} group */
+const kindOf = ({kind, delivery}) => KINDS[kind ?? delivery ?? ''] ?? 'Pull';
+
+/**
+ * The leader of a cluster that is being upgraded may name no abilities. Everything is then offered, and the leader refuses what it must.
+ * @param {{abilities?: Api.Ability[]} | undefined} consumer a group, a sink or a type of sink @param {Api.Ability} ability
+ */
+export const can = (consumer, ability) => consumer?.abilities?.includes(ability) ?? true;
+
+/** Stored dead letters must stay within reach, whatever the kind. @param {{abilities?: Api.Ability[], dead_letters?: number}} consumer */
+export const showsDeadLetters = (consumer) => can(consumer, 'dead_letters') || Boolean(consumer.dead_letters);
 
 /** The messages that wait for their first or next delivery. @param {Api.Group} group */
 export const waiting = (group) => (group.backlog === undefined ? undefined : group.backlog + (group.ready ?? 0));
@@ -92,7 +102,15 @@ export function filterText({tables = [], actions = [], where}) {
 }
 
 /** Its kind and what it gets, in one line. @param {Api.Group} group */
-export const groupText = (group) => `${kindOf(group)} · ${group.queue ? 'messages of your own' : shortened(filterText(group.filter), 100)}`;
+export const groupText = (group) => `${kindOf(group)} · ${selectionText(group)}`;
+
+/** @param {Api.Group} group */
+function selectionText(group) {
+    if (group.queue) {
+        return 'messages of your own';
+    }
+    return can(group, 'filter') ? shortened(filterText(group.filter), 100) : 'the whole stream';
+}
 
 /** @type {Record<string, Status & {meaning: string}>} */
 const STATES = {

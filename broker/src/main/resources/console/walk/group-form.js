@@ -64,11 +64,11 @@ export const behaviour = (fields, set) => card({title: 'How it gets them'},
         ['key', 'In order for each row', 'A change waits until the earlier ones of its row are acknowledged.'],
     ]}));
 
-/** @param {string} stream @param {Fields} fields @param {Setter} set @param {[string, string][]} [formats] those that apply, if not all */
-export function shape(stream, fields, set, formats) {
+/** @param {string} stream @param {Fields} fields @param {Setter} set @param {import('../consumers/transform.js').Offer} [offer] */
+export function shape(stream, fields, set, offer) {
     const transform = transformOf(fields.shape);
     return card({title: 'In which shape'},
-        TransformFields({stream, fields: fields.shape, formats, onChange: (changed) => set({shape: changed})}),
+        TransformFields({stream, fields: fields.shape, ...offer, onChange: (changed) => set({shape: changed})}),
         transform && TransformTrial({stream, filter: filterOf(fields), transform}));
 }
 
