@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,10 +15,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 public class ClientCommandsTest extends OnFakeApi {
 
     public static final String CLUSTER = """
-            {"cluster_id":"c1","leader":"n1","term":4,"nodes":[
-              {"id":"n1","http":"http://a:7800","role":"leader","term":4,"applied_index":120,"commit_index":120,
+            {"cluster_id":"c1","node":"n1","may_fail":0,"workers":[],"leader":"n1","term":4,"nodes":[
+              {"id":"n1","http":"http://a:7800","role":"leader","term":4,"applied_index":120,"commit_index":120,"in_step":true,
                "log_end_offset":"0000000000000009","digest":{"offset":"0000000000000008","value":"ab12"}},
-              {"id":"n2","http":"http://b:7800","role":"down","term":0,"applied_index":0,"commit_index":0,
+              {"id":"n2","http":"http://b:7800","role":"down","in_step":false,"term":0,"applied_index":0,"commit_index":0,
                "log_end_offset":null,"digest":null}],
              "sources":[{"name":"main","state":"streaming","code":"ok","confirmed_lsn":"0/1","durable_lsn":"0/2","lag_bytes":2048}]}
             """;
@@ -29,6 +30,11 @@ public class ClientCommandsTest extends OnFakeApi {
     private static final String EVENT = "{\"offset\":\"0000000000000008\",\"action\":\"insert\",\"record\":{\"id\":1},"
             + "\"metadata\":{\"schema\":\"public\",\"table\":\"orders\",\"key\":{\"id\":1},"
             + "\"commit_timestamp\":\"2026-11-21T10:00:00.123456Z\"}}";
+
+    @BeforeEach
+    void haveNoAlerts() {
+        api.responses("GET /v1/alerts", "{\"alerts\":[]}");
+    }
 
     @Test
     void shouldShowStatus() {
@@ -85,7 +91,11 @@ public class ClientCommandsTest extends OnFakeApi {
     @CsvSource({"follower, ok, 0", "follower, paused, 0", "follower, slot_missing, 1", "down, ok, 1"})
     void shouldSayWhetherAllIsWellByTheExitCode(String role, String code, int exitCode) {
         api.responses("GET /v1/groups", GROUPS)
-                .responses("GET /v1/cluster", CLUSTER.replace("down", role).replace("\"ok\"", '"' + code + '"'));
+                .responses(
+                        "GET /v1/cluster",
+                        CLUSTER.replace("down", role)
+                                .replace("false", Boolean.toString(role.equals("follower")))
+                                .replace("\"ok\"", '"' + code + '"'));
 
         assertThat(run("status").exitCode()).isEqualTo(exitCode);
         assertThat(run("status", "--json").exitCode()).isEqualTo(exitCode);

@@ -34,8 +34,6 @@ public final class FakeLog implements AppliedState {
     /** False: as a node that has just started, which does not know its streams yet. */
     public volatile boolean caughtUp = true;
 
-    public volatile int featureLevel = Feature.LATEST_LEVEL;
-
     public final AtomicInteger reads = new AtomicInteger();
 
     /** Takes the place of the one stream in views when set. */
@@ -122,7 +120,7 @@ public final class FakeLog implements AppliedState {
 
     @Override
     public int featureLevel() {
-        return featureLevel;
+        return Feature.LATEST_LEVEL;
     }
 
     @Override

@@ -15,9 +15,7 @@ import dev.penstock.broker.protocols.sqs.send.MessageWriter;
 import dev.penstock.broker.protocols.sqs.send.RepeatedMessages;
 import dev.penstock.broker.protocols.sqs.send.SendService;
 import dev.penstock.sinks.types.spi.SinkType;
-import dev.penstock.storage.command.Command;
 import dev.penstock.storage.model.Emitted;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StartPosition;
@@ -72,7 +70,6 @@ public final class InMemoryGroups implements MessageWriter, AutoCloseable {
 
     public InMemoryGroups(int maxInFlight) {
         service = ServedGroups.over(log, clock, maxInFlight);
-        log.submit(List.of(new Command.RaiseFeatureLevel(Feature.LATEST_LEVEL))).join();
     }
 
     public InMemoryGroups with(String name, GroupConfig.Ordering ordering) {

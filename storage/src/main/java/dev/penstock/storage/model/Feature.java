@@ -13,7 +13,6 @@ public enum Feature {
     QUEUE_ATTRIBUTES(3, "Stored attributes of queues (`1b`), and deduplication in message groups."),
     BIGINT_FORM(3, "The form of bigints in the setup of a source."),
     WEBHOOKS(4, "Webhooks (`1c`)."),
-    MEMBER_CHANGES(5, "Members that `peers` of a node does not list, which `add-node` and `replace-node` need."),
     WEBHOOK_OPTIONS(
             5,
             "Paths, headers from events, proxies, client certificates and timeouts above a minute of webhooks (`1d`)."),

@@ -8,7 +8,6 @@ import dev.penstock.broker.features.members.MemberControl.Members;
 import dev.penstock.raft.RaftNode;
 import dev.penstock.raft.RaftStatus;
 import dev.penstock.raft.members.Member;
-import dev.penstock.storage.model.Feature;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -111,13 +110,6 @@ public record ChangeSteps(
     }
 
     private void takeIn(ChangeRules rules, String id, String http, Optional<String> replaced) {
-        if (!raft.supports(Feature.MEMBER_CHANGES)) {
-            throw new Refused(
-                    ErrorCode.UPGRADE_UNFINISHED,
-                    "this needs feature level " + Feature.MEMBER_CHANGES.level() + ", the cluster has "
-                            + raft.featureLevel() + ": " + upgrade.remedy()
-                            + ". Until then a lost node is replaced with `penstock start --join`");
-        }
         Introduction node = introduce(http);
         Member added = rules.admit(id, http, node, replaced);
         replaced.ifPresent(old -> leaveToSuccessor(rules, old));

@@ -8,7 +8,6 @@ import dev.penstock.broker.features.members.Handover;
 import dev.penstock.broker.features.members.UpgradeTask;
 import dev.penstock.raft.RaftNode;
 import dev.penstock.raft.disk.DiskGuard;
-import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -48,11 +47,10 @@ public final class ClusterWatch implements AutoCloseable {
                 () -> disk.isFull() && raft.leaderView().leadership().leads(), peers::status, handover::to);
         every(BETTER_LEADER_SECONDS, roomy::look);
         MajorityRoom majority = new MajorityRoom();
-        every(1, () -> {
-            Map<String, NodeStatus> answering = others.latest();
-            disk.refuseForOthers(
-                    majority.refusal(peers.nodes().size(), answering.keySet(), NodeStatus.disksOf(answering)));
-        });
+        every(
+                1,
+                () -> disk.refuseForOthers(
+                        majority.refusal(peers.nodes().size(), NodeStatus.disksOf(others.latest()))));
     }
 
     public void watchNetwork() {

@@ -3,7 +3,6 @@ package dev.penstock.broker.node.cluster;
 import dev.penstock.base.ports.DiskReport;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -20,13 +19,12 @@ final class MajorityRoom {
      * and lasts while its disk is full.
      *
      * @param members how many members the cluster has, this node included
-     * @param answering the other members that answer
-     * @param disks of those among them that report one
+     * @param disks of the other members that answer
      */
-    Optional<String> refusal(int members, Set<String> answering, Map<String, DiskReport> disks) {
+    Optional<String> refusal(int members, Map<String, DiskReport> disks) {
         TreeMap<String, DiskReport> lacking = new TreeMap<>(disks);
         lacking.values().removeIf(disk -> refuses ? !disk.full() : disk.freeBytes() >= disk.minFreeBytes() / 2);
-        int withRoom = 1 + answering.size() - lacking.size();
+        int withRoom = 1 + disks.size() - lacking.size();
         refuses = !lacking.isEmpty() && withRoom <= members / 2;
         return refuses
                 ? Optional.of("no majority of the nodes has disk space. On node " + lacking.firstKey() + ", "

@@ -17,8 +17,6 @@ import dev.penstock.client.SinkInfo;
 import dev.penstock.client.WebhookInfo;
 import dev.penstock.client.Webhooks;
 import dev.penstock.sinks.Outcome;
-import dev.penstock.storage.command.Command;
-import dev.penstock.storage.model.Feature;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -46,10 +44,6 @@ class EveryDestinationTest {
         InMemoryGroups groups = new InMemoryGroups();
         groups.runsSinks = true;
         node = TestNode.start("n1", groups);
-        node.webhooks
-                .log
-                .submit(List.of(new Command.RaiseFeatureLevel(Feature.LATEST_LEVEL)))
-                .join();
         client = new PenstockClient(node.uri(), "ADMIN." + TestNode.SECRET);
         client.sinks()
                 .create(

@@ -7,9 +7,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.broker.cli.CliRun;
 import dev.penstock.broker.cli.OnFakeApi;
 import java.time.Instant;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ClusterCommandsTest extends OnFakeApi {
+
+    @BeforeEach
+    void haveNoAlerts() {
+        api.responses("GET /v1/alerts", "{\"alerts\":[]}");
+    }
 
     @Test
     void shouldShowWhichEntriesWereSkipped() {
@@ -37,14 +43,19 @@ class ClusterCommandsTest extends OnFakeApi {
                         NODE  APPLIED           LOG END  DIGEST
                         n1        120  0000000000000009  ab12 @ 0000000000000008
                         n2          0                 -  -
+
+                        NODE  IN STEP  LAG (ENTRIES)  DISK
+                        n1    yes                  -  -
+                        n2    no                   -  -
                         """);
     }
 
     /** The source is read, and yet changes are missing. */
     @Test
     void shouldFailForATableThatLeftThePublication() {
-        String uncovered =
-                CLUSTER.replace("down", "follower").replace("2048}", "2048,\"uncovered\":[\"public.items\"]}");
+        String uncovered = CLUSTER.replace("down", "follower")
+                .replace("false", "true")
+                .replace("2048}", "2048,\"uncovered\":[\"public.items\"]}");
         api.responses("GET /v1/groups", GROUPS).responses("GET /v1/cluster", uncovered);
 
         CliRun run = run("status");
@@ -83,7 +94,6 @@ class ClusterCommandsTest extends OnFakeApi {
                 .doesNotContain("backfill 1");
     }
 
-    /** Also what a node of the first release answers, which knows of no levels, is no upgrade. */
     @Test
     void shouldSayWhatAnUpgradeWaitsFor() {
         String upgraded = CLUSTER.replace("\"value\":\"ab12\"}", "\"value\":\"ab12\"},\"feature_level\":2");
@@ -104,9 +114,6 @@ class ClusterCommandsTest extends OnFakeApi {
 
     @Test
     void shouldFinishAnUpgrade() {
-        CliRun unknown = run("cluster", "finalize-upgrade");
-        assertThat(unknown.exitCode()).isEqualTo(4);
-        assertThat(unknown.err()).contains("the leader runs an older version");
 
         api.responses("POST /v1/cluster/finalize-upgrade", "{\"feature_level\":2}");
 

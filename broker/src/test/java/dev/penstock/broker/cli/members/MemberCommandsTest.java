@@ -51,7 +51,6 @@ class MemberCommandsTest extends OnFakeApi {
         assertThat(run("cluster", "remove-node", "n2"))
                 .isEqualTo(new CliRun(ExitCode.CONFLICT, "", "penstock: no majority [MEMBER_CHANGE_REFUSED]\n"));
         assertThat(run("cluster", "remove-node", "n9").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
-        assertThat(run("cluster", "transfer-leader", "n2").err()).contains("runs an older version");
     }
 
     @Test

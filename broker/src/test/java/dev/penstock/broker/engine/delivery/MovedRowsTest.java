@@ -9,6 +9,7 @@ import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.features.groups.SteppedGroups;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
+import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.EventBatch;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** Orders that go from one customer to another, in a group that is ordered by customer. */
 class MovedRowsTest {
 
-    private final LocalLog log = new LocalLog();
+    private final LocalLog log = new LocalLog(new Machine(LocalLog.emptyStore(1)));
     private final SteppedGroups groups = new SteppedGroups(log, new BatchCache(1 << 20), 1_000, () -> 0);
     private final Map<Long, String> receipts = new HashMap<>();
     private SourcePosition last = SourcePosition.ORIGIN;

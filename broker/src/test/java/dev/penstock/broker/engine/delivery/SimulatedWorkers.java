@@ -5,9 +5,7 @@ import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.engine.events.KeyedEvents;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.features.groups.SteppedGroups;
-import dev.penstock.storage.command.Command;
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.SendOptions;
 import dev.penstock.storage.model.StartPosition;
@@ -72,7 +70,6 @@ final class SimulatedWorkers {
             this.source = key -> events.append(key, 1);
         }
         this.workers = Stream.generate(Worker::new).limit(handlers.count).toList();
-        log.submit(List.of(new Command.RaiseFeatureLevel(Feature.LATEST_LEVEL))).join();
         groups.service()
                 .create("g", "main", new StartPosition.Earliest(), group)
                 .join();

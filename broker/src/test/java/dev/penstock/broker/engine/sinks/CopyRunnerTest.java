@@ -12,7 +12,6 @@ import dev.penstock.storage.command.RetentionCommand;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventSubject;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.Retention;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The transactions, skips and redrives of a sink that keeps a copy of the table orders, with batches of three events. */
 class CopyRunnerTest {
 
-    private final SteppedSinks stepped = new SteppedSinks(Feature.LATEST_LEVEL);
+    private final SteppedSinks stepped = new SteppedSinks();
     private final ScriptedSinks sinks = new ScriptedSinks(stepped.groups.service());
     private final Transactions source = new Transactions(stepped.log);
     private final ModelCopy copy = new ModelCopy();

@@ -11,7 +11,6 @@ import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.types.settings.SinkLimits;
 import dev.penstock.storage.model.Action;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
 import java.io.IOException;
@@ -34,7 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Sinks that follow the log, in virtual time. Only the sink with the name {@code hanging} has a real thread. */
 class LogRunnerTest {
 
-    private final SteppedSinks stepped = new SteppedSinks(Feature.LATEST_LEVEL);
+    private final SteppedSinks stepped = new SteppedSinks();
     private final Events events = Events.open(stepped.log);
     private final ScriptedSinks sinks = new ScriptedSinks(stepped.groups.service());
     private final ExecutorService thread = SinkTask.newThread("hanging");

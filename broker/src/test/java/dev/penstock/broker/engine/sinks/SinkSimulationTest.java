@@ -18,7 +18,6 @@ import dev.penstock.sinks.types.settings.SinkLimits;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.DeadLetter;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.testkit.Seed;
 import java.util.List;
@@ -73,7 +72,7 @@ class SinkSimulationTest {
         World(long seed) {
             this.seed = seed;
             random = new Random(seed);
-            stepped = new SteppedSinks(seed % 2 == 0 ? Feature.SINKS.level() : Feature.LATEST_LEVEL);
+            stepped = new SteppedSinks();
             Events.open(stepped.log);
             source = new Transactions(stepped.log);
             sinks = new ScriptedSinks(stepped.groups.service());

@@ -7,9 +7,6 @@ import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.features.deadletters.DeadLetterTask;
 import dev.penstock.broker.features.groups.SteppedGroups;
 import dev.penstock.broker.sim.VirtualScheduler;
-import dev.penstock.storage.command.Command;
-import dev.penstock.storage.kv.InMemoryStore;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.GroupState;
 import java.time.Clock;
 import java.time.Instant;
@@ -26,7 +23,7 @@ import java.util.function.Function;
 /** Groups over a log of their own, and a loop for the task of their sinks, in virtual time and without a thread. */
 public class SteppedSinks {
 
-    public final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
+    public final LocalLog log = new LocalLog();
     /** This is the budget of a node with a heap of 384 MiB. */
     public final ResponseMemory memory = new ResponseMemory(96 << 20, () -> {});
 
@@ -37,8 +34,7 @@ public class SteppedSinks {
 
     private final VirtualScheduler loop = new VirtualScheduler(() -> millis * 1_000_000);
 
-    public SteppedSinks(int featureLevel) {
-        log.submit(List.of(new Command.RaiseFeatureLevel(featureLevel))).join();
+    public SteppedSinks() {
         groups = new SteppedGroups(
                 log,
                 log,

@@ -2,13 +2,10 @@ package dev.penstock.broker.features.destinations;
 
 import static dev.penstock.broker.features.destinations.MemorySinkType.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.penstock.base.ports.ErrorCode;
-import dev.penstock.base.ports.Refused;
 import dev.penstock.base.secrets.MasterKey;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.engine.delivery.HeldEvent;
@@ -16,18 +13,21 @@ import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.engine.sinks.Attempt;
 import dev.penstock.broker.engine.sinks.SinkTask;
 import dev.penstock.broker.engine.sinks.SteppedSinks;
+import dev.penstock.broker.engine.sinks.log.Written;
 import dev.penstock.expressions.settings.SettingCodec;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.types.settings.SinkFields;
 import dev.penstock.sinks.types.spi.TestPorts;
 import dev.penstock.storage.archive.Scratch;
-import dev.penstock.storage.command.Command;
+import dev.penstock.storage.codec.ByteWriter;
+import dev.penstock.storage.codec.Digests;
+import dev.penstock.storage.codec.ModelCodec;
 import dev.penstock.storage.model.Failure;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.SinkRecord;
 import dev.penstock.storage.model.StartPosition;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ class StoredSinksTest implements SinkObserver {
 
     private static final String MASTER_KEY = "a master key of 32 characters or more";
 
-    private final SteppedSinks stepped = new SteppedSinks(Feature.LATEST_LEVEL);
+    private final SteppedSinks stepped = new SteppedSinks();
     private final Events events = Events.open(stepped.log);
     private final MemorySinkType type = new MemorySinkType();
     private final SinkService service = service(stepped, MASTER_KEY);
@@ -134,12 +134,25 @@ class StoredSinksTest implements SinkObserver {
                 .join();
     }
 
+    private static void storeThePlaceAsBelowLevel8(SteppedSinks cluster, GroupState sink) {
+        ByteWriter settings = new ByteWriter(256);
+        ModelCodec.writeFields(settings, SinkFields.of(sink.config()).settings());
+        long place = Digests.fingerprint(settings.toBytes());
+        cluster.groups
+                .service()
+                .record(sink, SinkRecord.Kind.WRITTEN, (view, now) -> {
+                    Written was = Written.of(view, now);
+                    return new Written(was.generation(), place, was.next(), was.leftOut()).encoded();
+                })
+                .join();
+    }
+
     @ParameterizedTest
     @CsvSource({"false,password,correct horse,false", "true,password,new,false", "true,endpoint,mem://other,true"})
     void shouldTellAnEmptiedDestinationFromANewOneAfterAnUpgrade(
             boolean wasChecked, String setting, String value, boolean isNew) {
         // given
-        SteppedSinks old = new SteppedSinks(7);
+        SteppedSinks old = new SteppedSinks();
         Events.open(old.log).insert(Events.ORDERS, 1);
         SinkService released = service(old, MASTER_KEY);
         released.create(wanted("copy", "one", MemorySinkType.PASSWORD), new StartPosition.Earliest())
@@ -152,10 +165,10 @@ class StoredSinksTest implements SinkObserver {
                 .start();
         old.pass(2_000);
         GroupState sink = old.group("copy");
+        storeThePlaceAsBelowLevel8(old, sink);
         Rewinds rewinds = new Rewinds(released);
 
         // when
-        old.log.submit(List.of(new Command.RaiseFeatureLevel(8))).join();
         if (wasChecked) {
             rewinds.check(released.named("copy"));
         }
@@ -388,15 +401,6 @@ class StoredSinksTest implements SinkObserver {
         stepped.run();
 
         assertThat(type.offsets("a")).containsExactly(0L);
-    }
-
-    @Test
-    void shouldCreateNoSinkDuringAnUpgrade() {
-        SinkService upgrading = service(new SteppedSinks(4), MASTER_KEY);
-
-        assertThatThrownBy(() -> upgrading.create(wanted("one", "a", PASSWORD), new StartPosition.Earliest()))
-                .isInstanceOfSatisfying(
-                        Refused.class, refused -> assertThat(refused.code()).isEqualTo(ErrorCode.UPGRADE_UNFINISHED));
     }
 
     @Test

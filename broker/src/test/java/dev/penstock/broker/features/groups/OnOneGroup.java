@@ -28,7 +28,6 @@ abstract class OnOneGroup {
     }
 
     void create(GroupConfig config) {
-        apply(new Command.RaiseFeatureLevel(8));
         groups.create("g", "main", new StartPosition.Latest(), config).join();
     }
 

@@ -21,16 +21,16 @@ class FailureLinesTest {
     private static final Failure QUOTING =
             Failure.of("any, words").quoting(" and private").coded(Failure.Code.VALUES_NOT_OMITTED);
 
-    private static Map<String, String> passedOn(Map<String, String> lines, boolean byRelease) {
-        lines.keySet().removeIf(key -> byRelease && key.startsWith("failure."));
+    private static Map<String, String> passedOn(Map<String, String> lines, boolean withoutSentences) {
+        lines.keySet().removeIf(key -> withoutSentences && key.startsWith("failure."));
         return KeyValueLines.decode(KeyValueLines.encode(lines));
     }
 
-    private static Failure asAlert(String code, Failure summary, boolean byRelease) {
+    private static Failure asAlert(String code, Failure summary, boolean withoutSentences) {
         Alert alert = new Alert(code, Severity.WARNING, Subject.source("s"), 0, summary, "Fix.");
         Map<String, String> lines = new LinkedHashMap<>();
         new LeaderAlerts(new AlertList("n1", List.of(alert)), List.of(), 1, 0).write(lines, 0);
-        return LeaderAlerts.read(passedOn(lines, byRelease), 0)
+        return LeaderAlerts.read(passedOn(lines, withoutSentences), 0)
                 .orElseThrow()
                 .list()
                 .alerts()
@@ -38,12 +38,15 @@ class FailureLinesTest {
                 .summary();
     }
 
-    private static Failure asSource(Failure detail, boolean byRelease) {
+    private static Failure asSource(Failure detail, boolean withoutSentences) {
         SourceProgress progress =
                 new SourceProgress("stopped", "event_too_large", "0/1", "0/1", 0, 1, List.of(), detail);
         Map<String, String> lines = new LinkedHashMap<>();
         SourceLine.write(lines, "s", new SourceReport(progress, SourceMeasures.UNKNOWN, Map.of()));
-        return SourceLine.read(passedOn(lines, byRelease)).get("s").progress().detail();
+        return SourceLine.read(passedOn(lines, withoutSentences))
+                .get("s")
+                .progress()
+                .detail();
     }
 
     @Test
@@ -55,25 +58,11 @@ class FailureLinesTest {
     }
 
     @Test
-    void shouldWithholdWhatIsNotKnownInTheTextOfAnOlderNode() {
-        assertThat(List.of(
-                        asAlert("sink_held", QUOTING, true),
-                        asAlert("of_the_future", QUOTING, true),
-                        asSource(QUOTING, true)))
+    void shouldWithholdWhatHasNoSentenceOfItsOwn() {
+        assertThat(List.of(asAlert("sink_held", QUOTING, true), asSource(QUOTING, true)))
                 .allSatisfy(read -> {
                     assertThat(read.whole()).isEqualTo("any, words and private");
                     assertThat(read.safe()).doesNotContain("private");
                 });
-        assertThat(asAlert("disk_low", Failure.of("Short: 1 GiB."), true).safe())
-                .isEqualTo("Short: 1 GiB.");
-    }
-
-    @Test
-    void shouldKnowTheRemedyOfAnOlderLeaderForALargeChange() {
-        Failure released = Failure.of(
-                "nothing is skipped: set the source's large_values to omit, which leaves out the largest values, and it continues here");
-
-        assertThat(asSource(released, true).code()).isEqualTo(Failure.Code.VALUES_NOT_OMITTED);
-        assertThat(asSource(released, false).code()).isEqualTo(Failure.Code.OTHER);
     }
 }

@@ -26,7 +26,6 @@ import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.DocumentProgress;
 import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.Failure;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.Fill;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
@@ -77,7 +76,6 @@ final class SimulatedWorkers implements AutoCloseable {
 
     /** @param config of the group and the webhook */
     SimulatedWorkers(GroupConfig config) {
-        apply(new Command.RaiseFeatureLevel(Feature.ARCHIVES.level()));
         StartPosition start = new StartPosition.Latest();
         groups.create("group", "main", start, config).join();
         new ServedSinks(groups, TestPorts.of(TestPorts.OFFLINE.http(), clock, log), ServedSinks.MASTER_KEY)

@@ -19,7 +19,6 @@ class SourceReadersTest {
 
     @Test
     void shouldSendNothingThroughAPausedSourceWhoseSlotMayBeAnotherClusters() throws Exception {
-        log.submit(List.of(new Command.RaiseFeatureLevel(6))).join();
         log.submit(List.of(
                         new Command.SourceIntent("shop", "shop", "slot", "publication"),
                         new Command.PauseSource("shop", true)))

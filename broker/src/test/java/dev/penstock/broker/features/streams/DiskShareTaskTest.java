@@ -55,7 +55,6 @@ class DiskShareTaskTest {
 
     /** Runs the task at feature level 5 until it has nothing to do, and returns the number of its entries. */
     private int settle() {
-        apply(new Command.RaiseFeatureLevel(5));
         int entries = 0;
         for (List<Command> due = due(); !due.isEmpty(); due = due()) {
             assertThat(log.submit(due).join().replies()).noneMatch(Reply.Rejected.class::isInstance);
@@ -80,11 +79,6 @@ class DiskShareTaskTest {
 
     private static GroupConfig.Builder ofCustomers() {
         return new GroupConfig.Builder().filter(new EventFilter(List.of("public.customers"), List.of(), ""));
-    }
-
-    @Test
-    void shouldProposeNothingBelowItsFeatureLevel() {
-        assertThat(due()).isEmpty();
     }
 
     @Test

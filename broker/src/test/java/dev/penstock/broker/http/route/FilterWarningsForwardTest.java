@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.broker.http.InMemoryGroups;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.RawClient;
-import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.TestNode;
 import java.io.IOException;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -88,18 +85,5 @@ class FilterWarningsForwardTest {
         assertThat(warnings("POST", "/v1/filters/test", "{" + MISSPELT + "}")).contains(WARNING);
         assertThat(warnings("POST", "/v1/filters/test", "{" + GOOD + "}")).isEmpty();
         assertThat(follower.handled.get()).isZero();
-    }
-
-    @Test
-    void shouldTestAFilterItselfIfTheLeaderIsOfAnEarlierRelease() throws IOException {
-        Response refusal = Response.text(
-                404,
-                "application/problem+json",
-                "{\"code\":\"NOT_FOUND\",\"detail\":\"this request is answered on any node; it is not forwarded\"}");
-        leader.forwardOverride = Optional.of(
-                call -> CompletableFuture.completedFuture(new ForwardedResponse.Relayed(refusal, -1, 0).encode()));
-
-        assertThat(warnings("POST", "/v1/filters/test", "{" + GOOD + "}")).isEmpty();
-        assertThat(follower.handled.get()).isOne();
     }
 }

@@ -9,8 +9,6 @@ import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.broker.http.route.Route;
-import dev.penstock.storage.command.Command;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import java.io.IOException;
 import java.util.List;
@@ -154,10 +152,6 @@ class ViewScopeTest {
 
     @Test
     void shouldWithholdTheBodyOfAWebhook() throws IOException {
-        node.webhooks
-                .log
-                .submit(List.of(new Command.RaiseFeatureLevel(Feature.LATEST_LEVEL)))
-                .join();
         post("/v1/webhooks", "{'name':'hook','url':'https://example.com/','transform':{'body':'[777001]'}}");
 
         assertThat(get(TestNode.ADMIN, "/v1/webhooks/hook").toString()).contains("777001");
@@ -190,18 +184,5 @@ class ViewScopeTest {
         assertThat(get(VIEWER, "/v1/webhooks/hook/attempts").toString())
                 .contains("\"status\":200")
                 .doesNotContain("answer");
-    }
-
-    @Test
-    void shouldCreateSuchAKeyOnlyAfterTheUpgrade() throws IOException {
-        String key = "{\"scopes\":[\"view\"]}";
-        assertThat(client.call("POST", "/v1/keys", TestNode.ADMIN, key).text()).contains("UPGRADE_UNFINISHED");
-
-        node.keyLog
-                .submit(List.of(new Command.RaiseFeatureLevel(Feature.LATEST_LEVEL)))
-                .join();
-
-        assertThat(client.call("POST", "/v1/keys", TestNode.ADMIN, key).status())
-                .isEqualTo(201);
     }
 }

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The leader n1 has room. Each node has a {@code storage.min_free} of 100 MiB. */
@@ -27,7 +26,7 @@ class MajorityRoomTest {
         for (long free : freeMib) {
             disks.put("n" + (disks.size() + 2), disk(free));
         }
-        return room.refusal(members, disks.keySet(), disks);
+        return room.refusal(members, disks);
     }
 
     @Test
@@ -56,10 +55,5 @@ class MajorityRoomTest {
     @Test
     void shouldNotBlameTheDisksIfNobodyAnswers() {
         assertThat(refusal(3)).isEmpty();
-    }
-
-    @Test
-    void shouldCountOnANodeOfAReleaseThatReportsNoDisk() {
-        assertThat(room.refusal(3, Set.of("n2", "n3"), Map.of("n2", disk(0)))).isEmpty();
     }
 }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param tables by the id of the source's table
  * @param notes what the sink has reported that no comparison of rows can find, the last first
  * @param stamp what the destination has stored with the last repair, or 0
- * @param targets empty below their feature level
+ * @param targets empty in a record that was stored below feature level 8
  */
 public record CopyRecord(
         List<Long> marks,

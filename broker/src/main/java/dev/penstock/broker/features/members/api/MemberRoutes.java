@@ -110,7 +110,7 @@ public final class MemberRoutes {
     private <B> Route changing(Endpoint<None, B, None> endpoint, Function<Call<None, B>, Change> change) {
         return endpoint.returns(200, Members.class, "The change is done.")
                 .returns(202, Members.class, "The change goes on after 12 seconds. Repeat the request to wait for it.")
-                .fails(ErrorCode.UNKNOWN_NODE, ErrorCode.UPGRADE_UNFINISHED)
+                .fails(ErrorCode.UNKNOWN_NODE)
                 .fails(ErrorCode.MEMBER_CHANGE_REFUSED, ErrorCode.MEMBER_CHANGE_RUNNING)
                 .handle(call -> control.change(change.apply(call))
                         .thenApply(members -> Reply.of(members.changing() ? 202 : 200, shown(members))))

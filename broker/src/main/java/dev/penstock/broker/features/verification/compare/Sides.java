@@ -46,7 +46,7 @@ final class Sides implements AutoCloseable {
         this.expected = new ExpectedRows(ports, sink, plan, copy);
         this.source = new SourceRows(ports, sink, throttle);
         plan.tables().forEach(table -> names.put(table.tableId(), plan.nameOf(table)));
-        // Below feature level 7 only the source knows which tables are still published.
+        // A version from below feature level 7 does not say whether its table is still published.
         SourceView.Published published = ports.sources().published(sink.stream());
         this.tables = plan.tables().stream()
                 .filter(table -> table.origin().terms().membership() > 0

@@ -14,8 +14,6 @@ import dev.penstock.client.PenstockClient;
 import dev.penstock.client.PenstockException;
 import dev.penstock.client.SinkInfo;
 import dev.penstock.client.Sinks;
-import dev.penstock.storage.command.Command;
-import dev.penstock.storage.model.Feature;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Collections;
@@ -41,9 +39,6 @@ class SinkRoutesTest {
     @BeforeAll
     static void start() throws IOException {
         node = TestNode.start();
-        node.stored
-                .submit(List.of(new Command.RaiseFeatureLevel(Feature.LATEST_LEVEL)))
-                .join();
         client = new PenstockClient(node.uri(), "ADMIN." + TestNode.SECRET);
         sinks = client.sinks();
     }

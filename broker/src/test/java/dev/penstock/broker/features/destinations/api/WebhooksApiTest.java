@@ -15,8 +15,6 @@ import dev.penstock.base.tls.CertificateAuthority.Issued;
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
-import dev.penstock.storage.command.Command;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.StartPosition;
@@ -77,11 +75,6 @@ class WebhooksApiTest {
     void shouldRetryAWebhookOrItsGroupAndRefuseBadInput() throws IOException {
         call(201, "POST", "", HOOK);
         client.call("POST", "/v1/groups", TestNode.ADMIN, "{\"name\":\"workers\"}");
-        call(409, "POST", "/hook/retry-now", "");
-        node.webhooks
-                .log
-                .submit(List.of(new Command.RaiseFeatureLevel(Feature.LATEST_LEVEL)))
-                .join();
 
         assertThat(call(200, "POST", "/hook/retry-now", "")).hasToString("{\"retried\":0}");
         assertThat(client.call("POST", "/v1/groups/workers/retry-now", TestNode.ADMIN, "{\"offset\":7}")

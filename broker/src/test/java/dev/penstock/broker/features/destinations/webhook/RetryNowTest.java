@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.base.httpclient.EndpointClient;
 import dev.penstock.base.httpclient.EndpointRequest;
 import dev.penstock.base.httpclient.EndpointResponse;
-import dev.penstock.base.ports.CommandExecutor;
-import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.broker.engine.delivery.DeliveredMessage;
 import dev.penstock.broker.engine.delivery.ReceiveRequest;
 import dev.penstock.broker.engine.delivery.ReceiveResult;
@@ -16,7 +14,6 @@ import dev.penstock.broker.features.deadletters.DeadLetterService;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.Failure;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
@@ -39,14 +36,14 @@ class RetryNowTest {
     private record Sent(EndpointRequest request, CompletableFuture<EndpointResponse> response) {}
 
     private final ArrayDeque<Sent> sent = new ArrayDeque<>();
-    private SteppedWebhooks webhooks = open(Feature.LATEST_LEVEL);
+    private final SteppedWebhooks webhooks = open();
 
-    private SteppedWebhooks open(int featureLevel) {
+    private SteppedWebhooks open() {
         EndpointClient client = request -> {
             sent.add(new Sent(request, new CompletableFuture<>()));
             return sent.getLast().response();
         };
-        return new SteppedWebhooks(client, () -> 0.5, featureLevel, 2_000);
+        return new SteppedWebhooks(client, () -> 0.5);
     }
 
     private GroupService groups() {
@@ -194,21 +191,5 @@ class RetryNowTest {
                         .messages())
                 .as("resuming a group without an endpoint has ended no delay")
                 .isEqualTo(10_500);
-    }
-
-    @Test
-    void shouldKeepTheDelaysUntilTheUpgradeIsFinished() {
-        webhooks = open(4);
-        threeEventsWaitInTwoWebhooks();
-
-        webhooks.service.pause("hook", false).join();
-        update(NEW_URL);
-
-        assertThat(sent).isEmpty();
-        assertThat(groups().retries()
-                        .retryNow("hook", OptionalLong.empty())
-                        .handle((retried, failure) ->
-                                CommandExecutor.refusalOf(failure).code()))
-                .isCompletedWithValue(ErrorCode.UPGRADE_UNFINISHED);
     }
 }

@@ -7,7 +7,6 @@ import dev.penstock.broker.features.destinations.ServedSinks;
 import dev.penstock.broker.features.destinations.SinkService;
 import dev.penstock.broker.features.destinations.StoredSinks;
 import dev.penstock.sinks.types.spi.TestPorts;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
 import java.util.Map;
@@ -22,11 +21,10 @@ final class SteppedWebhooks extends SteppedSinks {
     final SinkTask task;
 
     SteppedWebhooks(EndpointClient client, DoubleSupplier random) {
-        this(client, random, Feature.LATEST_LEVEL, 2_000);
+        this(client, random, 2_000);
     }
 
-    SteppedWebhooks(EndpointClient client, DoubleSupplier random, int featureLevel, int maxConnections) {
-        super(featureLevel);
+    SteppedWebhooks(EndpointClient client, DoubleSupplier random, int maxConnections) {
         served = new ServedSinks(groups.service(), TestPorts.of(client, wallClock, log), ServedSinks.MASTER_KEY);
         service = served.service;
         sinks = served.stored;

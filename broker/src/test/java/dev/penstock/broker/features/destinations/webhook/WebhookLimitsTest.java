@@ -10,7 +10,6 @@ import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.sinks.types.webhook.UnreliableEndpoint;
 import dev.penstock.sinks.types.webhook.WebhookType;
 import dev.penstock.storage.model.Failure;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.TaggedFields;
 import dev.penstock.storage.model.Webhook;
@@ -54,7 +53,7 @@ class WebhookLimitsTest {
     }
 
     private final List<Sent> open = new ArrayList<>();
-    private SteppedWebhooks webhooks = new SteppedWebhooks(this::send, () -> 0.5, Feature.LATEST_LEVEL, CONNECTIONS);
+    private SteppedWebhooks webhooks = new SteppedWebhooks(this::send, () -> 0.5, CONNECTIONS);
     private Events events = Events.open(webhooks.log);
 
     private CompletableFuture<EndpointResponse> send(EndpointRequest request) {
@@ -239,22 +238,6 @@ class WebhookLimitsTest {
         assertThat(offsets(accepted)).hasSize(100);
         assertThat(accepted.stream().mapToLong(Sent::bytes).max().orElseThrow())
                 .isBetween(WebhookType.MAX_BATCH_BYTES - 32_000, WebhookType.MAX_BATCH_BYTES);
-    }
-
-    @Test
-    void shouldNotLeaseAheadWhileAnUpgradeLetsLostLeasesCount() {
-        webhooks = new SteppedWebhooks(this::send, () -> 0.5, 4, CONNECTIONS);
-        events = Events.open(webhooks.log);
-        create("hook", of("orders").maxDeliveries(2), 1, 4);
-        start();
-        events.insert(Events.ORDERS, 400);
-        webhooks.run();
-
-        for (int i = 0; i < 40; i++) {
-            respond(open.get(0), 200);
-        }
-
-        assertThat(webhooks.group("hook").leased()).isEqualTo(4);
     }
 
     @ParameterizedTest

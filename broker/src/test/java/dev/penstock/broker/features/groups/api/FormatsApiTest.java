@@ -10,7 +10,6 @@ import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.replicator.pgoutput.Relation;
-import dev.penstock.storage.command.Command;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -82,8 +81,6 @@ class FormatsApiTest extends OnTestNode {
     @Test
     void shouldStoreChangeAndRemoveTheRoutesOfAWebhook() throws IOException {
         String hook = "{'name':'hook','url':'https://example.com/',";
-        assertThat(call("POST", "/v1/webhooks", hook + "'path':'id'}").text()).contains("UPGRADE_UNFINISHED");
-        node.webhooks.log.submit(List.of(new Command.RaiseFeatureLevel(5))).join();
 
         RawClient.RawResponse wrongPath = call("POST", "/v1/webhooks", hook + "'path':'recrod.id'}");
         RawClient.RawResponse wrongFormat = call("POST", "/v1/webhooks", hook + "'format':'row'}");

@@ -9,8 +9,6 @@ import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
-import dev.penstock.storage.command.Command;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.StartPosition;
 import java.io.IOException;
@@ -29,9 +27,6 @@ class StatsApiTest extends OnTestNode {
 
     @BeforeEach
     void begin() {
-        node.stored
-                .submit(List.of(new Command.RaiseFeatureLevel(Feature.LATEST_LEVEL)))
-                .join();
         at(0);
     }
 

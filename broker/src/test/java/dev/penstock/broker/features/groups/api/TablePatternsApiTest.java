@@ -135,14 +135,4 @@ class TablePatternsApiTest extends OnTestNode {
         return Json.trustedObject(call("GET", "/v1/sources/main/backfills", "").body())
                 .findValuesAsText("table");
     }
-
-    @Test
-    void shouldRefusePatternsToReadersUntilTheUpgradeIsFinished() throws IOException {
-        node.log.featureLevel = 4;
-
-        assertThat(call("POST", "/v1/streams/main/tokens", "{" + TENANTS + "}").text())
-                .contains("UPGRADE_UNFINISHED", "tenant_*.orders");
-        assertThat(call("GET", "/v1/streams/main?tables=*.orders", "").text()).contains("UPGRADE_UNFINISHED");
-        assertThat(call("GET", "/v1/streams/main?tables=public.*", "").status()).isEqualTo(200);
-    }
 }

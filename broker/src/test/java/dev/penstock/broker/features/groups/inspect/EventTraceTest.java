@@ -22,11 +22,13 @@ import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.GroupCommand;
+import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupConfig.Ordering;
@@ -57,7 +59,11 @@ class EventTraceTest {
 
     @BeforeEach
     void open() {
-        log = new LocalLog();
+        openAt(Feature.LATEST_LEVEL);
+    }
+
+    private void openAt(int featureLevel) {
+        log = new LocalLog(new Machine(LocalLog.emptyStore(featureLevel)));
         events = new KeyedEvents(log, new Random(1), 5);
         groups = ServedGroups.over(log, 1_000);
     }
@@ -259,8 +265,7 @@ class EventTraceTest {
         groups.update(group, change.build()).get(40, TimeUnit.SECONDS);
     }
 
-    private void appendThreeAt(int featureLevel) {
-        log.submit(List.of(new Command.RaiseFeatureLevel(featureLevel))).join();
+    private void appendThree() {
         events.append(Action.UPDATE, 1, 0);
         events.append(Action.INSERT, 2, 0);
         events.append(Action.UPDATE, 3, 0);
@@ -269,7 +274,9 @@ class EventTraceTest {
     @ParameterizedTest
     @ValueSource(ints = {5, 6})
     void shouldNotJudgeAnEventByAFilterThatCameAfterIt(int featureLevel) throws Exception {
-        appendThreeAt(featureLevel);
+        close();
+        openAt(featureLevel);
+        appendThree();
         create("worker", Ordering.NONE, 0, "action == 'insert'");
         groups.ack("worker", receive("worker", 10)).get(40, TimeUnit.SECONDS);
 
@@ -293,7 +300,7 @@ class EventTraceTest {
 
     @Test
     void shouldKnowOfAnAcknowledgementAfterAPauseButNotAfterAPurge() throws Exception {
-        appendThreeAt(6);
+        appendThree();
         create("worker", Ordering.NONE, 0, "");
         groups.ack("worker", receive("worker", 1)).get(40, TimeUnit.SECONDS);
 
@@ -310,7 +317,7 @@ class EventTraceTest {
 
     @Test
     void shouldNotPassOffADiscardedMessageOrADeletedDeadLetterAsAcknowledged() throws Exception {
-        appendThreeAt(6);
+        appendThree();
         create("worker", Ordering.NONE, 1, "");
         List<String> receipts = receive("worker", 3);
         groups.nack("worker", receipts.subList(0, 1), 0).get(40, TimeUnit.SECONDS);

@@ -231,18 +231,4 @@ class ContextApiTest extends OnTestNode {
                     .contains("expected true, false, or the names");
         }
     }
-
-    @Test
-    void shouldRefuseWhatANodeOfTheVersionBeforeCannotRead() throws IOException {
-        node.log.featureLevel = 5;
-
-        for (String member : List.of(
-                "'transform':{'context':false}",
-                "'transform':{'body':'metadata.context'}",
-                "'filter':{'where':'has(metadata.context)'}")) {
-
-            assertThat(post(STREAM + "/tokens", "{" + member + "}").text()).contains("UPGRADE_UNFINISHED");
-        }
-        assertThat(browse("{}", "")).hasSize(4);
-    }
 }

@@ -121,7 +121,6 @@ class DurableStreamsTest extends OnTestNode {
 
     @Test
     void shouldNotReturnTheReservedOffsetForAnEmptyStream() throws IOException {
-        node.log.featureLevel = 5;
         String position = get("?offset=now").header("stream-next-offset");
         node.log.append(2);
 
@@ -131,13 +130,6 @@ class DurableStreamsTest extends OnTestNode {
         assertThat(get("?offset=" + position).status())
                 .as("an event was missed")
                 .isEqualTo(410);
-    }
-
-    @Test
-    void shouldReturnAPositionThatOlderNodesKnowDuringAnUpgrade() throws IOException {
-        node.log.featureLevel = 4;
-
-        assertThat(get("?offset=now").header("stream-next-offset")).isEqualTo("-1");
     }
 
     @Test

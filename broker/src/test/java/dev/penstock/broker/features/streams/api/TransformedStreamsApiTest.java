@@ -136,19 +136,6 @@ class TransformedStreamsApiTest extends OnTestNode {
     }
 
     @Test
-    void shouldRefuseTransformsWhileANodeWouldIgnoreThem() throws IOException {
-        node.log.featureLevel = 4;
-        String member = ("'transform':" + HIDING + "}").replace('\'', '"');
-
-        assertThat(List.of(
-                        client.call("POST", STREAM + "/tokens", TestNode.READER, "{" + member),
-                        client.call("POST", "/v1/groups", TestNode.ADMIN, "{\"name\":\"g\"," + member),
-                        client.call("GET", STREAM + "?transform=" + encoded(HIDING), TestNode.READER, ""),
-                        client.call("GET", STREAM + "/events?transform=" + encoded(HIDING), TestNode.READER, "")))
-                .allSatisfy(response -> assertThat(response.text()).contains("UPGRADE_UNFINISHED"));
-    }
-
-    @Test
     void shouldShowInputBesideOutput() throws IOException {
         JsonNode newest =
                 post("/v1/transforms/test", "{'transform':" + DIVIDING + "}").get("results");

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How the settings of a sink are stored. Webhooks have a form of their own, which nodes of every feature level can read. All other
+ * How the settings of a sink are stored. Webhooks have a form of their own. All other
  * types share one form, so a new type needs none. Each method may throw {@code Refused}. Thread-safe.
  */
 public interface StoredForm {
