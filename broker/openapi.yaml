@@ -4346,7 +4346,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem.UNKNOWN_NODE"
         "409":
-          $ref: "#/components/responses/Problem.UPGRADE_UNFINISHED.MEMBER_CHANGE_REFUSED.MEMBER_CHANGE_RUNNING"
+          $ref: "#/components/responses/Problem.MEMBER_CHANGE_REFUSED.MEMBER_CHANGE_RUNNING"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
   /v1/cluster/nodes/{node}:
@@ -4392,7 +4392,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem.UNKNOWN_NODE"
         "409":
-          $ref: "#/components/responses/Problem.UPGRADE_UNFINISHED.MEMBER_CHANGE_REFUSED.MEMBER_CHANGE_RUNNING"
+          $ref: "#/components/responses/Problem.MEMBER_CHANGE_REFUSED.MEMBER_CHANGE_RUNNING"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
   /v1/cluster/nodes/{node}/replace:
@@ -4444,7 +4444,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem.UNKNOWN_NODE"
         "409":
-          $ref: "#/components/responses/Problem.UPGRADE_UNFINISHED.MEMBER_CHANGE_REFUSED.MEMBER_CHANGE_RUNNING"
+          $ref: "#/components/responses/Problem.MEMBER_CHANGE_REFUSED.MEMBER_CHANGE_RUNNING"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
   /v1/cluster/transfer-leader:
@@ -4490,7 +4490,7 @@ paths:
         "404":
           $ref: "#/components/responses/Problem.UNKNOWN_NODE"
         "409":
-          $ref: "#/components/responses/Problem.UPGRADE_UNFINISHED.MEMBER_CHANGE_REFUSED.MEMBER_CHANGE_RUNNING"
+          $ref: "#/components/responses/Problem.MEMBER_CHANGE_REFUSED.MEMBER_CHANGE_RUNNING"
         "503":
           $ref: "#/components/responses/Problem.NO_LEADER.OUTCOME_UNKNOWN.OVERLOADED"
   /v1/cluster/finalize-upgrade:
@@ -7184,8 +7184,14 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-    Problem.UPGRADE_UNFINISHED.MEMBER_CHANGE_REFUSED.MEMBER_CHANGE_RUNNING:
-      description: The cluster's upgrade is not finished (`UPGRADE_UNFINISHED`). The members cannot be changed in this way (`MEMBER_CHANGE_REFUSED`). Another change of members is running (`MEMBER_CHANGE_RUNNING`).
+    Problem.MEMBER_CHANGE_REFUSED.MEMBER_CHANGE_RUNNING:
+      description: The members cannot be changed in this way (`MEMBER_CHANGE_REFUSED`). Another change of members is running (`MEMBER_CHANGE_RUNNING`).
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem.UPGRADE_UNFINISHED:
+      description: The cluster's upgrade is not finished (`UPGRADE_UNFINISHED`).
       content:
         application/problem+json:
           schema:
