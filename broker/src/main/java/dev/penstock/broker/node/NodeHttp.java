@@ -268,7 +268,8 @@ final class NodeHttp implements AutoCloseable {
                 services.sinks.service(),
                 services.keys,
                 NodeSettings.masterKey(config),
-                stream);
+                stream,
+                services::formedAtLevel);
     }
 
     /** A leader that others have replaced steps down within the longest election timeout. */

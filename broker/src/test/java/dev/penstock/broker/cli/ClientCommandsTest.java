@@ -122,8 +122,9 @@ public class ClientCommandsTest extends OnFakeApi {
                 .responses("GET /v1/streams/main", STREAM);
 
         assertThat(run("cluster", "-o", "json").out().strip()).isEqualTo(CLUSTER.strip());
-        assertThat(run("status", "-o", "JSON").out().strip()).isEqualTo(CLUSTER.strip());
-        assertThat(run("status", "--json").out().strip()).isEqualTo(CLUSTER.strip());
+        String withAlerts = CLUSTER.replaceAll("\\s", "").replaceFirst("}$", ",\"alerts\":[]}");
+        assertThat(run("status", "-o", "JSON").out().strip()).isEqualTo(withAlerts);
+        assertThat(run("status", "--json").out().strip()).isEqualTo(withAlerts);
         assertThat(run("groups", "ls", "-o", "json").out().strip()).isEqualTo(GROUPS);
         assertThat(run("groups", "show", "workers", "-o", "json").out()).contains("\"later\":1");
         assertThat(run("streams", "ls", "-o", "json").out().strip()).isEqualTo("{\"streams\":[]}");

@@ -357,7 +357,8 @@ public final class TestNode implements AutoCloseable {
                         sinks.service,
                         keys,
                         masterKey,
-                        main)
+                        main,
+                        () -> 1)
                 .routes(trail));
         routes.addAll(new SinkRoutes(
                         groups.runsSinks

@@ -25,7 +25,7 @@ public enum Feature {
     RETRY_NOW(5, "Retries on request."),
     DISCARD(5, "Discarding of messages."),
     DELIVERY_ERRORS(5, "The rows of errors and reasons (`21`, `22`), and their flag in `07`."),
-    TRANSFORMS(5, "Transforms, also in tokens, with the rows `25`. "),
+    TRANSFORMS(5, "Transforms, also in tokens, with the rows `25`."),
     DISK_SHARES(5, "Disk shares (`1e`)."),
     GROUP_BACKFILLS(5, "Backfills for one group, whose id is in their rows and batches."),
     TABLE_VERSIONS(6, "Versions of tables (`2a`, `2b`, the kinds 4 and 5 of subjects, the action `schema`)."),

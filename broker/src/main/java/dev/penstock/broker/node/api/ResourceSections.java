@@ -31,8 +31,13 @@ import dev.penstock.sinks.types.spi.SinkType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 
-/** Joins the features' sections of a resource file. */
+/**
+ * Joins the features' sections of a resource file.
+ *
+ * @param formedAtLevel the feature level of the version that formed the cluster
+ */
 public record ResourceSections(
         AppliedState state,
         SourceService sources,
@@ -44,7 +49,8 @@ public record ResourceSections(
         SinkService sinks,
         KeyService keys,
         Optional<MasterKey> masterKey,
-        DefaultStream defaultStream) {
+        DefaultStream defaultStream,
+        IntSupplier formedAtLevel) {
 
     public static Definitions definitions(List<SinkType> sinkTypes) {
         return new Definitions(Map.of(
@@ -69,7 +75,7 @@ public record ResourceSections(
     }
 
     public List<Route> routes(AuditTrail trail) {
-        return new ResourceRoutes(this::resources, state, trail).routes();
+        return new ResourceRoutes(this::resources, state, formedAtLevel, trail).routes();
     }
 
     private ClusterResources resources() {

@@ -47,7 +47,7 @@ class StatusCommandTest extends OnFakeApi {
                             state == '+',
                             state == '~' ? 40 : 0));
         }
-        return "{\"cluster_id\":\"c1\",\"node\":\"%s\",\"leader\":%s,\"term\":%d,\"may_fail\":%d,\"nodes\":[%s],\"sources\":[]}"
+        return "{\"cluster_id\":\"c1\",\"node\":\"%s\",\"leader\":%s,\"term\":%d,\"may_fail\":%d,\"nodes\":[%s],\"sources\":[],\"workers\":[]}"
                 .formatted(
                         node,
                         leader.isEmpty() ? "null" : '"' + leader + '"',
@@ -98,8 +98,8 @@ class StatusCommandTest extends OnFakeApi {
 
     @Test
     void shouldShowTheWorkThatWaits() {
-        says(n1, cluster("n1", "n1", 4, "+++").replace("\"sources\"", """
-                "workers":[{"kind":"sink","name":"copy","lag_seconds":3.5},{"kind":"source","name":"main","lag_seconds":0}],"sources"
+        says(n1, cluster("n1", "n1", 4, "+++").replace("\"workers\":[]", """
+                "workers":[{"kind":"sink","name":"copy","lag_seconds":3.5},{"kind":"source","name":"main","lag_seconds":0}]
                 """));
 
         assertThat(run("status").out().lines().filter(line -> line.startsWith("due")))

@@ -45,8 +45,8 @@ class ClusterCommandsTest extends OnFakeApi {
                         n2          0                 -  -
 
                         NODE  IN STEP  LAG (ENTRIES)  DISK
-                        n1    yes                  -  -
-                        n2    no                   -  -
+                        n1    yes                  -     -
+                        n2    no                   -     -
                         """);
     }
 

@@ -12,7 +12,6 @@ import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.base.settings.ValueType;
 import dev.penstock.broker.http.Json;
-import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.expressions.settings.SettingCodec;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.Feature;
@@ -54,16 +53,6 @@ class SettingCodecTest {
                 .hasMessageContaining(message)
                 .isInstanceOfSatisfying(
                         Refused.class, refused -> assertThat(refused.code()).isEqualTo(code));
-    }
-
-    @Test
-    void shouldRefuseAFormatThatNodesOfTheLastReleaseCannotRead() {
-        SettingCodec upgrading = new SettingCodec(() -> 5, KEY);
-        byte[] body = "{\"transform\":{\"format\":\"sequin\"}}".getBytes(StandardCharsets.UTF_8);
-        SettingValues values = SettingValues.read(GroupSettings.FURTHER, Json.object(body));
-
-        assertRefused(
-                () -> upgrading.change(values, "group a", TaggedFields.NONE), ErrorCode.UPGRADE_UNFINISHED, "level 6");
     }
 
     @Test

@@ -7,7 +7,6 @@ import dev.penstock.base.ports.LocalLog;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.status.NodeStatus;
 import dev.penstock.base.status.Statuses;
-import dev.penstock.broker.features.health.StatusLines;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.model.Feature;
@@ -24,8 +23,7 @@ class UpgradeTaskTest {
     private static final int NEWEST = Feature.LATEST_LEVEL;
     private static final long AFTER_MILLIS = 1_000;
 
-    /** A node of the first release says nothing of levels. */
-    private static final NodeStatus OLD = StatusLines.read(Map.of("role", "FOLLOWER"));
+    private static final NodeStatus OLD = node(1, 1, 0);
 
     private final LocalLog log = new LocalLog(new Machine(new InMemoryStore()));
     private final Map<String, NodeStatus> statuses = new HashMap<>(Map.of("n1", upgraded(0), "n2", upgraded(0)));

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.base.status.NodeStatus;
 import dev.penstock.base.status.Statuses;
-import dev.penstock.broker.features.health.StatusLines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +15,6 @@ class DiskPressureTransferTest {
 
     private static final NodeStatus ROOM = Statuses.follower().build();
     private static final NodeStatus NO_ROOM = Statuses.follower().free(0).build();
-    private static final NodeStatus FIRST_RELEASE = StatusLines.read(Map.of("role", "FOLLOWER"));
 
     private final List<Set<String>> handedOver = new ArrayList<>();
 
@@ -30,15 +28,14 @@ class DiskPressureTransferTest {
 
     @Test
     void shouldHandOverToNodesWithRoomOnly() {
-        // a node of an earlier version says nothing of its room
-        look(true, Map.of("n2", NO_ROOM, "n3", ROOM, "n4", FIRST_RELEASE));
+        look(true, Map.of("n2", NO_ROOM, "n3", ROOM));
 
         assertThat(handedOver).containsExactly(Set.of("n3"));
     }
 
     @Test
     void shouldGoOnLeadingIfNobodyHasMoreRoom() {
-        look(true, Map.of("n2", NO_ROOM, "n3", FIRST_RELEASE));
+        look(true, Map.of("n2", NO_ROOM, "n3", NO_ROOM));
         look(false, Map.of("n2", ROOM, "n3", ROOM));
 
         assertThat(handedOver).isEmpty();

@@ -39,6 +39,7 @@ import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
 import dev.penstock.replicator.postgres.connection.ClusterPaused;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Feature;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -49,6 +50,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -96,6 +98,7 @@ public final class ResourceRoutes {
 
     private final Supplier<ClusterResources> resources;
     private final AppliedState state;
+    private final IntSupplier formedAtLevel;
     private final AuditTrail trail;
 
     /** The thread ends when it is idle, so there is nothing to close. */
@@ -111,9 +114,11 @@ public final class ResourceRoutes {
             });
 
     /** @param resources is called for each request, so that a node starts without the definitions */
-    public ResourceRoutes(Supplier<ClusterResources> resources, AppliedState state, AuditTrail trail) {
+    public ResourceRoutes(
+            Supplier<ClusterResources> resources, AppliedState state, IntSupplier formedAtLevel, AuditTrail trail) {
         this.resources = resources;
         this.state = state;
+        this.formedAtLevel = formedAtLevel;
         this.trail = trail;
     }
 
@@ -182,6 +187,9 @@ public final class ResourceRoutes {
 
     /** A new cluster stores its default retention by itself, right after its first election. */
     private void awaitNewCluster() {
+        if (!Feature.DISK_SHARES.isIn(formedAtLevel.getAsInt())) {
+            return;
+        }
         for (long waited = 0; waited < NEW_CLUSTER_WAIT_MILLIS && !hasDefaultRetention(); waited += POLL_MILLIS) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
         }
