@@ -307,7 +307,7 @@ class ArchiveClusterIT extends OnBackedUpCluster {
         assertThat(refused("sinks", "add", "archive", "other", "--target", plain()))
                 .contains("archive of another cluster or sink");
         assertThat(refused("sinks", "add", "archive", "few", "--target", plain() + "2", "--table", "public.items"))
-                .contains("no filter");
+                .contains("cannot have a filter");
         assertThat(refused("groups", "seek", "plain", "--at", "earliest", "--yes"))
                 .contains("cannot be moved");
         assertThat(refused("archive", "fill", "--sink", "plain", "--at", "1", "--name", "all"))
