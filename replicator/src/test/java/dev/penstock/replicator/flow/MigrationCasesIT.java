@@ -170,13 +170,13 @@ class MigrationCasesIT extends PostgresTestBase {
                 .extracting(ancestor -> ancestor.name().table())
                 .containsExactly("m", "r");
 
-        source.sql("alter publication penstock set (publish_via_partition_root = true)", "insert into r values (1)");
-        expect("insert");
+        whileAway("alter publication penstock set (publish_via_partition_root = true)", "insert into r values (1)");
+        expect("insert", "leaf: table_unpublished");
         source.sql("alter table r add five int default 5");
-        expect("insert", "r: column_added five");
+        expect("insert", "leaf: table_unpublished", "r: column_added five");
         source.sql("alter table r alter v type text using upper(v)");
 
-        expect("insert", "r: column_added five", "r: table_rewritten");
+        expect("insert", "leaf: table_unpublished", "r: column_added five", "r: table_rewritten");
         assertThat(column("r", "five").oldRows().value()).isEqualTo("5");
     }
 
@@ -298,7 +298,7 @@ class MigrationCasesIT extends PostgresTestBase {
                 "alter publication penstock set table t (id, b)",
                 "insert into t values (2)");
 
-        expect("insert", "t: column_dropped a, column_added b", "insert");
+        expect("insert", "t: column_dropped a, column_added b", "insert", "t: table_published");
         assertThat(column("t", "b").oldRows()).isEqualTo(OldRows.UNKNOWN);
     }
 

@@ -2,6 +2,7 @@ package dev.penstock.replicator.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.storage.json.ArrayBounds;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import java.nio.charset.StandardCharsets;
@@ -188,7 +189,7 @@ class TypesIT {
 
             // then
             ChangeEvent event = source.events(1).get(0);
-            String record = new String(event.record(), StandardCharsets.UTF_8);
+            String record = new String(ArrayBounds.withoutNotes(event.record()), StandardCharsets.UTF_8);
             for (int i = 0; i < VALUES.length; i++) {
                 assertThat(record).as(VALUES[i][0] + " " + VALUES[i][1]).contains(expected.get(i));
             }
@@ -198,7 +199,7 @@ class TypesIT {
             source.log.backfill("x", "t", "", 0);
             ChangeEvent read = source.events(2).get(1);
             assertThat(read.action()).isEqualTo(Action.READ);
-            assertThat(new String(read.record(), StandardCharsets.UTF_8)).isEqualTo(record);
+            assertThat(read.record()).isEqualTo(event.record());
             assertThat(read.key()).isEqualTo(event.key());
             assertThat(read.keyHash()).isEqualTo(event.keyHash());
         }
