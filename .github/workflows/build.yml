@@ -28,7 +28,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # The tests of upgrades build the releases from their commits.
+          # The test of the upgrade builds the newest release from its commit.
           fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
@@ -63,7 +63,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # The tests of upgrades build the releases from their commits.
+          # The test of the upgrade builds the newest release from its commit.
           fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
@@ -94,7 +94,7 @@ jobs:
         run: |
           sudo apt-get update
           sudo apt-get install -y ./target/dist/*.deb
-          mvn -Pslow -pl cluster-tests -am verify -Dit.test=UpgradeFromLevel9ClusterIT -Dpenstock.launcher=/usr/bin/penstock \
+          mvn -Pslow -pl cluster-tests -am verify -Dit.test=UpgradeClusterIT -Dpenstock.launcher=/usr/bin/penstock \
             -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
 
   release:

@@ -23,7 +23,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # The tests of upgrades build the releases from their commits.
+          # The test of the upgrade builds the newest release from its commit.
           fetch-depth: 0
       - uses: mamba-org/setup-micromamba@v2
         with:

@@ -47,7 +47,22 @@ class CertificatesIT {
         return cluster.start(node, config -> config.withTls(files));
     }
 
-    /** Two steps of three, each with a node that is a step ahead; the first one is in UpgradeClusterIT. */
+    /** The first of three steps. */
+    @Test
+    void shouldStayTogetherWhileOnlySomeNodesHaveCertificates() throws Exception {
+        try (TestCluster cluster = new TestCluster(root)) {
+            start(cluster, "n1", TlsMode.ALLOW);
+            start(cluster, "n2", TlsMode.ALLOW);
+            cluster.start("n3");
+
+            cluster.append(CountingMachine.append(1, 1, 100));
+
+            cluster.awaitSameState();
+            assertThat(member(cluster, "n3").machine().counts()).containsOnlyKeys(1L);
+        }
+    }
+
+    /** The other two steps, each with a node that is a step ahead. */
     @Test
     void shouldStayTogetherWhileNodesAreAStepApart() throws Exception {
         try (TestCluster cluster = new TestCluster(root)) {

@@ -21,9 +21,6 @@ public final class RunReport {
     /** A test gives this reason, followed by the commit, if it skips itself because the tree has no history. */
     public static final String MISSING_RELEASE = "this tree lacks the commit of the release ";
 
-    /** A test gives this reason, followed by the commit, if another release has the turn for the upgrade of a running cluster. */
-    public static final String RESTING_RELEASE = "another run upgrades the release ";
-
     private static final Path MEASURED = Path.of("target", "run-meter.txt");
     private static final int SLOWEST = 20;
     private static final int MAX_PROBLEM_CHARS = 3_000;

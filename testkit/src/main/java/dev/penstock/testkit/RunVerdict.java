@@ -14,8 +14,7 @@ final class RunVerdict {
     private static final Pattern ALLOWED_SKIP = Pattern.compile(
             "no Docker engine gives a container|needs Postgres \\d+ for|root may write anywhere|a small disk can be mounted");
 
-    private static final Pattern UNTESTED_RELEASE =
-            Pattern.compile("(" + RunReport.MISSING_RELEASE + "|" + RunReport.RESTING_RELEASE + ")\\w+");
+    private static final Pattern UNTESTED_RELEASE = Pattern.compile(RunReport.MISSING_RELEASE + "\\w+");
     private static final Pattern NAMED_TEST = Pattern.compile("`([A-Z]\\w+(?:Test|IT)(?:\\.\\w+)?)`");
     private static final Pattern TEST_OF_A_RELEASE = Pattern.compile("(Released|Golden|Upgrade)\\w*(Test|IT)");
 
@@ -60,7 +59,7 @@ final class RunVerdict {
         return Stream.concat(Stream.concat(missing, skipped), failed).toList();
     }
 
-    /** Returns a text for each test that has skipped itself because the tree lacks the commit of its release, or another has the turn. */
+    /** Returns a text for each test that has skipped itself because the tree lacks the commit of its release. */
     static List<String> untestedReleases(List<TestResult> results) {
         return results.stream()
                 .flatMap(result ->

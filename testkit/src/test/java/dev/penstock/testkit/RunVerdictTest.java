@@ -8,8 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class RunVerdictTest {
     @Test
@@ -20,10 +18,9 @@ class RunVerdictTest {
                 .containsExactly("OtherTest", "ReleasedApiTest", "SomeIT.shouldHold", "UpgradeClusterIT");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {RunReport.MISSING_RELEASE, RunReport.RESTING_RELEASE})
-    void shouldReportAnUntestedReleaseAndNotFailForIt(String why) {
-        String reason = why + "0070a35a";
+    @Test
+    void shouldReportAnUntestedReleaseAndNotFailForIt() {
+        String reason = RunReport.MISSING_RELEASE + "de9ee5fe";
         List<TestResult> results = List.of(
                 new TestResult("UpgradeIT", "shouldWork", TestResult.Outcome.SKIPPED, "Assumption failed: " + reason),
                 new TestResult("OtherIT", "shouldWork", TestResult.Outcome.FAILED, reason));

@@ -119,7 +119,6 @@ final class ProcessCluster extends TestCluster implements AutoCloseable {
         return postgres;
     }
 
-    /** All releases understand the rig's request. */
     @Override
     public long logEnd() throws InterruptedException {
         return rig.logEnd();

@@ -9,16 +9,14 @@ import dev.penstock.cluster.rig.ClusterRig;
 import dev.penstock.local.process.BrokerProgram;
 import dev.penstock.local.process.ClusterPlan;
 import dev.penstock.local.process.NodeSpec;
-import dev.penstock.testkit.RunReport;
-import dev.penstock.testkit.TestCluster;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.testkit.TestPostgres;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Assumptions;
 
-/** A cluster that an earlier release has formed, on a Postgres of its own. Each node can change between it and this version. */
+/** A cluster that the newest release has formed, on a Postgres of its own. Each node can change between it and this version. */
 final class ReleasedCluster implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -33,25 +31,14 @@ final class ReleasedCluster implements AutoCloseable {
         this.cluster = cluster;
     }
 
-    /**
-     * Skips the test if {@code .ci/run} has named the release among those that another run upgrades.
-     *
-     * @param settings further lines of each node's configuration
-     */
-    static ReleasedCluster start(String commit, String... settings) throws Exception {
-        Assumptions.assumeFalse(ReleasedFiles.isResting(commit), RunReport.RESTING_RELEASE + commit);
-        PreviousRelease release = PreviousRelease.of(BrokerProgram.home(), commit);
-        // Up to version 0.4.0 a source reads only some hundred rows a second over TLS.
-        ProcessCluster cluster = new ProcessCluster(TestPostgres.started("ssl=off"), settings);
+    static ReleasedCluster start() throws Exception {
+        PreviousRelease release = PreviousRelease.of(BrokerProgram.home(), ReleasedFiles.commit());
+        ProcessCluster cluster = ProcessCluster.prepare();
         for (NodeSpec spec : cluster.rig().cluster().specs()) {
             cluster.rig().cluster().start(release.running(spec), List.of());
         }
         cluster.rig().awaitReady();
         return new ReleasedCluster(release, cluster);
-    }
-
-    TestCluster nodes() {
-        return cluster;
     }
 
     ClusterRig rig() {
@@ -73,7 +60,7 @@ final class ReleasedCluster implements AutoCloseable {
      * Upgrades all nodes during a {@link Trial}, and returns the new feature level. New nodes follow an old leader, and then a node goes
      * back and follows a new leader.
      */
-    int upgradeUnderLoad(int releasedLevel) throws Exception {
+    int upgradeUnderLoad() throws Exception {
         String leader = rig().leader();
         List<String> followers = rig().followers();
         String undecided = followers.get(0);
@@ -83,7 +70,7 @@ final class ReleasedCluster implements AutoCloseable {
             upgrade(leader);
             downgrade(undecided);
         });
-        assertThat(client().cluster().featureLevel()).isEqualTo(releasedLevel);
+        assertThat(client().cluster().featureLevel()).isEqualTo(Feature.LOWEST_SERVED_LEVEL);
         upgrade(undecided);
         int[] level = {0};
         new Trial(rig(), postgres, Trial.FEW_ROWS_PER_SECOND).run(() -> level[0] = finishUpgrade());
@@ -91,7 +78,7 @@ final class ReleasedCluster implements AutoCloseable {
     }
 
     /** Upgrades to the checkout, or to the installed program that the property {@code penstock.launcher} names. */
-    void upgrade(String id) throws Exception {
+    private void upgrade(String id) throws Exception {
         NodeSpec node = rig().cluster().spec(id);
         String installed = System.getProperty("penstock.launcher");
         restart(
@@ -100,7 +87,7 @@ final class ReleasedCluster implements AutoCloseable {
                         : ClusterPlan.node(id, node.httpPort(), node.raftPort(), node.directory(), List.of(installed)));
     }
 
-    void downgrade(String id) throws Exception {
+    private void downgrade(String id) throws Exception {
         restart(release.running(rig().cluster().spec(id)));
     }
 
@@ -110,22 +97,8 @@ final class ReleasedCluster implements AutoCloseable {
         rig().awaitReady();
     }
 
-    /** The leader refuses to hand over to a node that has just restarted until that node is in step. */
-    void makeLeader(String id) {
-        Awaitility.await("the leadership of " + id)
-                .atMost(TestCluster.TIMEOUT)
-                .pollInterval(Duration.ofMillis(500))
-                .ignoreExceptions()
-                .until(() -> {
-                    if (!rig().leader().equals(id)) {
-                        client().members().transferLeader(id);
-                    }
-                    return rig().leader().equals(id);
-                });
-    }
-
     /** Returns the new feature level. A busy node may be silent for a moment, and counts as an old one then. */
-    int finishUpgrade() {
+    private int finishUpgrade() {
         return Awaitility.await("the end of the upgrade")
                 .atMost(TIMEOUT)
                 .ignoreExceptions()

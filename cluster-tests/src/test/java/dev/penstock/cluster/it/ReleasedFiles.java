@@ -5,7 +5,6 @@ import dev.penstock.testkit.RunReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -27,20 +26,12 @@ final class ReleasedFiles {
     private ReleasedFiles() {}
 
     /** Returns the commit of the newest release, which is the first one in the changelog. */
-    private static String commit() throws IOException {
+    static String commit() throws IOException {
         return RELEASE.matcher(Files.readString(CHECKOUT.resolve("CHANGELOG.md")))
                 .results()
                 .findFirst()
                 .orElseThrow()
                 .group(1);
-    }
-
-    /** Returns whether {@code .ci/run} has left the release to another run. */
-    static boolean isResting(String commit) {
-        return List.of(System.getenv()
-                        .getOrDefault("PENSTOCK_RESTING_RELEASES", "")
-                        .split(" ", -1))
-                .contains(commit);
     }
 
     /** Returns the root of the release's files, or nothing if the checkout lacks the commit. */

@@ -1,126 +1,211 @@
 package dev.penstock.cluster.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import dev.penstock.client.Backfill;
+import dev.penstock.client.ClusterInfo;
+import dev.penstock.client.Fills;
 import dev.penstock.client.GroupSpec;
+import dev.penstock.client.Message;
 import dev.penstock.client.PenstockClient;
-import dev.penstock.client.Webhooks;
-import dev.penstock.cluster.rig.ClusterRig;
-import dev.penstock.local.process.BrokerProgram;
-import dev.penstock.local.process.ManagedProcess;
+import dev.penstock.client.ReceiveOptions;
+import dev.penstock.client.StartAt;
+import dev.penstock.client.Timers;
+import dev.penstock.storage.model.Feature;
+import dev.penstock.testkit.TestCluster;
+import dev.penstock.testkit.TestPostgres;
 import dev.penstock.testkit.Weight;
-import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import software.amazon.awssdk.services.sqs.SqsAsyncClient;
-import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
+import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster of the first release becomes one of this version node by node, while it works. */
+/**
+ * A cluster of the newest release becomes one of this version node by node. It keeps the decisions about its timer, the checkpoint of its
+ * backfill, and the record of which leases have run out, and both versions write one archive.
+ */
 @Tag("slow")
 @Order(3)
 @Weight(Weight.Kind.BUSY_PROCESSES)
 class UpgradeClusterIT {
+    /** Far more rows than a paced backfill stores for a group without consumers. */
+    private static final int BOOKS = 500;
 
-    private ReleasedCluster cluster;
-    private Path certificates;
-
-    @BeforeEach
-    void startTheFirstRelease() throws Exception {
-        cluster = ReleasedCluster.start("0ae78f2");
-        makeCertificates();
-    }
-
-    @AfterEach
-    void stopCluster() throws Exception {
-        if (cluster != null) {
-            cluster.close();
-        }
-    }
-
-    private ClusterRig rig() {
-        return cluster.rig();
-    }
-
-    /**
-     * New nodes follow an old leader, then old ones a new leader; clients talk to all of them, so each forwards to the other. Some
-     * nodes have certificates by then, and some know nothing of them.
-     */
     @Test
-    void shouldUpgradeNodeByNodeUnderLoadAndGoBackUntilItIsFinished() throws Exception {
-        String leader = rig().leader();
-        List<String> followers = rig().followers();
-        String undecided = followers.get(0);
-        new Trial(rig(), cluster.postgres(), Trial.FEW_ROWS_PER_SECOND).run(() -> {
-            cluster.upgrade(undecided);
-            giveCertificate(followers.get(1));
-            cluster.upgrade(followers.get(1));
-            giveCertificate(leader);
-            cluster.upgrade(leader);
-            cluster.downgrade(undecided);
-        });
+    void shouldUpgradeNodeByNodeUnderLoadAndGoBackUntilItIsFinished(@TempDir Path lake) throws Exception {
+        try (ReleasedCluster cluster = ReleasedCluster.start()) {
+            // given
+            PenstockClient client = cluster.client();
+            TestPostgres postgres = cluster.postgres();
+            String release = ReleasedFiles.commit();
+            assertThat(client.cluster().nodes())
+                    .extracting(ClusterInfo.Node::commit)
+                    .contains(release);
+            client.sinks()
+                    .create(
+                            GroupSpec.named("lake").from(StartAt.earliest()),
+                            "archive",
+                            Map.of("target", lake.toString(), "file_age", "2s"));
+            createTables(postgres);
+            failOneJobAndAbandonAnother(postgres, client);
+            beginPacedBackfill(client);
+            holdOldInvoiceAndPause(postgres, client);
 
-        PenstockClient client = cluster.client();
-        // By a leader that is new; the old one, should it lead by now, does not know the request.
-        assertThatThrownBy(client::finalizeUpgrade)
-                .message()
-                .matches("(?s).*(UPGRADE_UNFINISHED.* " + undecided + "|NOT_FOUND).*");
+            // when
+            assertThat(cluster.upgradeUnderLoad()).isEqualTo(Feature.LATEST_LEVEL);
 
-        // An old leader does not offer the attribute at all.
-        assertThatThrownBy(this::createQueue).message().matches("(?s).*(needs feature level 3|not offered).*");
-        Webhooks.Settings nobody = new Webhooks.Settings("http://127.0.0.1/", null, null, null, null, null, Map.of());
-        assertThatThrownBy(() -> client.webhooks().create(GroupSpec.named("hook"), nobody))
-                .message()
-                .matches("(?s).*(UPGRADE_UNFINISHED|NOT_FOUND).*");
-
-        cluster.upgrade(undecided);
-
-        assertThat(cluster.finishUpgrade()).isGreaterThan(2);
-        createQueue();
-        Rows.insert(cluster.nodes(), 100);
-        cluster.assertSameState();
-    }
-
-    /** Creates a queue with an attribute that the first release cannot store. */
-    private void createQueue() {
-        URI anyNode = URI.create(rig().nodes().get(0).url());
-        try (SqsAsyncClient sqs = SdkDrains.asyncClient(anyNode, cluster.nodes())) {
-            sqs.createQueue(request -> request.queueName("encrypted")
-                            .attributes(Map.of(QueueAttributeName.SQS_MANAGED_SSE_ENABLED, "true")))
-                    .join();
+            // then
+            assertThat(client.cluster().nodes())
+                    .extracting(ClusterInfo.Node::commit)
+                    .doesNotContain(release);
+            assertOnlyAbandonedJobIsWithheld(client);
+            assertThat(backfill(client).rows())
+                    .as("the rows of a backfill without consumers")
+                    .isLessThan(BOOKS);
+            assertThat(consume(client, "paced", BOOKS))
+                    .as("each row once, because the backfill goes on from its checkpoint")
+                    .map(UpgradeClusterIT::id)
+                    .containsExactlyInAnyOrderElementsOf(
+                            IntStream.rangeClosed(1, BOOKS).boxed().toList());
+            assertTimerGoesOn(postgres, client);
+            assertArchiveIsWhole(cluster);
+            cluster.assertSameState();
         }
     }
 
-    /** The first step of a cluster that gets certificates: from its next start on the node talks to those with and without. */
-    private void giveCertificate(String id) throws Exception {
-        Path config = rig().cluster().spec(id).config();
-        String files = certificates.resolve(id).toString();
-        Files.writeString(
-                config,
-                Files.readString(config)
-                        .replace(
-                                "\nraft:\n",
-                                "\nraft:\n  tls: { certificate_file: '" + files + "/raft.crt', key_file: '" + files
-                                        + "/raft.key', ca_file: '" + files + "/raft-ca.crt', mode: allow }\n"));
+    /** A fill refuses an archive with a hole, and checks each file. */
+    private static void assertArchiveIsWhole(ReleasedCluster cluster) throws Exception {
+        PenstockClient client = cluster.client();
+        long end = cluster.rig().logEnd();
+        await("the archive")
+                .atMost(TestCluster.TIMEOUT)
+                .until(() -> Long.parseLong(client.group("lake").floor()) >= end);
+        client.fills().begin("all", Map.of("sink", "lake"), StartAt.earliest(), StartAt.offset(Long.toString(end)));
+        Fills.Fill fill = await("the fill")
+                .atMost(TestCluster.TIMEOUT)
+                .until(() -> client.fills().list().get(0), Fills.Fill::done);
+        assertThat(fill.events()).isEqualTo(end);
     }
 
-    private void makeCertificates() throws Exception {
-        certificates = rig().cluster().specs().get(0).directory().resolveSibling("certificates");
-        Files.createDirectories(certificates);
-        List<String> command = new ArrayList<>(BrokerProgram.command());
-        command.addAll(List.of("certificates", "--nodes", "n1,n2,n3", "--dir", certificates.toString()));
-        ManagedProcess process =
-                ManagedProcess.start("certificates", command, certificates, certificates.resolve("certificates.log"));
-        assertThat(process.awaitExit(Duration.ofSeconds(30))).isTrue();
-        assertThat(process.exitCode()).as(process.logTail()).isZero();
+    private static void createTables(TestPostgres postgres) throws Exception {
+        postgres.execute(
+                "create table jobs (id int primary key)",
+                "create table books (id int primary key)",
+                "create table payers (id int primary key, name text)",
+                """
+                create table invoices (
+                    id int primary key, due timestamptz, "payState" text default 'OPEN', payer int default 1 references payers)""",
+                "insert into books select generate_series(1, " + BOOKS + ")",
+                "insert into payers values (1, 'Ann')",
+                "alter publication " + TestCluster.PUBLICATION + " add table jobs, books, payers, invoices");
+    }
+
+    private static void failOneJobAndAbandonAnother(TestPostgres postgres, PenstockClient client) throws Exception {
+        client.createGroup(GroupSpec.named("jobs").ofTables(List.of("public.jobs")));
+        postgres.execute("insert into jobs values (1), (2)");
+        Message failed = receive(client, "jobs", ReceiveOptions.upTo(1)).get(0);
+        receive(client, "jobs", ReceiveOptions.upTo(1).visibleAfter(Duration.ofSeconds(1)));
+        client.nack("jobs", List.of(failed.receipt()), Duration.ZERO);
+        await("the end of the lease")
+                .atMost(TestCluster.TIMEOUT)
+                .until(() -> client.group("jobs").json().path("ready").asInt() == 2);
+    }
+
+    private static void assertOnlyAbandonedJobIsWithheld(PenstockClient client) {
+        ReceiveOptions options = ReceiveOptions.upTo(2)
+                .visibleAfter(Duration.ofMinutes(1))
+                .withholdingAbove(1)
+                .withholdingOnlyExpired();
+        assertThat(receive(client, "jobs", options))
+                .as("the job that has failed, without the one whose lease has run out")
+                .map(UpgradeClusterIT::id)
+                .containsExactly(1);
+    }
+
+    private static void beginPacedBackfill(PenstockClient client) {
+        client.createGroup(GroupSpec.named("paced").ofTables(List.of("public.books")));
+        client.sources().backfillPaced(TestCluster.STREAM, "paced", "public.books", null, null);
+        await().atMost(TestCluster.TIMEOUT).until(() -> backfill(client).rows() > 0);
+    }
+
+    /** Invoice 1 is dismissed, 2 is held back, 3 is paid, and 4 becomes due during the pause. */
+    private static void holdOldInvoiceAndPause(TestPostgres postgres, PenstockClient client) throws Exception {
+        // Read as a filter, this condition would compare two texts, and so select the paid invoice too.
+        Timers.Rule rule = Timers.Rule.of("public.invoices", "due", "\"payState\" <> 'PAID'", "payers (name)");
+        client.timers().add("unpaid", null, rule.withMaxOverdue(Duration.ofDays(1)));
+        client.createGroup(GroupSpec.named("unpaid").ofTables(List.of("timers.unpaid")));
+        insertOldInvoice(postgres, client, 1);
+        client.timers().dismissHeld("unpaid");
+        insertOldInvoice(postgres, client, 2);
+        client.timers().pause("unpaid");
+        postgres.execute("insert into invoices values (3, now(), 'PAID'), (4, now(), 'OPEN')");
+    }
+
+    private static void assertTimerGoesOn(TestPostgres postgres, PenstockClient client) throws Exception {
+        Timers.Timer timer = client.timers().describe("unpaid");
+        assertThat(timer.state()).isEqualTo("paused");
+        assertThat(timer.held()).isEqualTo(1);
+
+        client.timers().resume("unpaid");
+        assertThat(consume(client, "unpaid", 1))
+                .as("the open invoice that has become due during the pause")
+                .singleElement()
+                .satisfies(firing -> {
+                    assertThat(id(firing)).isEqualTo(4);
+                    assertThat(firing.event().row().findValuesAsText("name")).containsExactly("Ann");
+                });
+
+        client.timers().fireHeld("unpaid");
+        assertThat(consume(client, "unpaid", 1))
+                .as("the invoice that was held back, without the dismissed one")
+                .map(UpgradeClusterIT::id)
+                .containsExactly(2);
+
+        insertOldInvoice(postgres, client, 5);
+        assertThat(client.receive("unpaid", ReceiveOptions.upTo(10)).messages()).isEmpty();
+    }
+
+    /** Returns when this invoice is the only one that the timer holds back. */
+    private static void insertOldInvoice(TestPostgres postgres, PenstockClient client, int id) throws Exception {
+        postgres.execute("insert into invoices values (" + id + ", '2020-01-10')");
+        await().atMost(TestCluster.TIMEOUT)
+                .untilAsserted(
+                        () -> assertThat(client.timers().describe("unpaid").heldKeys())
+                                .singleElement()
+                                .asString()
+                                .contains(Integer.toString(id)));
+    }
+
+    /** Acknowledges the group's messages until it has had at least this many. */
+    private static List<Message> consume(PenstockClient client, String group, int count) {
+        List<Message> all = new ArrayList<>();
+        while (all.size() < count) {
+            List<Message> messages = receive(client, group, ReceiveOptions.upTo(BOOKS));
+            all.addAll(messages);
+            client.ack(group, messages.stream().map(Message::receipt).toList());
+        }
+        return all;
+    }
+
+    private static List<Message> receive(PenstockClient client, String group, ReceiveOptions options) {
+        ReceiveOptions waiting = options.waiting(Duration.ofSeconds(5));
+        return await("messages of " + group)
+                .atMost(TestCluster.TIMEOUT)
+                .until(() -> client.receive(group, waiting).messages(), messages -> !messages.isEmpty());
+    }
+
+    private static Backfill backfill(PenstockClient client) {
+        return client.sources().backfills(TestCluster.STREAM).get(0);
+    }
+
+    private static int id(Message message) {
+        return message.event().row().path("id").asInt();
     }
 }
