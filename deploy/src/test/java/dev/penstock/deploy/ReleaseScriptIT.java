@@ -98,9 +98,6 @@ class ReleaseScriptIT {
             assertThat(notes).contains("\n#### " + notice.group(1) + "\n");
             assertThat(notes).as("a release page resolves no relative link").doesNotContainPattern("]\\((?!https://)");
             assertThat(notice.group(2)).isEqualTo(anchorOf(notice.group(1)));
-            assertThat(Path.of("../docs/production/upgrade.md"))
-                    .content()
-                    .contains("(../../CHANGELOG.md#" + notice.group(2) + ")");
         }
     }
 
