@@ -50,18 +50,6 @@ public final class Webhooks {
             headers = new LinkedHashMap<>(headers);
         }
 
-        /** Settings that name neither a proxy nor a client certificate. */
-        public Settings(
-                @Nullable String url,
-                @Nullable String method,
-                @Nullable String format,
-                @Nullable Duration timeout,
-                @Nullable Integer batchSize,
-                @Nullable Integer concurrency,
-                Map<String, @Nullable String> headers) {
-            this(url, method, format, timeout, batchSize, concurrency, headers, null, null);
-        }
-
         /** True if nothing is given. */
         public boolean isNone() {
             return toJson().isEmpty();
