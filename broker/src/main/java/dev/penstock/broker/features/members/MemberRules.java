@@ -74,15 +74,16 @@ public final class MemberRules {
     }
 
     private static Optional<Finding> stalled(String id, NodeStatus node) {
-        return Optional.of(node.details().speed())
-                .filter(DiskSpeed::stalled)
-                .map(speed -> new Finding(
-                        AlertCode.DISK_STALLED,
-                        Subject.node(id),
-                        "The disk of node " + id + " has finished no write for " + Words.duration(speed.waitMillis())
-                                + ".",
-                        "Repair or reattach the volume of its data directory; `dmesg` on that machine may show the"
-                                + " cause. The node returns by itself when the disk does."));
+        DiskSpeed speed = node.details().speed();
+        if (!speed.stalled()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Finding(
+                AlertCode.DISK_STALLED,
+                Subject.node(id),
+                "The disk of node " + id + " has finished no write for " + Words.duration(speed.waitMillis()) + ".",
+                "Repair or reattach the volume of its data directory; `dmesg` on that machine may show the"
+                        + " cause. The node returns by itself when the disk does."));
     }
 
     private static Optional<Finding> cutOff(ClusterView view, String id, NodeStatus node) {
@@ -143,15 +144,16 @@ public final class MemberRules {
     }
 
     private static Optional<Finding> differingPeers(ClusterView view, String id, NodeStatus node) {
-        return Optional.of(node.membership())
-                .filter(members -> !members.peers().equals(view.voters())
-                        || !members.moved().isEmpty())
-                .map(members -> new Finding(
-                        AlertCode.PEERS_DIFFER,
-                        Subject.node(id),
-                        "The configuration of " + id + " " + difference(members, view.voters()) + ".",
-                        "Replace `peers` in its configuration with the output of `penstock cluster peers`, and restart it."
-                                + removal(members, view.voters())));
+        MemberView members = node.membership();
+        if (members.peers().equals(view.voters()) && members.moved().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Finding(
+                AlertCode.PEERS_DIFFER,
+                Subject.node(id),
+                "The configuration of " + id + " " + difference(members, view.voters()) + ".",
+                "Replace `peers` in its configuration with the output of `penstock cluster peers`, and restart it."
+                        + removal(members, view.voters())));
     }
 
     private static String difference(MemberView members, List<String> voters) {

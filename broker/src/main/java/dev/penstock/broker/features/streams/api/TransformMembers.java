@@ -6,7 +6,7 @@ import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.expressions.transforms.Transform;
 import dev.penstock.storage.model.EventFilter;
 
-/** Checks a transform against the publication . Stateless. */
+/** Checks a transform against the publication. Stateless. */
 public final class TransformMembers {
 
     private TransformMembers() {}
