@@ -54,6 +54,11 @@ public interface AppliedState extends FeatureSupport {
         return false;
     }
 
+    /** The feature level at which the cluster was restored from a backup; 1 if this node's directory was not restored. */
+    default int restoredAtLevel() {
+        return 1;
+    }
+
     /** Reads the store. */
     default Takeover takeover() {
         try (MachineView view = openView()) {

@@ -205,7 +205,7 @@ public final class Node implements AutoCloseable {
         ClusterPeers.serve(network.handlers(), started, services.report::statusLines);
         JoinRequests joins = new JoinRequests(config.cluster().id(), network.client(), network.urls());
         joins.serve(network.handlers(), started, services.upgrade);
-        services.ports.attach(started, directory.formedAtLevel());
+        services.ports.attach(started, directory);
         requireKeysOpen(services.keyRing);
         startLeaderTasks(started, disk, network, services, directory.formedAtLevel());
         membership.start(started, join || !config.node().join() ? Optional.of(joins) : Optional.empty());

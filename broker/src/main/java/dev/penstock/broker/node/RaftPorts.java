@@ -6,6 +6,8 @@ import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.LeaderView;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.raft.RaftNode;
+import dev.penstock.raft.disk.DataDirectory;
+import dev.penstock.raft.disk.StartRefused;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Feature;
@@ -29,6 +31,7 @@ final class RaftPorts implements CommandSubmitter, LeaderView, AppliedState {
     private final Set<String> sources;
     private volatile @Nullable RaftNode raft;
     private volatile int formedAtLevel = 1;
+    private volatile int restoredAtLevel = 1;
 
     /** @param sources names of the sources that are configured */
     RaftPorts(Set<String> sources) {
@@ -36,8 +39,10 @@ final class RaftPorts implements CommandSubmitter, LeaderView, AppliedState {
     }
 
     /** From here on everything goes to {@code node}, which has started. */
-    synchronized void attach(RaftNode node, int formedAt) {
-        formedAtLevel = formedAt;
+    synchronized void attach(RaftNode node, DataDirectory directory) throws StartRefused {
+        formedAtLevel = directory.formedAtLevel();
+        restoredAtLevel =
+                directory.restored().map(DataDirectory.Restored::featureLevel).orElse(1);
         leaderListeners.forEach(node.leaderView()::onChange);
         appliedListeners.forEach(node::onApplied);
         raft = node;
@@ -115,6 +120,11 @@ final class RaftPorts implements CommandSubmitter, LeaderView, AppliedState {
     @Override
     public boolean awaitsHistory() {
         return Feature.HISTORIES.isIn(formedAtLevel) && history().isEmpty();
+    }
+
+    @Override
+    public int restoredAtLevel() {
+        return restoredAtLevel;
     }
 
     @Override

@@ -23,6 +23,7 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -236,7 +237,18 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /** The name of a backup, the cluster that made it, and the last Raft entry in it. */
-    public record Restored(String backup, String cluster, long term, long index, boolean paused) {}
+    public record Restored(String backup, String cluster, long term, long index, boolean paused) {
+        private static final Pattern LEVEL = Pattern.compile("restored at feature level (\\d+)");
+
+        /** Returns the feature level of the restored state, which is part of the name. Version 0.7.0 and earlier ones name 6 for every backup. */
+        public int featureLevel() {
+            return LEVEL.matcher(backup)
+                    .results()
+                    .mapToInt(found -> Integer.parseInt(found.group(1)))
+                    .findFirst()
+                    .orElse(1);
+        }
+    }
 
     /** Refuses a directory whose restore was interrupted, which would otherwise start as an empty one. */
     public Optional<Restored> restored() throws StartRefused {

@@ -63,7 +63,8 @@ public final class RestoredState {
         // Founders compare this text. The level keeps out a version that would not begin the history.
         directory.markRestored(new Restored(
                 summary.id() + " (digest " + Long.toHexString(summary.digest()) + ", restored at feature level "
-                        + Feature.HISTORIES.level() + (paused ? " with --paused)" : ")"),
+                        + Math.max(summary.featureLevel(), Feature.HISTORIES.level())
+                        + (paused ? " with --paused)" : ")"),
                 summary.origin().cluster(),
                 summary.term(),
                 summary.id().index(),

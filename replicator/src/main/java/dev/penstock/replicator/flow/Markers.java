@@ -86,7 +86,7 @@ final class Markers {
      * it. The connection ends if the offsets have to jump, so that the event is not stored before that.
      */
     void beforeShifted(Lsn lsn, long nowNanos) throws SourceFault.Retry {
-        if (walEnd.isAfter(lsn) && !log.supports(Feature.COMMIT_ORDER) && log.retraces()) {
+        if (walEnd.isAfter(lsn) && !Feature.COMMIT_ORDER.isIn(log.restoredAtLevel()) && log.retraces()) {
             diverge(nowNanos);
             throw new SourceFault.Retry("log_moved", "the offsets of the restored stream jump at " + lsn);
         }

@@ -5,7 +5,6 @@ import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.EventBatch;
-import dev.penstock.storage.model.FeatureSupport;
 import dev.penstock.storage.model.LargeValues;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SlotClaim;
@@ -30,7 +29,7 @@ import java.util.function.IntConsumer;
  * its connection and pending appends, and continues from {@link #state()}; compare-and-append makes a repetition
  * harmless.
  */
-public interface ReplicatedLog extends FeatureSupport {
+public interface ReplicatedLog {
 
     /** Source as applied on this node, the leader; empty if the log does not know it. */
     Optional<SourceState> state();
@@ -168,6 +167,9 @@ public interface ReplicatedLog extends FeatureSupport {
 
     /** True while a restored log may be storing again what a lost cluster had at the same offsets. */
     boolean retraces();
+
+    /** The lost cluster has stored those events at this feature level, or at a higher one. */
+    int restoredAtLevel();
 
     /** Ends that, so that later events get offsets that were never used; in the order of calls with {@link #append}. */
     CompletableFuture<Outcome> diverge();

@@ -133,7 +133,7 @@ class FakeReplicatedLog implements ReplicatedLog {
         return endOffset - schemaEvents;
     }
 
-    volatile int featureLevel = Feature.LATEST_LEVEL;
+    volatile int restoredAtLevel = Feature.LATEST_LEVEL;
 
     /** No backfill gets a chunk with this number. */
     volatile long pausesAtChunk = -1;
@@ -149,8 +149,8 @@ class FakeReplicatedLog implements ReplicatedLog {
     volatile OptionalInt copy = OptionalInt.empty();
 
     @Override
-    public int featureLevel() {
-        return featureLevel;
+    public int restoredAtLevel() {
+        return restoredAtLevel;
     }
 
     volatile LargeValues largeValues = LargeValues.OF_OLD_SOURCE;

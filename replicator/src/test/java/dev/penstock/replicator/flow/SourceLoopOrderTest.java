@@ -92,7 +92,7 @@ class SourceLoopOrderTest extends SourceLoopFixture {
     @ValueSource(ints = {7, 8})
     void shouldLeaveTheOffsetsOfALostClusterOnlyIfItHadAnotherOrder(int level) {
         long before = log.eventCount();
-        log.featureLevel = level;
+        log.restoredAtLevel = level;
         log.retraces = true;
         wal.lonelyMessage();
         wal.transaction(2);

@@ -108,8 +108,8 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     }
 
     @Override
-    public int featureLevel() {
-        return state.featureLevel();
+    public int restoredAtLevel() {
+        return state.restoredAtLevel();
     }
 
     @Override

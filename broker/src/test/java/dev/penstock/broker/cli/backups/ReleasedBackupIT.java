@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.penstock.base.config.ConfigLoader;
 import dev.penstock.broker.cli.CliRun;
 import dev.penstock.broker.cli.common.CliEnvironment;
 import dev.penstock.client.ClusterInfo;
@@ -13,6 +14,7 @@ import dev.penstock.client.Event;
 import dev.penstock.client.Message;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.ReceiveOptions;
+import dev.penstock.raft.disk.DataDirectory;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -44,6 +46,7 @@ class ReleasedBackupIT {
     void shouldRestoreABackupWithoutAHistory() throws Exception {
         assertRestored(
                 "56aa7724",
+                6,
                 client -> assertThat(client.cluster().history().ancestors())
                         .singleElement()
                         .matches(parent -> parent.id() == null));
@@ -51,7 +54,7 @@ class ReleasedBackupIT {
 
     @Test
     void shouldRestoreABackupWithAHistoryTableVersionsAndDocuments() throws Exception {
-        assertRestored("ecf96aaf", client -> {
+        assertRestored("ecf96aaf", 6, client -> {
             assertThat(client.cluster().history().ancestors())
                     .extracting(ClusterInfo.Ancestor::id)
                     .containsExactly("2369e045-849a-4b91-bc40-421bcb8d4a03");
@@ -71,6 +74,7 @@ class ReleasedBackupIT {
     void shouldRestoreABackupWithAMirrorLogicalMessagesAndOrderedLeases() throws Exception {
         assertRestored(
                 "0070a35a",
+                7,
                 client -> assertThat(receive(client, "ordered"))
                         .as("only the update, because the delete waits for the leased insert of its row")
                         .extracting(Event::action)
@@ -79,7 +83,7 @@ class ReleasedBackupIT {
 
     @Test
     void shouldRestoreABackupWithATimerAPacedBackfillAndLimits() throws Exception {
-        assertRestored("0308c177", client -> {
+        assertRestored("0308c177", 8, client -> {
             assertThat(receive(client, "reminders"))
                     .as("the firing of the only row that was due and matched")
                     .extracting(event -> event.row().path("_due_at").asText())
@@ -98,7 +102,7 @@ class ReleasedBackupIT {
 
     @Test
     void shouldRestoreABackupWithHeldRowsAnSqlConditionAndAnExpiredLease() throws Exception {
-        assertRestored("96ef670a", client -> {
+        assertRestored("96ef670a", 9, client -> {
             assertThat(receive(client, "dunning"))
                     .as("the only invoice that is neither paid, dismissed nor held back")
                     .extracting(event -> event.row().path("id").asInt())
@@ -116,7 +120,7 @@ class ReleasedBackupIT {
 
     @Test
     void shouldRestoreABackupWithAnEndAnArchiveAndAFilledStream() throws Exception {
-        assertRestored("de9ee5fe", client -> {
+        assertRestored("de9ee5fe", 10, client -> {
             assertThat(receive(client, "bounded"))
                     .as("the orders before the end of the group")
                     .extracting(event -> event.row().path("id").asInt())
@@ -130,7 +134,7 @@ class ReleasedBackupIT {
     }
 
     /** Restores the backup of a release and starts one node. Checks what all these backups have, and then {@code further}. */
-    private void assertRestored(String release, Consumer<PenstockClient> further) throws Exception {
+    private void assertRestored(String release, int restoredLevel, Consumer<PenstockClient> further) throws Exception {
         // given
         Path files = RELEASES.resolve(release);
         BackupNodes nodes = new BackupNodes(directory);
@@ -143,6 +147,13 @@ class ReleasedBackupIT {
                 directory, "backup", "restore", files.resolve("backup").toString(), "--config", config));
 
         // then
+        Path data = ConfigLoader.load(directory.resolve(config), Map.of())
+                .config()
+                .node()
+                .dataDir();
+        try (DataDirectory restored = DataDirectory.open(data)) {
+            assertThat(restored.restored().orElseThrow().featureLevel()).isEqualTo(restoredLevel);
+        }
         nodes.withNode(config, cli -> {
             PenstockClient client =
                     new PenstockClient(URI.create(cli.environment().get("PENSTOCK_URL")), BackupNodes.TOKEN);
