@@ -40,7 +40,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Lets the program of a release write its {@link StoppedCluster}. It runs only if it is named, with the commit in the property
+ * Lets the program of the newest release write its {@link StoppedCluster}. It runs only if it is named, with the commit in the property
  * {@code penstock.release}, and after {@code .ci/build-release} has built that.
  */
 class StoppedClusterCapture {
@@ -57,7 +57,6 @@ class StoppedClusterCapture {
                 (select json_agg(t) from TABLE t))""";
 
     private final String commit = System.getProperty("penstock.release");
-    private final int level = Integer.getInteger("penstock.level");
     private final List<ManagedProcess> nodes = new ArrayList<>();
     private final AtomicInteger webhookStatus = new AtomicInteger(200);
     private InProcessCluster cluster;
@@ -82,7 +81,6 @@ class StoppedClusterCapture {
                 Connection lock = postgres.connect(DESTINATION);
                 Statement sql = lock.createStatement()) {
             startNodes("1s");
-            await().atMost(TIMEOUT).until(() -> level == 1 || client.cluster().featureLevel() == level);
             createConsumers(endpoint);
             List<String> open = new ArrayList<>(writeHead());
 
@@ -95,9 +93,8 @@ class StoppedClusterCapture {
 
             webhookStatus.set(503);
             lock.setAutoCommit(false);
-            if (level >= 5) {
-                sql.execute("lock table penstock_audit");
-            }
+            sql.execute("lock table penstock_audit");
+            int level = client.cluster().featureLevel();
             String ordered = writeTail(open);
             nodes.get(0).kill();
             nodes.get(1).kill();
@@ -137,8 +134,6 @@ class StoppedClusterCapture {
                 Checkout.resolve("target/releases/" + commit + "/penstock").toString();
         for (int node = 0; node < NODES; node++) {
             Path config = cluster.configuration(node);
-            String text = Files.readString(config).replace(", join: false", "");
-            Files.writeString(config, level >= 4 ? text : text.replace(InProcessCluster.LOCAL_WEBHOOKS, ""));
             nodes.add(ManagedProcess.start(
                     "n" + (node + 1),
                     List.of(
@@ -159,29 +154,16 @@ class StoppedClusterCapture {
         client.createGroup(group(WORKERS));
         client.createGroup(group(ORDERED).inOrder());
         client.createGroup(group(STRICT).atMostDelivered(1));
-        if (level >= 4) {
-            client.webhooks()
-                    .create(
-                            group(WEBHOOK),
-                            new Webhooks.Settings(
-                                    endpoint.url("/"), null, null, null, null, null, Map.of(), null, null));
-        }
-        if (level >= 5) {
-            String database = cluster.postgres().url("postgres", DESTINATION);
-            client.sinks()
-                    .create(
-                            group(SINK),
-                            "postgres",
-                            Map.of(
-                                    "database",
-                                    database,
-                                    "create_tables",
-                                    true,
-                                    "write_mode",
-                                    "audit",
-                                    "timeout",
-                                    "10m"));
-        }
+        client.webhooks()
+                .create(
+                        group(WEBHOOK),
+                        new Webhooks.Settings(endpoint.url("/"), null, null, null, null, null, Map.of(), null, null));
+        String database = cluster.postgres().url("postgres", DESTINATION);
+        client.sinks()
+                .create(
+                        group(SINK),
+                        "postgres",
+                        Map.of("database", database, "create_tables", true, "write_mode", "audit", "timeout", "10m"));
     }
 
     private GroupSpec group(String name) {
@@ -193,7 +175,7 @@ class StoppedClusterCapture {
         cluster.postgres().execute("insert into notes values (1, 'a'), (2, 'b'), (3, 'c'), (4, 'd')");
         List<Message> leased = receive(WORKERS, OPEN, "a", "b", "c");
         settle(WORKERS, List.of(leased.get(0), leased.get(2)));
-        for (String pushed : pushed()) {
+        for (String pushed : List.of(WEBHOOK, SINK)) {
             StoppedCluster.awaitFloor(client, pushed, 4);
         }
         for (int node = 0; node < NODES; node++) {
@@ -234,23 +216,15 @@ class StoppedClusterCapture {
         await().atMost(TIMEOUT).until(() -> client.group(STRICT).deadLetters() == 1);
         settle(STRICT, receive(STRICT, OPEN, "b", "c", "d", "e", "f"));
 
-        if (level >= 4) {
-            await().atMost(TIMEOUT).until(() -> client.group(WEBHOOK).delayed() > 0);
-            client.webhooks().pause(WEBHOOK);
-        }
-        if (level >= 5) {
-            await().atMost(TIMEOUT)
-                    .until(() -> !cluster.postgres()
-                            .query("select pid from pg_locks where not granted")
-                            .isEmpty());
-            client.sinks().pause(SINK);
-        }
+        await().atMost(TIMEOUT).until(() -> client.group(WEBHOOK).delayed() > 0);
+        client.webhooks().pause(WEBHOOK);
+        await().atMost(TIMEOUT)
+                .until(() -> !cluster.postgres()
+                        .query("select pid from pg_locks where not granted")
+                        .isEmpty());
+        client.sinks().pause(SINK);
         receive(WORKERS, SHORT, "f");
         return inOrder.get(0).receipt();
-    }
-
-    private List<String> pushed() {
-        return level >= 5 ? List.of(WEBHOOK, SINK) : level >= 4 ? List.of(WEBHOOK) : List.of();
     }
 
     private List<Message> receive(String group, Duration visibility, String... notes) {
