@@ -26,7 +26,7 @@ class NarrowOutputTest extends OnFakeApi {
                 .responses("GET /v1/groups/g", filled(group))
                 .responses("GET /v1/alerts", "{\"alerts\":[]}")
                 .responses("GET /v1/cluster", filled("""
-                        {"cluster_id":"NAME","workers":[],"leader":"NAME","term":4,"nodes":[{"id":"NAME","role":"leader",
+                        {"cluster_id":"NAME","workers":[],"may_fail":0,"leader":"NAME","term":4,"nodes":[{"id":"NAME","role":"leader",
                          "http":"https://penstock-0.penstock.production.svc.cluster.local:7800","applied_index":1234567890,
                          "log_end_offset":"OFFSET","digest":{"offset":"OFFSET","value":"0123456789abcdef"}}],
                          "sources":[{"name":"NAME","state":"streaming","code":"ok","detail":"NAME or NAME"}]}"""))
