@@ -7196,12 +7196,6 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-    Problem.UPGRADE_UNFINISHED:
-      description: The cluster's upgrade is not finished (`UPGRADE_UNFINISHED`).
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
     Problem.KEY_EXISTS.KEY_LIMIT.MASTER_KEY:
       description: A key has this id (`KEY_EXISTS`). There are too many keys (`KEY_LIMIT`). The master key is missing or not the same on all nodes (`MASTER_KEY`).
       content:
