@@ -129,7 +129,8 @@ class HelmChartIT {
     /** This is what {@code helm upgrade --reuse-values} renders. */
     @Test
     void shouldHaveItsDefaultsWithTheValuesOfTheReleasedChart() throws Exception {
-        shell.run("cp -R \"$DEPLOY/helm\" reused; cp \"$DEPLOY/src/test/resources/released-values.yaml\" reused/values.yaml");
+        shell.run(
+                "cp -R \"$DEPLOY/helm\" reused; cp \"$DEPLOY/src/test/resources/released-values.yaml\" reused/values.yaml");
 
         assertThat(Release.of(shell, "./reused", "image: {repository: registry.example/penstock}"))
                 .isEqualTo(Release.of(shell, "{}"));

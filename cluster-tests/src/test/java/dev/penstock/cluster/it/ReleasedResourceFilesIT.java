@@ -141,10 +141,7 @@ class ReleasedResourceFilesIT {
 
     /** Also sets the variables that the file names. */
     private String written(String file) throws IOException {
-        VARIABLE.matcher(file)
-                .results()
-                .map(name -> name.group(1))
-                .forEach(name -> variables.put(name, valueOf(name)));
+        VARIABLE.matcher(file).results().map(name -> name.group(1)).forEach(name -> variables.put(name, valueOf(name)));
         return Files.writeString(home.resolve("resources.yaml"), file).toString();
     }
 

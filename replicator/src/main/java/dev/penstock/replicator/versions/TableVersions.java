@@ -44,7 +44,6 @@ public final class TableVersions {
     /** The transaction of a marker, which has no events of its own. */
     public record Marker(SourcePosition at, long commitMicros, int xid, Lsn end) {}
 
-    private final ReplicatedLog log;
     private final SourceSession session;
     private final BatchAssembler batches;
     private final KnownTables known;
@@ -54,7 +53,6 @@ public final class TableVersions {
 
     /** @param systemId of the Postgres cluster */
     public TableVersions(ReplicatedLog log, SourceSession session, BatchAssembler batches, String systemId) {
-        this.log = log;
         this.session = session;
         this.batches = batches;
         this.known = new KnownTables(systemId, log.tables());

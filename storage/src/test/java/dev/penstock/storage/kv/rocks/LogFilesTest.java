@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,11 +38,13 @@ class LogFilesTest {
 
     private static final int FLUSHES = 150;
 
-    /** A flush leaves merges to the next one when its second is over, which depends on the machine. */
-    private static final LongSupplier STOPPED_CLOCK = () -> 0;
-
     @TempDir
     Path directory;
+
+    /** A flush leaves merges to the next one when its second is over, which depends on the machine. */
+    private static long stoppedClock() {
+        return 0;
+    }
 
     @Test
     void shouldKeepFewFilesOfOneStream() throws IOException {
@@ -119,7 +120,7 @@ class LogFilesTest {
                 FlushOptions waiting = new FlushOptions().setWaitForFlush(true)) {
             options.database().setStatistics(statistics);
             RocksDB database = RocksDB.open(options.database(), directory.toString(), options.families(), families);
-            LogFiles files = new LogFiles(database, families.get(1), STOPPED_CLOCK);
+            LogFiles files = new LogFiles(database, families.get(1), LogFilesTest::stoppedClock);
             for (int i = 0; i < FLUSHES; i++) {
                 for (int stream = 1; stream <= 10; stream++) {
                     database.put(families.get(1), unlogged, key(stream, i), batch);
@@ -140,7 +141,7 @@ class LogFilesTest {
         Consumer<Throwable> onFatal = failure -> {
             throw new AssertionError(failure);
         };
-        return RocksStore.open(directory, RocksTuning.small(), onFatal, STOPPED_CLOCK);
+        return RocksStore.open(directory, RocksTuning.small(), onFatal, LogFilesTest::stoppedClock);
     }
 
     private static void awaitCompactions(LogFiles files) {
