@@ -29,7 +29,7 @@ public final class KindSettings {
         refuse(kind, name, ability -> needs(config, ability));
     }
 
-    /** Does the same for a change. A stored setting that the kind does not take has no effect, and must not prevent other changes. */
+    /** Does the same for a change. A stored setting that the kind does not take must not prevent other changes, nor its own removal. */
     public static void checkChange(ConsumerKind kind, String name, GroupConfig before, GroupConfig after) {
         refuse(kind, name, ability -> needs(after, ability) && !needs(before, ability));
     }

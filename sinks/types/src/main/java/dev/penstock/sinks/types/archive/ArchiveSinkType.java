@@ -4,6 +4,7 @@ import dev.penstock.base.config.Sizes;
 import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.ValueType;
+import dev.penstock.expressions.settings.KindSettings;
 import dev.penstock.sinks.types.settings.SinkFields;
 import dev.penstock.sinks.types.settings.SinkSettings;
 import dev.penstock.sinks.types.spi.ArchiveFiles;
@@ -101,7 +102,9 @@ public final class ArchiveSinkType implements SinkType {
 
     @Override
     public Destination destination(SinkConfig config, SinkPorts ports) {
-
+        // Version 0.7.0 has stored such settings through the routes of groups, and they would change the files for
+        // good.
+        KindSettings.check(kind(), config.name(), config.group());
         Supplier<BackupTarget> target = ArchiveAccess.opener(config.values(), ports, config.timeoutMillis());
         return new Destination(
                         config.get(ArchiveAccess.TARGET),
