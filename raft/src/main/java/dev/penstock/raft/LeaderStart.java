@@ -5,6 +5,7 @@ import dev.penstock.storage.command.Command;
 import dev.penstock.storage.model.Feature;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -23,6 +24,7 @@ final class LeaderStart {
     private final Supplier<CompletableFuture<Boolean>> membersAgree;
     private final CommandSubmitter submitter;
     private final LongConsumer serve;
+    private final AtomicLong explainedTerm = new AtomicLong(NONE);
     private long waitingTerm = NONE;
     private CompletableFuture<?> attempt = CompletableFuture.completedFuture(null);
 
@@ -54,9 +56,7 @@ final class LeaderStart {
     /** Called repeatedly while Ratis says that this node leads in that term. An attempt that has failed is made again. */
     synchronized void leading(long term) {
         if (term == waitingTerm && !serveIfRaised() && attempt.isDone()) {
-            attempt = membersAgree
-                    .get()
-                    .thenCompose(agree -> agree ? raise(term) : CompletableFuture.completedFuture(null));
+            attempt = membersAgree.get().thenCompose(agree -> agree ? raise(term) : explainWait(term));
         }
     }
 
@@ -67,6 +67,17 @@ final class LeaderStart {
             waitingTerm = NONE;
         }
         return raised;
+    }
+
+    private CompletableFuture<Void> explainWait(long term) {
+        if (explainedTerm.getAndSet(term) != term) {
+            LOG.warn(
+                    "This leader does not serve before it has raised the feature level to {}. For that a majority of the members must"
+                            + " tell their version on their HTTP ports, and none may be too old. Check the addresses in 'peers', and the"
+                            + " network between them",
+                    Feature.LOWEST_SERVED_LEVEL);
+        }
+        return CompletableFuture.completedFuture(null);
     }
 
     private CompletableFuture<Void> raise(long term) {
