@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.penstock.broker.http.InMemoryGroups;
 import dev.penstock.broker.http.TestNode;
+import dev.penstock.local.process.FileTrees;
 import dev.penstock.raft.disk.StartRefused;
 import dev.penstock.testkit.InProcessCluster;
 import dev.penstock.testkit.Schema;
@@ -13,6 +14,8 @@ import dev.penstock.testkit.TestPostgres;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,31 +30,57 @@ class OldPeerIT {
             process=00000000-0000-0005-0000-000000000006
             """;
 
+    private TestNode old;
+    private InProcessCluster cluster;
+
+    @BeforeEach
+    void prepare() throws Exception {
+        old = TestNode.start("n2", new InMemoryGroups());
+        old.peerHandlers.add(
+                "/internal/identity", call -> CompletableFuture.completedFuture(INTRODUCTION.getBytes(UTF_8)));
+        cluster = InProcessCluster.stopped(3, TestPostgres.started(), new Schema.Notes());
+        Path config = cluster.configuration(0);
+        Files.writeString(
+                config,
+                Files.readString(config)
+                        .replace(cluster.urls().get(1).getAuthority(), old.uri().getAuthority())
+                        .replaceFirst("a-secret-of-[\\w-]+", TestNode.CLUSTER_SECRET));
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        old.close();
+        cluster.close();
+    }
+
     @Test
     void shouldRefuseToStartAndSayWhatToDo() throws Exception {
-        try (TestNode old = TestNode.start("n2", new InMemoryGroups());
-                InProcessCluster cluster = InProcessCluster.stopped(3, TestPostgres.started(), new Schema.Notes())) {
-            // given
-            StoppedCluster.unpack(StoppedCluster.file("0ae78f2"), cluster);
-            old.peerHandlers.add(
-                    "/internal/identity", call -> CompletableFuture.completedFuture(INTRODUCTION.getBytes(UTF_8)));
-            Path config = cluster.configuration(0);
-            Files.writeString(
-                    config,
-                    Files.readString(config)
-                            .replace(
-                                    cluster.urls().get(1).getAuthority(),
-                                    old.uri().getAuthority())
-                            .replaceFirst("a-secret-of-[\\w-]+", TestNode.CLUSTER_SECRET));
-            Path state = cluster.dataDirectory(0).resolve("machine/db/CURRENT");
-            String manifest = Files.readString(state);
+        StoppedCluster.unpack(StoppedCluster.file("0ae78f2"), cluster);
+        Path state = cluster.dataDirectory(0).resolve("machine/db/CURRENT");
+        String manifest = Files.readString(state);
 
-            // when, then
-            assertThatThrownBy(() -> cluster.start(0))
-                    .cause()
-                    .isInstanceOf(StartRefused.class)
-                    .hasMessageContainingAll("n1 cannot run beside n2", "install 0.7.0", "stop all nodes");
-            assertThat(state).as("the state, which RocksDB has not opened").hasContent(manifest);
-        }
+        assertThatThrownBy(() -> cluster.start(0))
+                .cause()
+                .isInstanceOf(StartRefused.class)
+                .hasMessageContainingAll("n1 cannot run beside n2", "install 0.7.0", "stop all nodes");
+        assertThat(state).as("the state, which RocksDB has not written").hasContent(manifest);
+    }
+
+    @Test
+    void shouldRefuseToStartWithoutAState() throws Exception {
+        StoppedCluster.unpack(StoppedCluster.file("0ae78f2"), cluster);
+        FileTrees.delete(cluster.dataDirectory(0).resolve("machine"));
+
+        assertThatThrownBy(() -> cluster.start(0)).cause().hasMessageContaining("n1 cannot run beside n2");
+    }
+
+    @Test
+    void shouldStartIfItsStateIsRaisedAlready() throws Exception {
+        StoppedCluster.unpack(
+                StoppedCluster.file(ReleasedDirectoriesIT.commits().get(0)), cluster);
+
+        cluster.start(0);
+
+        assertThat(cluster.send(0, "GET", "/health/live", "").statusCode()).isEqualTo(200);
     }
 }

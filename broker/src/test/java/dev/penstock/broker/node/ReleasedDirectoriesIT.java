@@ -50,13 +50,18 @@ class ReleasedDirectoriesIT {
     private InProcessCluster cluster;
     private PenstockClient client;
 
-    /** The seed decides which node is down. Each run has all three, and also a start with none of them down. */
-    static Stream<Arguments> releases() throws IOException {
-        List<String> commits = Pattern.compile("(?m)^## .*, commit (\\w+)$")
+    /** Returns the commits of the releases, the newest first. */
+    static List<String> commits() throws IOException {
+        return Pattern.compile("(?m)^## .*, commit (\\w+)$")
                 .matcher(Files.readString(Checkout.resolve("CHANGELOG.md")))
                 .results()
                 .map(heading -> heading.group(1))
                 .toList();
+    }
+
+    /** The seed decides which node is down. Each run has all three, and also a start with none of them down. */
+    static Stream<Arguments> releases() throws IOException {
+        List<String> commits = commits();
         return Stream.concat(
                 IntStream.range(0, commits.size())
                         .mapToObj(i -> Arguments.of(commits.get(i), Math.floorMod(Seed.VALUE + i, NODES))),

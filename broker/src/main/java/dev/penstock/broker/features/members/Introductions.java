@@ -43,6 +43,10 @@ public final class Introductions {
         running = Optional.of(new Running(raft, joining));
     }
 
+    boolean takesPart() {
+        return running.isPresent();
+    }
+
     int appliedLevel() {
         return running.map(own -> own.raft().featureLevel()).orElse(1);
     }

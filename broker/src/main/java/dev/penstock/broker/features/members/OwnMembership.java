@@ -7,6 +7,7 @@ import dev.penstock.raft.disk.DataDirectory;
 import dev.penstock.raft.disk.NodeIdentity;
 import dev.penstock.raft.disk.StartRefused;
 import dev.penstock.raft.members.Membership;
+import dev.penstock.raft.state.StoredLevel;
 import dev.penstock.storage.model.Feature;
 import java.io.IOException;
 import java.net.URI;
@@ -169,7 +170,10 @@ public final class OwnMembership implements AutoCloseable {
     }
 
     private PeerVersions versions(List<Introduction> answers) {
-        return new PeerVersions(identity.nodeId(), introductions.appliedLevel(), answers);
+        return new PeerVersions(
+                identity.nodeId(),
+                () -> introductions.takesPart() ? introductions.appliedLevel() : StoredLevel.of(directory),
+                answers);
     }
 
     private CompletableFuture<List<Introduction>> askOthers() {

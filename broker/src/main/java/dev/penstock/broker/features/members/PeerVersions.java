@@ -4,15 +4,16 @@ import dev.penstock.raft.disk.StartRefused;
 import dev.penstock.storage.model.Feature;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 
 /**
  * Whether this node can work beside the versions that the other members run. As a leader it would raise the cluster to
  * {@link Feature#LOWEST_SERVED_LEVEL}, at which an older node halts.
  *
- * @param appliedLevel the feature level of this node's state; 1 until it has started Raft
+ * @param appliedLevel the feature level of this node's state, which is asked for only if an old member has answered
  * @param answers of the other members that run
  */
-record PeerVersions(String nodeId, int appliedLevel, List<Introduction> answers) {
+record PeerVersions(String nodeId, IntSupplier appliedLevel, List<Introduction> answers) {
 
     /** The release that has {@link Feature#LOWEST_SERVED_LEVEL}. */
     private static final String OLDEST_PEER = "0.7.0";
@@ -36,7 +37,7 @@ record PeerVersions(String nodeId, int appliedLevel, List<Introduction> answers)
 
     /** An old node then halts by itself, and must not take the others with it. */
     private boolean isRaised() {
-        return appliedLevel >= Feature.LOWEST_SERVED_LEVEL
+        return appliedLevel.getAsInt() >= Feature.LOWEST_SERVED_LEVEL
                 || answers.stream().anyMatch(other -> other.appliedLevel() >= Feature.LOWEST_SERVED_LEVEL);
     }
 

@@ -21,7 +21,7 @@ class PeerVersionsTest {
     }
 
     private static PeerVersions beside(Introduction... others) {
-        return new PeerVersions("n1", OLD, List.of(others));
+        return new PeerVersions("n1", () -> OLD, List.of(others));
     }
 
     @Test
@@ -48,7 +48,7 @@ class PeerVersionsTest {
     void shouldNotGiveWayToAForgottenNodeOnceTheLevelIsRaised() {
         Introduction forgotten = peer("n3", OLD, OLD);
 
-        assertThat(new PeerVersions("n1", LOWEST_SERVED_LEVEL, List.of(forgotten)).refusal())
+        assertThat(new PeerVersions("n1", () -> LOWEST_SERVED_LEVEL, List.of(forgotten)).refusal())
                 .isEmpty();
         assertThat(beside(peer("n2", LOWEST_SERVED_LEVEL, LOWEST_SERVED_LEVEL), forgotten)
                         .refusal())
