@@ -8,7 +8,7 @@ const ABSENT_MILLIS = 90_000;
 const KINDS = {group: 'Pull', queue: 'Queue', pulse: 'Pulse stream', webhook: 'Webhook', sink: 'Sink', archive: 'Archive'};
 
 /** @param {Partial<Api.Group>} group */
-const kindOf = ({kind, delivery}) => KINDS[kind ?? delivery ?? ''] ?? 'Pull';
+const kindOf = ({kind, queue, delivery}) => KINDS[kind ?? (queue ? 'queue' : delivery) ?? ''] ?? 'Pull';
 
 /**
  * The leader of a cluster that is being upgraded may name no abilities. Everything is then offered, and the leader refuses what it must.
