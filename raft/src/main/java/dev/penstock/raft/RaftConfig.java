@@ -60,10 +60,7 @@ public record RaftConfig(
      */
     public record Timeouts(int electionMinMillis, int electionMaxMillis, int stepDownWaitMillis, int closeMillis) {
 
-        /**
-         * Heartbeats, two in the shorter time, are half of what an idle cluster costs. They are no rarer because followers of an
-         * earlier version, during an upgrade, stand for election after 400 ms without one.
-         */
+        /** Heartbeats, two in the shorter time, are half of what an idle cluster costs. */
         public static Timeouts defaults() {
             return new Timeouts(600, 1_200, 2_000, 8_000);
         }

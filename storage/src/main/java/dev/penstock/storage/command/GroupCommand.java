@@ -36,7 +36,7 @@ public sealed interface GroupCommand extends Command {
     record CreateGroupWithParts(CreateGroup create, SortedMap<String, String> tags, GroupParts parts)
             implements GroupCommand {
 
-        /** Returns the command of the lowest feature level that has this effect, so that it works during an upgrade. */
+        /** Returns the command of the lowest feature level that has this effect. */
         public GroupCommand simplest() {
             if (!create.config().settings().isEmpty() || !tags.isEmpty() || needsLevelFive(parts)) {
                 return this;
@@ -89,7 +89,7 @@ public sealed interface GroupCommand extends Command {
      */
     record UpdateGroupWithParts(UpdateGroup update, GroupParts parts) implements GroupCommand {
 
-        /** Returns the command of the lowest feature level that has this effect, so that it works during an upgrade. */
+        /** Returns the command of the lowest feature level that has this effect. */
         public GroupCommand simplest() {
             if (!update.change().settings().isEmpty() || needsLevelFive(parts)) {
                 return this;

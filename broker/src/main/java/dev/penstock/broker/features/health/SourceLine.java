@@ -87,11 +87,7 @@ public final class SourceLine {
                 source.detail().whole().replace('\n', ' ').replace('\r', ' '));
     }
 
-    public static SourceProgress decode(String line) {
-        return decode(line, Failure::foreign);
-    }
-
-    private static SourceProgress decode(String line, Function<String, Failure> detail) {
+    public static SourceProgress decode(String line, Function<String, Failure> detail) {
         // The last value is a sentence, which may hold the separator.
         String[] values = line.split("\\|", VALUES);
         if (values.length < VALUES) {

@@ -88,6 +88,7 @@ public final class JoinRequests {
                 });
     }
 
+    /** The first release sends no HTTP address, and must still learn that it is too old. */
     private static Member applicant(Map<String, String> request) {
         String node = KeyValueLines.required(request, "node");
         return new Member(

@@ -68,7 +68,7 @@ class ReleasedTextsTest {
                 Failure.foreign("no | or comma"));
 
         assertThat(SourceLine.encode(line)).isEqualTo(released);
-        assertThat(SourceLine.decode(released)).isEqualTo(line);
+        assertThat(SourceLine.decode(released, Failure::foreign)).isEqualTo(line);
     }
 
     @Test

@@ -34,8 +34,8 @@ import java.util.stream.Stream;
 
 /**
  * Stores a {@link Checkpoint} with the commands that every group has. The position is the group's read position, which a grant without
- * messages moves. So retention, seeks and backups know no difference between a sink and another group, and neither does a leader of an
- * earlier version. Each entry is planned from the applied state, and leaves a state from which any leader can go on.
+ * messages moves. So retention, seeks and backups know no difference between a sink and another group.
+ * Each entry is planned from the applied state, and leaves a state from which any leader can go on.
  */
 public final class CheckpointCommands {
 

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores at the destination how far a sink has written the log, in the transaction that writes the events. That is {@code settled_below}
  * in {@code penstock_sinks}. The table {@code penstock_sink_batches} lists single offsets where one number does not tell: those of redriven
- * dead letters, and those that version 0.2.0 has written out of order .
+ * dead letters, and those that version 0.2.0 has written out of order.
  *
  * <p>The sink's row in {@code penstock_sinks} has the highest term and generation. Each transaction locks it first, so the
  * transactions of a sink take turns, and those of a former leader or from before a seek are refused. A sink that is created
