@@ -74,15 +74,15 @@ public final class Sources {
      *
      * @param stream name of the stream, which stays
      * @param detail what stays in the database and why, one line each; null if nothing does
-     * @param slot name of the slot; null from a node of version 0.1
-     * @param publication name of the publication; null from a node of version 0.1
+     * @param slot name of the slot
+     * @param publication name of the publication
      */
     public record Removed(
             String stream,
             boolean slotDropped,
             @Nullable String detail,
-            @Nullable String slot,
-            @Nullable String publication,
+            String slot,
+            String publication,
             boolean publicationDropped) {
 
         /** JSON of the HTTP API, in one line. */

@@ -117,13 +117,6 @@ public final class GroupsCommand extends ParentCommand {
                 print(session.out(), List.of(client.group(group)));
             }
             session.warn(created.warnings());
-            // A node of version 0.1 names the tables, but has no warnings.
-            if (created.warnings().isEmpty() && !created.unpublishedTables().isEmpty()) {
-                session.err()
-                        .println("warning: the source does not publish "
-                                + String.join(", ", created.unpublishedTables())
-                                + ": check the spelling, or add it to the publication");
-            }
             if (!pulse) {
                 session.err().println("next: penstock receive " + group + " --wait 5s --ack");
             }

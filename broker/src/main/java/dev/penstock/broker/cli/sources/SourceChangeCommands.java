@@ -290,7 +290,7 @@ final class SourceChangeCommands {
             session.err()
                     .println("source " + source + " is removed" + (removed.slotDropped() ? ", its slot is dropped" : "")
                             + "; stream " + removed.stream() + " stays");
-            if (removed.slotDropped() && removed.slot() != null) {
+            if (removed.slotDropped()) {
                 session.err().println("dropped slot '" + removed.slot() + "'");
             }
             if (removed.publicationDropped()) {

@@ -124,7 +124,7 @@ class BackfillCommandTest extends OnFakeApi {
         api.responses("POST /v1/sources/main/resume", SOURCE.formatted("main", "null"));
         api.responses(
                 "DELETE /v1/sources/crm?drop=true",
-                "{\"stream\":\"crm\",\"slot_dropped\":true,\"detail\":\"publication 'p' stays\"}");
+                "{\"stream\":\"crm\",\"slot\":\"s\",\"slot_dropped\":true,\"detail\":\"publication 'p' stays\"}");
 
         assertThat(run("sources", "pause", "main").err()).contains("main: keeps WAL");
         assertThat(run("sources", "resume", "main").out()).contains("streaming");

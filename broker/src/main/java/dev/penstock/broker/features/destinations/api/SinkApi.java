@@ -177,7 +177,7 @@ public record SinkApi(
 
     /** Ends the declaration of a route that takes no members, changes the sink, and returns it. */
     Route action(Prefix<?> at, Endpoint<None, None, None> route, Function<String, CompletableFuture<Long>> change) {
-        // Programs that were written for the webhooks of version 0.1 may send any body.
+        // The released routes of webhooks accept any body.
         return (at.noun.equals("webhook") ? route.ignoringBody() : route.body(None.class))
                 .returns(200, at.type, "Its settings and state.")
                 .fails(GROUP_CHANGED)

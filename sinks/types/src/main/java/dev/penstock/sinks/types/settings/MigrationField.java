@@ -11,7 +11,7 @@ import java.util.Optional;
  * because the planner does not know the types of sinks.
  *
  * @param stale why the copy is stale, or empty; it counts only until the states of its tables are stored
- * @param acceptedWallMillis only a leader of version 0.3.0 reads it
+ * @param acceptedWallMillis is part of the stored form, and has no effect
  */
 public record MigrationField(String stale, long acceptedWallMillis) {
 
