@@ -7,6 +7,7 @@ import dev.penstock.broker.engine.delivery.ReceiptHandles;
 import dev.penstock.storage.kv.InMemoryStore;
 import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.table.Invariants;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +55,7 @@ final class Cluster {
     private final class SimulatedNode implements FakeRaft.Host {
         private final RaftPeer peer;
         /** What RocksDB has on disk: as of its last flush. */
-        private InMemoryStore flushed = LocalLog.emptyStore(world.featureLevel);
+        private InMemoryStore flushed = LocalLog.emptyStore(Feature.LATEST_LEVEL);
 
         private @Nullable NodeProcess process;
         private long stalledUntilNanos;

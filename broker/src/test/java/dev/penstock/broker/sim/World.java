@@ -1,6 +1,5 @@
 package dev.penstock.broker.sim;
 
-import dev.penstock.storage.model.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -38,9 +37,6 @@ final class World {
     /** Of this seed: consumers receive alike and acknowledge at once, as those of SQS do, so that their group prefetches. */
     final boolean busy;
 
-    /** Of this seed: the newest, or that of the first release. */
-    final int featureLevel;
-
     private final int paceNanos;
 
     private final Traced[] trace = new Traced[TRACED_STEPS];
@@ -55,7 +51,6 @@ final class World {
         this.totals = totals;
         this.busy = seed % 50 >= 44;
         this.quiet = busy || seed % 4 == 3;
-        this.featureLevel = seed % 5 == 4 ? 1 : Feature.LATEST_LEVEL;
         this.paceNanos = PACES_NANOS[busy ? 0 : below(PACES_NANOS.length)];
         this.diskOneIn = DISKS_ONE_IN[below(DISKS_ONE_IN.length)];
     }

@@ -55,7 +55,7 @@ public final class SimulatedSource {
         return event.position() + " " + asSent(EventText.line(event));
     }
 
-    /** Leaves out the mark of an ignored delay, which depends on the feature level and which the source does not send. */
+    /** Leaves out the mark of an ignored delay, which the source does not send. */
     public static String asSent(String event) {
         return event.contains("ignored_delay") ? event.replaceFirst(",\"ignored_delay\":\"[^\"]*\"", "") : event;
     }
