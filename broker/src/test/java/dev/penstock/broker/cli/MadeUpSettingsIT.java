@@ -31,7 +31,7 @@ class MadeUpSettingsIT {
     private static final String DEFINITIONS = """
             Setting.tagged(98, %1$s, "made_up", ValueType.integer(1, 9999), "Is made up.").byDefault(3).safe(),
             Setting.tagged(99, %1$s, "made_up_pin", ValueType.integer(1, 9999), "Is not declared safe."),
-            """.formatted(Feature.class.getName() + "." + Feature.TAGGED_SETTINGS);
+            """.formatted(Feature.class.getName() + "." + Feature.ARCHIVES);
 
     @TempDir
     Path directory;
