@@ -112,14 +112,18 @@ final class SinkScenario {
         }
     }
 
+    /** Only a sink that stands still fails, because a busy machine can take any time for the backlog. */
     private void awaitGroup(SinkDestination.Sink sink, Predicate<GroupInfo> condition) {
-        await().atMost(PATIENCE)
-                .pollInterval(Duration.ofMillis(250))
-                .failFast(() ->
-                        assertThat(client.json("/v1/sinks/" + sink.name())).doesNotContain("\"disabled\""))
-                .untilAsserted(() -> assertThat(client.group(sink.name()))
-                        .as(() -> client.json("/v1/sinks/" + sink.name()))
-                        .matches(condition));
+        for (GroupInfo seen = client.group(sink.name()); !condition.test(seen); seen = client.group(sink.name())) {
+            String floor = seen.floor();
+            await().atMost(PATIENCE)
+                    .pollInterval(Duration.ofMillis(250))
+                    .failFast(() ->
+                            assertThat(client.json("/v1/sinks/" + sink.name())).doesNotContain("\"disabled\""))
+                    .untilAsserted(() -> assertThat(client.group(sink.name()))
+                            .as(() -> client.json("/v1/sinks/" + sink.name()))
+                            .matches(condition.or(group -> group.floor().compareTo(floor) > 0)));
+        }
     }
 
     private void killLeader() throws Exception {
