@@ -59,7 +59,8 @@ class ConfirmationTest extends OnFakeApi {
                         "GET /v1/sources/crm",
                         "{\"name\":\"crm\",\"database\":\"d\",\"slot\":\"s\",\"publication\":\"p\"}")
                 .responses("DELETE /v1/sources/crm?drop=false", "{\"stream\":\"crm\",\"slot_dropped\":false}")
-                .responses("DELETE /v1/sources/crm?drop=true", "{\"stream\":\"crm\",\"slot\":\"s\",\"slot_dropped\":true}")
+                .responses(
+                        "DELETE /v1/sources/crm?drop=true", "{\"stream\":\"crm\",\"slot\":\"s\",\"slot_dropped\":true}")
                 .responses("DELETE /v1/keys/app", "204")
                 .responses("DELETE /v1/keys/app?secret=previous", "204")
                 .responses(
