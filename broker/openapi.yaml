@@ -8691,6 +8691,17 @@ components:
           minimum: 0
           maximum: 100000
           description: Messages that may be leased at a time. A receive waits while that many are.
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - unknown_names
+            - missed_events
+            - unordered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables."
         filter:
           $ref: "#/components/schemas/Filter"
         ordering:
@@ -9787,6 +9798,17 @@ components:
           minimum: 0
           maximum: 100000
           description: Messages that may be leased at a time. A receive waits while that many are.
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - unknown_names
+            - missed_events
+            - unordered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables."
         filter:
           $ref: "#/components/schemas/Filter"
         ordering:
@@ -10034,6 +10056,19 @@ components:
           minimum: 0
           maximum: 100000
           description: Messages that may be leased at a time. A receive waits while that many are. Null restores the default.
+        accept:
+          type:
+          - array
+          - "null"
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - unknown_names
+            - missed_events
+            - unordered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Null restores the default."
         ordering:
           type: string
           enum:
@@ -10620,6 +10655,17 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - unknown_names
+            - missed_events
+            - unordered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
         type:
           type: string
           enum:
@@ -10765,6 +10811,17 @@ components:
           minimum: 0
           maximum: 100000
           description: "Messages that may be leased at a time. A receive waits while that many are. Default: 0, no limit."
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - unknown_names
+            - missed_events
+            - unordered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
         until:
           $ref: "#/components/schemas/Start"
           description: "The group gets only the events before this position. Until it has finished them, its `retention` is `hold` by default."
@@ -10942,6 +10999,17 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - unknown_names
+            - missed_events
+            - unordered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
         type:
           type: string
           enum:
@@ -11071,6 +11139,17 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - unknown_names
+            - missed_events
+            - unordered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
         type:
           type: string
           enum:
@@ -11199,6 +11278,17 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - unknown_names
+            - missed_events
+            - unordered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
         type:
           type: string
           enum:
@@ -11334,6 +11424,17 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - unknown_names
+            - missed_events
+            - unordered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
         type:
           type: string
           enum:
@@ -11475,6 +11576,17 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - unknown_names
+            - missed_events
+            - unordered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
         type:
           type: string
           enum:
@@ -11600,6 +11712,17 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - unknown_names
+            - missed_events
+            - unordered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
         type:
           type: string
           enum:
@@ -11763,6 +11886,17 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - unknown_names
+            - missed_events
+            - unordered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
         type:
           type: string
           enum:
@@ -11885,6 +12019,17 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - unknown_names
+            - missed_events
+            - unordered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
         type:
           type: string
           enum:
@@ -11992,6 +12137,17 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - unknown_names
+            - missed_events
+            - unordered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
         type:
           type: string
           enum:
@@ -12162,6 +12318,17 @@ components:
         remove_unmatched:
           type: boolean
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so."
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - unknown_names
+            - missed_events
+            - unordered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
         type:
           type: string
           enum:
@@ -12330,6 +12497,17 @@ components:
           minimum: 0
           maximum: 100000
           description: "Messages that may be leased at a time. A receive waits while that many are. Default: 0, no limit."
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - unknown_names
+            - missed_events
+            - unordered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
       additionalProperties: false
       required:
       - name
@@ -12480,6 +12658,17 @@ components:
           minimum: 0
           maximum: 100000
           description: "Messages that may be leased at a time. A receive waits while that many are. Default: 0, no limit."
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - unknown_names
+            - missed_events
+            - unordered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
         type:
           type: string
           enum:
@@ -12761,6 +12950,7 @@ components:
           - MALFORMED_REQUEST
           - INVALID_REQUEST
           - INVALID_RECEIPT
+          - RISK_NOT_ACCEPTED
           - OFFSET_OUT_OF_RANGE
           - UNAUTHENTICATED
           - FORBIDDEN
@@ -12828,6 +13018,11 @@ components:
         cursor:
           type: string
           description: Only with WAIT_TIMEOUT. A request with it continues the wait.
+        risks:
+          type: array
+          items:
+            $ref: "#/components/schemas/RefusedRisk"
+          description: Only with RISK_NOT_ACCEPTED.
       required:
       - type
       - title
@@ -13011,6 +13206,37 @@ components:
       - redriven
       - looked_at
       - next
+    RefusedRisk:
+      type: object
+      properties:
+        risk:
+          type: string
+          enum:
+          - missing_old_values
+          - missing_large_values
+          - unknown_names
+          - missed_events
+          - unordered_tables
+          description: The name with which `accept` allows it.
+        cause:
+          type: string
+        sql:
+          type: string
+          description: The statements that cure it. It is empty if there are none.
+        alternative:
+          type: string
+          description: What works without them. It may be empty.
+        needs_full_identity:
+          type: array
+          items:
+            type: string
+          description: The tables for which `setFullIdentity` cures it.
+      required:
+      - risk
+      - cause
+      - sql
+      - alternative
+      - needs_full_identity
     RefusedStatement:
       type: object
       properties:
@@ -13950,6 +14176,19 @@ components:
           - boolean
           - "null"
           description: "Deliver a delete for a row that leaves the filter or is deleted. If it is not set, only sinks that keep rows do so. Null restores the default."
+        accept:
+          type:
+          - array
+          - "null"
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - unknown_names
+            - missed_events
+            - unordered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Null restores the default."
       additionalProperties: true
       description: It may also have the settings of the sink's type. Null restores the default of one.
     SinkGap:
@@ -16152,6 +16391,19 @@ components:
           minimum: 0
           maximum: 100000
           description: Messages that may be leased at a time. A receive waits while that many are. Null restores the default.
+        accept:
+          type:
+          - array
+          - "null"
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - unknown_names
+            - missed_events
+            - unordered_tables
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Null restores the default."
       additionalProperties: false
     Webhooks:
       type: object

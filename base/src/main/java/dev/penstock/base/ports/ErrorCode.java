@@ -10,6 +10,7 @@ public enum ErrorCode {
     MALFORMED_REQUEST(400, "The request is not well-formed HTTP"),
     INVALID_REQUEST(400, "The request is not valid"),
     INVALID_RECEIPT(400, "Not a receipt of this group"),
+    RISK_NOT_ACCEPTED(400, "The reader would get a wrong result"),
     OFFSET_OUT_OF_RANGE(400, "The offset is outside the stream"),
     UNAUTHENTICATED(401, "A valid key is needed"),
     FORBIDDEN(403, "The key lacks the scope"),

@@ -1,8 +1,10 @@
 package dev.penstock.base.ports;
 
 import dev.penstock.storage.model.Failure;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 
 /** A refusal by a service, to be rendered as an error response. Carries no stack trace. */
 public final class Refused extends RuntimeException {
@@ -14,6 +16,7 @@ public final class Refused extends RuntimeException {
     private final long latest;
     private final long logIndex;
     private final transient Optional<UnknownGroup> unknownGroup;
+    private final transient List<Hazard> hazards;
 
     /** @param meant the name that the client probably meant, if it may know one */
     public record UnknownGroup(String name, Optional<String> meant) {}
@@ -23,11 +26,11 @@ public final class Refused extends RuntimeException {
     }
 
     public Refused(ErrorCode code, Failure failure) {
-        this(code, failure, -1, -1, -1, Optional.empty());
+        this(code, failure, -1, -1, -1, Optional.empty(), List.of());
     }
 
     public Refused(ErrorCode code, String detail, long earliest, long latest) {
-        this(code, Failure.of(detail), earliest, latest, -1, Optional.empty());
+        this(code, Failure.of(detail), earliest, latest, -1, Optional.empty(), List.of());
     }
 
     private Refused(
@@ -36,7 +39,8 @@ public final class Refused extends RuntimeException {
             long earliest,
             long latest,
             long logIndex,
-            Optional<UnknownGroup> unknownGroup) {
+            Optional<UnknownGroup> unknownGroup,
+            List<Hazard> hazards) {
         super(failure.whole(), null, false, false);
         this.failure = failure;
         this.code = code;
@@ -44,6 +48,19 @@ public final class Refused extends RuntimeException {
         this.latest = latest;
         this.logIndex = logIndex;
         this.unknownGroup = unknownGroup;
+        this.hazards = List.copyOf(hazards);
+    }
+
+    /** Refuses a request that runs these risks and does not accept them. */
+    public static Refused of(List<Hazard> hazards) {
+        String risks = hazards.stream().map(one -> one.risk().word()).distinct().collect(Collectors.joining(","));
+        String detail = hazards.stream().map(one -> one.text() + "\n").collect(Collectors.joining())
+                + "To go on all the same, add " + risks + " to 'accept' (--accept " + risks + ").";
+        return new Refused(ErrorCode.RISK_NOT_ACCEPTED, Failure.of(detail), -1, -1, -1, Optional.empty(), hazards);
+    }
+
+    public List<Hazard> hazards() {
+        return hazards;
     }
 
     public static Refused notLeading() {
@@ -52,12 +69,13 @@ public final class Refused extends RuntimeException {
 
     /** The same refusal, for a command at that Raft index. */
     public Refused withLogIndex(long index) {
-        return new Refused(code, failure, earliest, latest, index, unknownGroup);
+        return new Refused(code, failure, earliest, latest, index, unknownGroup, hazards);
     }
 
     /** The same refusal, with the group that does not exist. */
     public Refused about(String group, Optional<String> meant) {
-        return new Refused(code, failure, earliest, latest, logIndex, Optional.of(new UnknownGroup(group, meant)));
+        return new Refused(
+                code, failure, earliest, latest, logIndex, Optional.of(new UnknownGroup(group, meant)), hazards);
     }
 
     public Optional<UnknownGroup> unknownGroup() {

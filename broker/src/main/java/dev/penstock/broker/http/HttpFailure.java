@@ -1,7 +1,9 @@
 package dev.penstock.broker.http;
 
 import dev.penstock.base.ports.ErrorCode;
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.text.Excerpt;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -12,6 +14,7 @@ public final class HttpFailure extends RuntimeException {
     private final ErrorCode code;
     private final transient Map<String, String> members;
     private final transient Optional<String> meant;
+    private final transient List<Hazard> hazards;
 
     public HttpFailure(ErrorCode code, String detail) {
         this(code, detail, Map.of());
@@ -19,19 +22,30 @@ public final class HttpFailure extends RuntimeException {
 
     /** @param members further members of the problem object */
     public HttpFailure(ErrorCode code, String detail, Map<String, String> members) {
-        this(code, detail, members, Optional.empty());
+        this(code, detail, members, Optional.empty(), List.of());
     }
 
-    private HttpFailure(ErrorCode code, String detail, Map<String, String> members, Optional<String> meant) {
+    private HttpFailure(
+            ErrorCode code, String detail, Map<String, String> members, Optional<String> meant, List<Hazard> hazards) {
         super(detail, null, false, false);
         this.code = code;
         this.members = Map.copyOf(members);
         this.meant = meant;
+        this.hazards = List.copyOf(hazards);
     }
 
     /** The same failure, with the name that the client probably meant. */
     public HttpFailure suggesting(Optional<String> name) {
-        return new HttpFailure(code, detail(), members, name);
+        return new HttpFailure(code, detail(), members, name, hazards);
+    }
+
+    /** The same failure, with the risks that the request has not accepted. */
+    public HttpFailure because(List<Hazard> found) {
+        return new HttpFailure(code, detail(), members, meant, found);
+    }
+
+    public List<Hazard> hazards() {
+        return hazards;
     }
 
     public Optional<String> meant() {

@@ -88,8 +88,8 @@ public final class GroupSettings {
             .safe();
 
     /** The settings that are stored in {@link GroupConfig#settings}. */
-    public static final List<Setting<?>> FURTHER =
-            Setting.joined(List.of(TRANSFORM, REMOVE_UNMATCHED), DeliveryLimits.SETTINGS);
+    public static final List<Setting<?>> FURTHER = Setting.joined(
+            List.of(TRANSFORM, REMOVE_UNMATCHED), DeliveryLimits.SETTINGS, List.of(AcceptedRisks.SETTING));
 
     public static final List<Setting<?>> ALL = Stream.concat(
                     Stream.<Setting<?>>of(

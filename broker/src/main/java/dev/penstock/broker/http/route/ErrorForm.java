@@ -47,6 +47,7 @@ public interface ErrorForm {
                         Map.of(
                                 "earliest", Offsets.format(refused.earliest()),
                                 "latest", Offsets.format(refused.latest())));
+            case RISK_NOT_ACCEPTED -> new HttpFailure(refused.code(), detail).because(refused.hazards());
             default ->
                 new HttpFailure(refused.code(), detail)
                         .suggesting(refused.unknownGroup().flatMap(Refused.UnknownGroup::meant));

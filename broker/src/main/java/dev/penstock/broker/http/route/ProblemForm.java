@@ -2,6 +2,7 @@ package dev.penstock.broker.http.route;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.ports.ErrorCode;
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Response;
@@ -9,7 +10,9 @@ import dev.penstock.broker.http.bind.As;
 import dev.penstock.broker.http.bind.Codec;
 import dev.penstock.broker.http.bind.Codecs;
 import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.bind.RecordWriter;
 import dev.penstock.broker.http.bind.Schemas;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -42,7 +45,9 @@ public final class ProblemForm implements ErrorForm {
             Optional<Long> latest,
 
             @Doc("Only with WAIT_TIMEOUT. A request with it continues the wait.")
-            Optional<String> cursor) {}
+            Optional<String> cursor,
+
+            @Doc("Only with RISK_NOT_ACCEPTED.") Optional<List<RefusedRisk>> risks) {}
 
     static final class Code implements Codec<ErrorCode> {
         @Override
@@ -65,6 +70,13 @@ public final class ProblemForm implements ErrorForm {
             out.writeStringField("request_id", requestId);
             for (Map.Entry<String, String> member : new TreeMap<>(failure.members()).entrySet()) {
                 out.writeStringField(member.getKey(), member.getValue());
+            }
+            if (!failure.hazards().isEmpty()) {
+                out.writeArrayFieldStart("risks");
+                for (Hazard hazard : failure.hazards()) {
+                    out.writeTree(RecordWriter.tree(RefusedRisk.of(hazard)));
+                }
+                out.writeEndArray();
             }
             out.writeEndObject();
         });

@@ -1,0 +1,21 @@
+package dev.penstock.base.ports;
+
+import java.util.Locale;
+
+/** A way to get a wrong result that is refused, unless a request names it in {@code accept}. The words are stored, so they never change. */
+public enum Risk {
+    /** The reader needs old values that its table does not send. */
+    MISSING_OLD_VALUES,
+    /** The reader cannot do without a large value that an update lacks. */
+    MISSING_LARGE_VALUES,
+    /** It names a table or a column that is misspelt or not published. */
+    UNKNOWN_NAMES,
+    /** Its filter or its mode leaves out events that it seems to select. */
+    MISSED_EVENTS,
+    /** Its key columns seem to give several tables one order. */
+    UNORDERED_TABLES;
+
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
