@@ -7808,7 +7808,7 @@ components:
       - recipients
     BackfillRecipients:
       type: object
-      description: "The groups and webhooks whose filters can select the rows, without the one that is created."
+      description: "The groups and webhooks whose filters can select the rows. It is empty for the backfill of a new consumer, which nobody else gets."
       properties:
         groups:
           type: array
@@ -10448,13 +10448,13 @@ components:
           description: The events that it gets.
         backfill:
           type: boolean
-          description: "Copies the existing rows of its tables into the stream, as events with the action `read` for every group that selects them. The default is `false`."
+          description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
         exclusive_backfill:
           type: boolean
-          description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+          description: Another name for `backfill`. The default is `false`.
         paced_backfill:
           type: boolean
-          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
+          description: "Like `backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         target:
           type: string
           description: "s3://BUCKET/PREFIX, or the absolute path of a directory that all nodes share."
@@ -10571,13 +10571,13 @@ components:
           description: The events that it gets.
         backfill:
           type: boolean
-          description: "Copies the existing rows of its tables into the stream, as events with the action `read` for every group that selects them. The default is `false`."
+          description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
         exclusive_backfill:
           type: boolean
-          description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+          description: Another name for `backfill`. The default is `false`.
         paced_backfill:
           type: boolean
-          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
+          description: "Like `backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         endpoint:
           type: string
           description: The URL of the server.
@@ -10756,13 +10756,13 @@ components:
           description: The events that it gets.
         backfill:
           type: boolean
-          description: "Copies the existing rows of its tables into the stream, as events with the action `read` for every group that selects them. The default is `false`."
+          description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
         exclusive_backfill:
           type: boolean
-          description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+          description: Another name for `backfill`. The default is `false`.
         paced_backfill:
           type: boolean
-          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
+          description: "Like `backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         visibility_timeout:
           $ref: "#/components/schemas/DurationInput"
           description: "Time for which a received message is leased, at most 12h. Default: 30s."
@@ -10868,13 +10868,13 @@ components:
           description: The events that it gets.
         backfill:
           type: boolean
-          description: "Copies the existing rows of its tables into the stream, as events with the action `read` for every group that selects them. The default is `false`."
+          description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
         exclusive_backfill:
           type: boolean
-          description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+          description: Another name for `backfill`. The default is `false`.
         paced_backfill:
           type: boolean
-          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
+          description: "Like `backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         brokers:
           type: array
           items:
@@ -11055,13 +11055,13 @@ components:
           description: The events that it gets.
         backfill:
           type: boolean
-          description: "Copies the existing rows of its tables into the stream, as events with the action `read` for every group that selects them. The default is `false`."
+          description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
         exclusive_backfill:
           type: boolean
-          description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+          description: Another name for `backfill`. The default is `false`.
         paced_backfill:
           type: boolean
-          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
+          description: "Like `backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         endpoint:
           type: string
           description: The URL of the server.
@@ -11195,13 +11195,13 @@ components:
           description: The events that it gets.
         backfill:
           type: boolean
-          description: "Copies the existing rows of its tables into the stream, as events with the action `read` for every group that selects them. The default is `false`."
+          description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
         exclusive_backfill:
           type: boolean
-          description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+          description: Another name for `backfill`. The default is `false`.
         paced_backfill:
           type: boolean
-          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
+          description: "Like `backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         endpoint:
           type: string
           description: "The server as nats://HOST:PORT, or tls:// for TLS. Several hosts have commas between them."
@@ -11334,13 +11334,13 @@ components:
           description: The events that it gets.
         backfill:
           type: boolean
-          description: "Copies the existing rows of its tables into the stream, as events with the action `read` for every group that selects them. The default is `false`."
+          description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
         exclusive_backfill:
           type: boolean
-          description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+          description: Another name for `backfill`. The default is `false`.
         paced_backfill:
           type: boolean
-          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
+          description: "Like `backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         endpoint:
           type: string
           description: The URL of the server.
@@ -11480,13 +11480,13 @@ components:
           description: The events that it gets.
         backfill:
           type: boolean
-          description: "Copies the existing rows of its tables into the stream, as events with the action `read` for every group that selects them. The default is `false`."
+          description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
         exclusive_backfill:
           type: boolean
-          description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+          description: Another name for `backfill`. The default is `false`.
         paced_backfill:
           type: boolean
-          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
+          description: "Like `backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         database:
           type: string
           description: "The connection string, as the provider shows it. A password in it is moved to `password`."
@@ -11632,13 +11632,13 @@ components:
           description: The events that it gets.
         backfill:
           type: boolean
-          description: "Copies the existing rows of its tables into the stream, as events with the action `read` for every group that selects them. The default is `false`."
+          description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
         exclusive_backfill:
           type: boolean
-          description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+          description: Another name for `backfill`. The default is `false`.
         paced_backfill:
           type: boolean
-          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
+          description: "Like `backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         endpoint:
           type: string
           description: "The server as amqp://HOST:PORT/VHOST, or amqps:// for TLS. Several hosts have commas between them."
@@ -11768,13 +11768,13 @@ components:
           description: The events that it gets.
         backfill:
           type: boolean
-          description: "Copies the existing rows of its tables into the stream, as events with the action `read` for every group that selects them. The default is `false`."
+          description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
         exclusive_backfill:
           type: boolean
-          description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+          description: Another name for `backfill`. The default is `false`.
         paced_backfill:
           type: boolean
-          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
+          description: "Like `backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         endpoint:
           type: string
           description: "The server as redis://HOST:PORT/DATABASE, or rediss:// for TLS. Of several hosts with commas between them, the primary is used."
@@ -11957,13 +11957,13 @@ components:
           description: The events that it gets.
         backfill:
           type: boolean
-          description: "Copies the existing rows of its tables into the stream, as events with the action `read` for every group that selects them. The default is `false`."
+          description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
         exclusive_backfill:
           type: boolean
-          description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+          description: Another name for `backfill`. The default is `false`.
         paced_backfill:
           type: boolean
-          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
+          description: "Like `backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         topic_arn:
           type: string
           description: The ARN of the topic. That of a FIFO topic ends with .fifo.
@@ -12075,13 +12075,13 @@ components:
           description: The events that it gets.
         backfill:
           type: boolean
-          description: "Copies the existing rows of its tables into the stream, as events with the action `read` for every group that selects them. The default is `false`."
+          description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
         exclusive_backfill:
           type: boolean
-          description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+          description: Another name for `backfill`. The default is `false`.
         paced_backfill:
           type: boolean
-          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
+          description: "Like `backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         queue_url:
           type: string
           description: The URL of the queue. That of a FIFO queue ends with .fifo.
@@ -12240,13 +12240,13 @@ components:
           description: The events that it gets.
         backfill:
           type: boolean
-          description: "Copies the existing rows of its tables into the stream, as events with the action `read` for every group that selects them. The default is `false`."
+          description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
         exclusive_backfill:
           type: boolean
-          description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+          description: Another name for `backfill`. The default is `false`.
         paced_backfill:
           type: boolean
-          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
+          description: "Like `backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         endpoint:
           type: string
           description: The URL of the server.
@@ -12375,13 +12375,13 @@ components:
           description: The events that it gets.
         backfill:
           type: boolean
-          description: "Copies the existing rows of its tables into the stream, as events with the action `read` for every group that selects them. The default is `false`."
+          description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
         exclusive_backfill:
           type: boolean
-          description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+          description: Another name for `backfill`. The default is `false`.
         paced_backfill:
           type: boolean
-          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
+          description: "Like `backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         url:
           type: string
           description: "URL of the endpoint, with http or https."
@@ -12546,13 +12546,13 @@ components:
           description: The events that it gets.
         backfill:
           type: boolean
-          description: "Copies the existing rows of its tables into the stream, as events with the action `read` for every group that selects them. The default is `false`."
+          description: "Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them. The default is `false`."
         exclusive_backfill:
           type: boolean
-          description: "Like `backfill`, but no other group or live stream gets the rows. The default is `false`."
+          description: Another name for `backfill`. The default is `false`.
         paced_backfill:
           type: boolean
-          description: "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
+          description: "Like `backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them. The default is `false`."
         url:
           type: string
           description: "URL of the endpoint, with http or https."
@@ -12885,7 +12885,7 @@ components:
         name:
           type: string
           pattern: "^([A-Za-z0-9_-]{1,80}|[A-Za-z0-9_-]{1,75}[.](fifo|standard))$"
-          description: The new group that has this `filter`. It is left out of the recipients.
+          description: "The new group that has this `filter`. It has no effect, because no other group gets its rows."
       additionalProperties: false
     PreviewCut:
       type: object

@@ -99,18 +99,18 @@ public final class GroupSpec {
 
     /**
      * Also delivers the existing rows of the selected tables, as events with the action read: starts a backfill of each
-     * table. Other groups of the stream get them too, unless their filter excludes that action.
+     * table. No other group, webhook or live stream gets them.
      */
     public GroupSpec withExistingRows() {
         return with("backfill", true);
     }
 
-    /** Like {@link #withExistingRows}, but no other group, webhook or live stream gets the rows. */
+    /** The same as {@link #withExistingRows}. */
     public GroupSpec withExistingRowsExclusively() {
         return with("exclusive_backfill", true);
     }
 
-    /** Like {@link #withExistingRowsExclusively}, but the rows come only as quickly as the group takes them, so new changes do not wait. */
+    /** Like {@link #withExistingRows}, but the rows come only as quickly as the group takes them, so new changes do not wait. */
     public GroupSpec withExistingRowsPaced() {
         return with("paced_backfill", true);
     }

@@ -239,7 +239,7 @@ public final class Sources {
         return preview(Map.of("stream", source, "table", table));
     }
 
-    /** Returns what the backfill of this new group or webhook would do. The recipients are the others. */
+    /** Returns the tables that the backfill of this new group or webhook would copy. It has no other recipients. */
     public BackfillPreview previewBackfill(GroupSpec group) {
         Map<String, Object> body = new LinkedHashMap<>(group.toJson());
         body.keySet().retainAll(List.of("name", "stream", "filter"));

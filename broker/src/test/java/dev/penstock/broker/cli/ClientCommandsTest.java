@@ -299,7 +299,7 @@ public class ClientCommandsTest extends OnFakeApi {
         assertThat(api.asked())
                 .contains(
                         "POST /v1/groups {\"name\":\"workers\",\"start\":{\"offset\":\"4711\"},"
-                                + "\"visibility_timeout\":\"60s\",\"max_deliveries\":3,\"backfill\":true,"
+                                + "\"visibility_timeout\":\"60s\",\"max_deliveries\":3,\"exclusive_backfill\":true,"
                                 + "\"filter\":{\"tables\":[\"public.orders\",\"public.items\"],\"actions\":[\"insert\",\"read\"]}}");
     }
 

@@ -101,6 +101,7 @@ final class AddSinkCommand extends ParentCommand {
         private final NewBackfillOptions backfill = new NewBackfillOptions();
 
         @Mixin
+        @SuppressWarnings("UnusedVariable") // Scripts give --yes, although nothing is asked.
         private final ConfirmOption consent = new ConfirmOption();
 
         @Option(names = "--no-test", description = "Create the sink without testing its destination first.")
@@ -134,7 +135,7 @@ final class AddSinkCommand extends ParentCommand {
                 require(tested);
                 SinkTables.warn(session, tested);
             }
-            SinkTables.show(session, sinks.create(backfill.applyTo(group, session, consent), type.name(), given));
+            SinkTables.show(session, sinks.create(backfill.applyTo(group), type.name(), given));
             return ExitCode.OK;
         }
 

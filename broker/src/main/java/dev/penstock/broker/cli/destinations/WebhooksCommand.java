@@ -99,6 +99,7 @@ public final class WebhooksCommand extends ParentCommand {
         private final NewBackfillOptions backfill = new NewBackfillOptions();
 
         @Mixin
+        @SuppressWarnings("UnusedVariable") // Scripts give --yes, although nothing is asked.
         private final ConfirmOption consent = new ConfirmOption();
 
         @Mixin
@@ -109,7 +110,7 @@ public final class WebhooksCommand extends ParentCommand {
             GroupSpec group = newGroup.of(webhook, session)
                     .with(transform.withFormat(endpoint.formatOfTransform()).with(settings, Transform::none));
             group = (ordering == Ordering.key ? group.inOrder() : group).with(endpoint.generated.update());
-            group = backfill.applyTo(group, session, consent);
+            group = backfill.applyTo(group);
             show(session, session.client().webhooks().create(group, endpoint.settings(url)));
             session.err().println("next: penstock webhooks test " + webhook);
         }

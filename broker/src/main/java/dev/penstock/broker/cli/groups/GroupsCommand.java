@@ -105,6 +105,7 @@ public final class GroupsCommand extends ParentCommand {
         private final NewBackfillOptions backfill = new NewBackfillOptions();
 
         @Mixin
+        @SuppressWarnings("UnusedVariable") // Scripts give --yes, although nothing is asked.
         private final ConfirmOption consent = new ConfirmOption();
 
         @Override
@@ -130,7 +131,7 @@ public final class GroupsCommand extends ParentCommand {
             for (Map.Entry<String, String> column : keyColumns.entrySet()) {
                 spec = spec.inOrderOf(column.getKey(), List.of(column.getValue().split(",")));
             }
-            return backfill.applyTo(spec, session, consent);
+            return backfill.applyTo(spec);
         }
     }
 

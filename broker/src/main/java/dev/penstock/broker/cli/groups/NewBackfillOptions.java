@@ -1,44 +1,31 @@
 package dev.penstock.broker.cli.groups;
 
-import dev.penstock.broker.cli.common.ConfirmOption;
-import dev.penstock.broker.cli.common.Session;
-import dev.penstock.broker.cli.sources.BackfillNotice;
 import dev.penstock.client.GroupSpec;
 import picocli.CommandLine.Option;
 
-/** Options by which a new group or webhook gets the existing rows. */
+/** Options by which a new group, webhook or sink gets the existing rows. */
 public final class NewBackfillOptions {
 
     @Option(
             names = "--backfill",
-            description = "Also deliver the existing rows of the selected tables, as events with the action read. Other"
-                    + " groups and webhooks get them too, and are named first. To see the progress: penstock backfill"
-                    + " ls.")
-    private boolean shared;
+            description = "Also deliver the existing rows of the selected tables, as events with the action read. No"
+                    + " other consumer gets them. To see the progress: penstock backfill ls.")
+    private boolean wanted;
 
-    @Option(
-            names = "--exclusive-backfill",
-            description = "Like --backfill, but no other group, webhook or live stream gets the rows.")
+    @Option(names = "--exclusive-backfill", hidden = true, description = "Another name for --backfill.")
     private boolean exclusive;
 
     @Option(
             names = "--paced-backfill",
-            description = "Like --exclusive-backfill, but a group or webhook gets rows only as quickly as it takes"
-                    + " them, so that new changes do not wait behind them.")
+            description = "Like --backfill, but a group or webhook gets rows only as quickly as it takes them, so that"
+                    + " new changes do not wait behind them.")
     private boolean paced;
 
-    /** Returns the group with its backfill, after it has said who else gets the rows. */
-    public GroupSpec applyTo(GroupSpec group, Session session, ConfirmOption consent) {
+    public GroupSpec applyTo(GroupSpec group) {
         if (paced) {
             return group.withExistingRowsPaced();
         }
-        if (exclusive) {
-            return group.withExistingRowsExclusively();
-        }
-        if (!shared) {
-            return group;
-        }
-        BackfillNotice.ofGroup(session, consent, group);
-        return group.withExistingRows();
+        // A node of the release before this one would give the rows of the member "backfill" to all consumers.
+        return wanted || exclusive ? group.withExistingRowsExclusively() : group;
     }
 }

@@ -3,7 +3,6 @@ package dev.penstock.broker.cli.sources;
 import dev.penstock.broker.cli.common.ConfirmOption;
 import dev.penstock.broker.cli.common.Session;
 import dev.penstock.client.BackfillPreview;
-import dev.penstock.client.GroupSpec;
 import dev.penstock.client.PenstockException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,16 +17,8 @@ public final class BackfillNotice {
     private BackfillNotice() {}
 
     static void ofTable(Session session, ConfirmOption consent, String source, String table) {
-        give(session, consent, false, () -> session.client().sources().previewBackfill(source, table));
-    }
-
-    public static void ofGroup(Session session, ConfirmOption consent, GroupSpec group) {
-        give(session, consent, true, () -> session.client().sources().previewBackfill(group));
-    }
-
-    private static void give(
-            Session session, ConfirmOption consent, boolean ofNewGroup, Supplier<BackfillPreview> request) {
-        Optional<String> warning = preview(request).flatMap(preview -> warning(preview, ofNewGroup));
+        Optional<String> warning = preview(() -> session.client().sources().previewBackfill(source, table))
+                .flatMap(BackfillNotice::warning);
         if (consent.willAsk()) {
             warning.ifPresent(consent::ask);
         } else {
@@ -47,7 +38,7 @@ public final class BackfillNotice {
         }
     }
 
-    private static Optional<String> warning(BackfillPreview preview, boolean ofNewGroup) {
+    private static Optional<String> warning(BackfillPreview preview) {
         List<String> recipients = new ArrayList<>();
         name("webhook", preview.recipients().webhooks()).ifPresent(recipients::add);
         name("group", preview.recipients().groups()).ifPresent(recipients::add);
@@ -57,9 +48,8 @@ public final class BackfillNotice {
         List<String> tables = preview.tables();
         return Optional.of("the existing rows of "
                 + (tables.size() > MAX_NAMED_TABLES ? tables.size() + " tables" : String.join(", ", tables))
-                + " will " + (ofNewGroup ? "also " : "") + "be delivered, as events with the action read, to "
-                + String.join(" and to ", recipients) + ". To deliver them to one group only, use "
-                + (ofNewGroup ? "--exclusive-backfill" : "--group"));
+                + " will be delivered, as events with the action read, to "
+                + String.join(" and to ", recipients) + ". To deliver them to one group only, use --group");
     }
 
     private static Optional<String> name(String kind, List<String> names) {

@@ -24,19 +24,18 @@ import java.util.function.Predicate;
  *
  * @param groups without those of webhooks
  */
-@Doc("The groups and webhooks whose filters can select the rows, without the one that is created.")
+@Doc(
+        "The groups and webhooks whose filters can select the rows. It is empty for the backfill of a new consumer, which nobody else gets.")
 public record BackfillRecipients(
         @Safe List<String> groups, @Safe List<String> webhooks) {
 
     public static final BackfillRecipients NONE = new BackfillRecipients(List.of(), List.of());
 
-    /** @param except name of a group to leave out; empty = none */
-    static BackfillRecipients of(MachineView view, int streamId, List<String> tables, String except) {
+    static BackfillRecipients of(MachineView view, int streamId, List<String> tables) {
         List<TableName> names = tables.stream().map(TableName::parse).toList();
         List<DocumentState> documents = view.documents(streamId);
         List<GroupState> all = view.groups().stream()
                 .filter(group -> group.streamId() == streamId
-                        && !group.name().equals(except)
                         && names.stream().anyMatch(tablesOf(group, view.tables(streamId), documents)))
                 .sorted(Comparator.comparing(GroupState::name))
                 .toList();

@@ -21,7 +21,6 @@ import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
-import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
@@ -175,15 +174,11 @@ public final class BackfillService {
         return TableName.text(backfill.schema(), backfill.table());
     }
 
-    /**
-     * Returns who would get the rows of these tables. Nobody does if the source is unknown.
-     *
-     * @param except name of a group to leave out; empty = none
-     */
-    public BackfillRecipients recipients(String source, List<String> tables, String except) {
+    /** Returns who would get the rows of a backfill for all groups. Nobody does if the source is unknown. */
+    public BackfillRecipients recipients(String source, List<String> tables) {
         try (MachineView view = state.openView()) {
             return view.source(source)
-                    .map(known -> BackfillRecipients.of(view, known.streamId(), tables, except))
+                    .map(known -> BackfillRecipients.of(view, known.streamId(), tables))
                     .orElse(BackfillRecipients.NONE);
         }
     }
@@ -193,22 +188,6 @@ public final class BackfillService {
         try (MachineView view = state.openView()) {
             return MissedBackfills.of(view, named(source, view).streamId(), 0, tables, where);
         }
-    }
-
-    /** Returns those of the tables that have no key, if this group can get their rows by a backfill of its own. */
-    public List<String> keylessFor(String group, String source, List<String> tables) {
-        try (MachineView view = state.openView()) {
-            if (view.group(group).filter(ExclusiveBackfills::replacesRows).isEmpty()) {
-                return List.of();
-            }
-        }
-        Map<String, PublicationFacts.Table> known =
-                sources.published(source).facts().tables();
-        return tables.stream()
-                .filter(name -> Optional.ofNullable(known.get(name))
-                        .filter(table -> table.key().isEmpty())
-                        .isPresent())
-                .toList();
     }
 
     /** Throws {@link Refused} if there is no such source. */

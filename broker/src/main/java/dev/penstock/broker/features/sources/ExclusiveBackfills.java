@@ -19,11 +19,14 @@ import dev.penstock.storage.model.BackfillState;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.TableName;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Starts backfills whose rows only one group or webhook gets. Thread-safe; reads the store. */
 public final class ExclusiveBackfills {
@@ -101,18 +104,41 @@ public final class ExclusiveBackfills {
     /**
      * Starts the backfills of a new group. If it is repeated, it starts none that runs or is done.
      *
+     * @param repeated whether the group existed before; then a backfill for all groups since its creation can stand for its own
      * @return numbers of the backfills
      */
-    public CompletableFuture<List<Long>> startOnce(String name, List<String> tables, boolean paced) {
+    public CompletableFuture<List<Long>> startOnce(String name, List<String> tables, boolean paced, boolean repeated) {
         GroupState group;
+        Map<String, Long> had;
         try (MachineView view = state.openView()) {
             group = GroupCommandExecutor.named(view, name);
+            had = repeated ? forAllSinceCreation(group, tables, view.backfills(group.streamId())) : Map.of();
         } catch (Refused deleted) {
             return CompletableFuture.failedFuture(deleted);
         }
+        List<String> rest =
+                tables.stream().filter(table -> !had.containsKey(table)).toList();
         return commands.execute(
-                command(group, paced, new BackfillCommand.BackfillForGroup(group.id(), tables, "", 0, true)),
-                (index, reply) -> ids(reply));
+                command(group, paced, new BackfillCommand.BackfillForGroup(group.id(), rest, "", 0, true)),
+                (index, reply) -> Stream.concat(had.values().stream(), ids(reply).stream())
+                        .toList());
+    }
+
+    /** Returns the number of a backfill for all groups for each table of which the group has none of its own. */
+    private static Map<String, Long> forAllSinceCreation(
+            GroupState group, List<String> tables, List<BackfillState> all) {
+        Map<String, Long> ids = new TreeMap<>();
+        all.stream()
+                .filter(one -> !one.isExclusive()
+                        && one.where().isEmpty()
+                        && one.startedWallMillis() >= group.createdWallMillis()
+                        && (!one.phase().isOver() || one.phase() == BackfillState.Phase.DONE))
+                .forEach(one -> ids.put(TableName.text(one.schema(), one.table()), one.id()));
+        all.stream()
+                .filter(one -> one.groupId() == group.id())
+                .forEach(one -> ids.remove(TableName.text(one.schema(), one.table())));
+        ids.keySet().retainAll(tables);
+        return ids;
     }
 
     /** A sink is never paced, because it needs large batches, and may make Postgres hold a table's rows until it has them all. */
@@ -155,7 +181,7 @@ public final class ExclusiveBackfills {
             return view.group(backfill.groupId());
         }
         BackfillRecipients all = BackfillRecipients.of(
-                view, backfill.streamId(), List.of(TableName.text(backfill.schema(), backfill.table())), "");
+                view, backfill.streamId(), List.of(TableName.text(backfill.schema(), backfill.table())));
         return all.groups().size() == 1 && all.webhooks().isEmpty()
                 ? view.group(all.groups().get(0))
                 : Optional.empty();

@@ -216,7 +216,7 @@ public record SinkApi(
         GroupBackfill.Wanted wanted = request.group().wantedBackfill();
         if (wanted == GroupBackfill.Wanted.NONE) {
             return service.create(sink, request.group().start())
-                    .thenCompose(created -> created(at, created, null, null, List.of()));
+                    .thenCompose(created -> created(at, created, null, List.of()));
         }
         List<String> tables =
                 GroupBackfill.tables(backfills, sink.stream(), sink.group().filter(), at.noun);
@@ -224,13 +224,11 @@ public record SinkApi(
                 || (tables.size() > MAX_BACKFILLS && service.keepsCopy(sink))) {
             return service.create(sink, request.group().start())
                     .thenCompose(created -> fill(created.group().group())
-                            .thenCompose(
-                                    stored -> created(at, created, List.of(), BackfillRecipients.NONE, List.of())));
+                            .thenCompose(stored -> created(at, created, List.of(), List.of())));
         }
         GroupBackfill backfill = new GroupBackfill(backfills, sink.name(), sink.stream(), tables, wanted);
-        return backfill.others(readers)
-                .thenCompose(others -> service.create(sink, request.group().start())
-                        .thenCompose(created -> withBackfill(at, created, backfill, others)));
+        return service.create(sink, request.group().start())
+                .thenCompose(created -> withBackfill(at, created, backfill));
     }
 
     private CompletableFuture<?> fill(GroupState sink) {
@@ -261,33 +259,28 @@ public record SinkApi(
 
     /** A repeated request begins the backfills that the first one did not come to. */
     private CompletableFuture<Response> withBackfill(
-            Prefix<?> at, SinkService.Created created, GroupBackfill backfill, BackfillRecipients others) {
-        GroupWriter.Created group = created.group();
-        return backfill.start(group.existed() ? group.group().createdWallMillis() : Long.MAX_VALUE)
-                .thenCompose(ids -> created(at, created, ids, others, List.of()))
+            Prefix<?> at, SinkService.Created created, GroupBackfill backfill) {
+        return backfill.start(created.group().existed())
+                .thenCompose(ids -> created(at, created, ids, List.of()))
                 .exceptionallyCompose(failure -> {
                     // An error would lose the signing secret.
                     Warning warning = new Warning("the backfill may not have started (see penstock backfill ls): "
                             + Objects.requireNonNullElse(failure.getCause(), failure)
                                     .getMessage());
                     return created.secret().isPresent()
-                            ? created(at, created, null, others, List.of(warning))
+                            ? created(at, created, null, List.of(warning))
                             : CompletableFuture.failedFuture(failure);
                 });
     }
 
     private CompletableFuture<Response> created(
-            Prefix<?> at,
-            SinkService.Created created,
-            @Nullable List<Long> backfillIds,
-            @Nullable BackfillRecipients others,
-            List<Warning> warnings) {
+            Prefix<?> at, SinkService.Created created, @Nullable List<Long> backfillIds, List<Warning> warnings) {
         GroupWriter.Created group = created.group();
         String name = group.group().name();
         Made made = new Made(
                 created.secret().map(SigningSecret::reveal),
                 Optional.ofNullable(backfillIds),
-                Optional.ofNullable(others));
+                Optional.ofNullable(backfillIds).map(ids -> BackfillRecipients.NONE));
         return respond(at, group.existed() ? 200 : 201, name, group.logIndex(), made, warnings)
                 .thenApply(response -> response.with("Location", "/v1/" + at.noun + "s/" + name));
     }

@@ -219,11 +219,8 @@ public record ConsumerResources(
                         default -> "It begins at " + members.path("start") + ".";
                     });
         }
-        if (members.path("exclusive_backfill").asBoolean()
-                || members.path("paced_backfill").asBoolean()) {
+        if (declared(resource).wantedBackfill() != GroupBackfill.Wanted.NONE) {
             effects.add("It alone gets the existing rows of its tables.");
-        } else if (members.path("backfill").asBoolean()) {
-            effects.add("It gets the existing rows of its tables, and so does every other group that selects them.");
         }
 
         return effects;
@@ -260,12 +257,13 @@ public record ConsumerResources(
     /** No failure here is temporary, because a repeated request would find the group and report success. */
     private static void startBackfill(GroupBackfill backfill) {
         try {
-            backfill.start(Long.MAX_VALUE).join();
+            backfill.start(false).join();
         } catch (RuntimeException failure) {
             Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
             throw new Refused(
                     ErrorCode.BACKFILL_CHANGED,
-                    "it was created, but you must start its backfill with 'penstock backfill start': "
+                    "it was created, but you must start its backfill with 'penstock backfill start TABLE --group "
+                            + backfill.name() + "': "
                             + cause.getMessage());
         }
     }

@@ -92,7 +92,7 @@ record CreationApi(
 
             @As(FilterMembers.class) Optional<EventFilter> filter,
 
-            @Doc("The new group that has this `filter`. It is left out of the recipients.")
+            @Doc("The new group that has this `filter`. It has no effect, because no other group gets its rows.")
             @As(GroupNames.OfGroup.class)
             Optional<String> name) {}
 
@@ -172,11 +172,10 @@ record CreationApi(
         List<String> tables = GroupBackfill.tables(backfills, stream, config.filter(), "group");
         GroupBackfill backfill = new GroupBackfill(backfills, name, stream, tables, wanted);
         // A repeated request starts the backfills that the earlier one has not started.
-        return backfill.others(readers)
-                .thenCompose(others -> store(name, stream, start, config, isPulse)
-                        .thenCompose(created -> backfill.start(
-                                        created.existed() ? created.group().createdWallMillis() : Long.MAX_VALUE)
-                                .thenApply(ids -> reply(created, stream, Optional.of(new Group.Begun(ids, others))))));
+        return store(name, stream, start, config, isPulse)
+                .thenCompose(created -> backfill.start(created.existed())
+                        .thenApply(ids ->
+                                reply(created, stream, Optional.of(new Group.Begun(ids, BackfillRecipients.NONE)))));
     }
 
     /** A repeated request keeps the offset that the first one has found. */
@@ -279,6 +278,6 @@ record CreationApi(
                 .map(text -> BackfillApi.tables(backfills, stream, text))
                 .orElseGet(() -> GroupBackfill.tables(backfills, stream, filter, "group"));
         return new BackfillPreview(
-                tables, backfills.recipients(stream, tables, request.name().orElse("")));
+                tables, request.table().isPresent() ? backfills.recipients(stream, tables) : BackfillRecipients.NONE);
     }
 }

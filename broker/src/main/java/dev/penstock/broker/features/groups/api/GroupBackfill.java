@@ -1,11 +1,9 @@
 package dev.penstock.broker.features.groups.api;
 
 import dev.penstock.broker.engine.planning.GroupFilter;
-import dev.penstock.broker.features.sources.BackfillRecipients;
 import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.broker.features.streams.api.FilterMembers;
 import dev.penstock.broker.http.HttpFailure;
-import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.expressions.EventShape;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
@@ -13,43 +11,20 @@ import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
-/** The backfills that a request asks for with a new group or webhook. */
+/** The backfills that a request asks for with a new group, webhook or sink. No other consumer gets their rows. */
 public record GroupBackfill(BackfillService backfills, String name, String stream, List<String> tables, Wanted wanted) {
 
     /** What the members {@code backfill}, {@code exclusive_backfill} and {@code paced_backfill} ask for. */
     public enum Wanted {
         NONE,
-        SHARED,
-        EXCLUSIVE,
+        FULL_SPEED,
         PACED
     }
 
-    /** Returns the other groups and webhooks that get the rows. */
-    public CompletableFuture<BackfillRecipients> others(ReaderPool readers) {
-        if (wanted != Wanted.SHARED) {
-            return CompletableFuture.completedFuture(BackfillRecipients.NONE);
-        }
-        return readers.read(() -> backfills.recipients(stream, tables, name));
-    }
-
-    /** @param sinceWallMillis as for {@link BackfillService#startAll} */
-    public CompletableFuture<List<Long>> start(long sinceWallMillis) {
-        if (wanted != Wanted.SHARED) {
-            return backfills.exclusive().startOnce(name, tables, wanted == Wanted.PACED);
-        }
-        List<String> keyless = backfills.keylessFor(name, stream, tables);
-        CompletableFuture<List<Long>> shared = backfills.startAll(
-                stream,
-                tables.stream().filter(table -> !keyless.contains(table)).toList(),
-                sinceWallMillis);
-        return keyless.isEmpty()
-                ? shared
-                : shared.thenCombine(
-                        backfills.exclusive().startOnce(name, keyless, false),
-                        (some, others) ->
-                                Stream.concat(some.stream(), others.stream()).toList());
+    /** @param repeated whether the group existed before the request */
+    public CompletableFuture<List<Long>> start(boolean repeated) {
+        return backfills.exclusive().startOnce(name, tables, wanted == Wanted.PACED, repeated);
     }
 
     /**

@@ -35,16 +35,15 @@ public record NewConsumer(
         @Doc("The events that it gets.") @As(FilterMembers.class)
         Optional<EventFilter> filter,
 
-        @Doc(
-                "Copies the existing rows of its tables into the stream, as events with the action `read` for every group that selects them.")
+        @Doc("Delivers the existing rows of its tables, as events with the action `read`. No other consumer gets them.")
         @Default("false")
         boolean backfill,
 
-        @Doc("Like `backfill`, but no other group or live stream gets the rows.") @Default("false")
+        @Doc("Another name for `backfill`.") @Default("false")
         boolean exclusiveBackfill,
 
         @Doc(
-                "Like `exclusive_backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them.")
+                "Like `backfill`, but a group or webhook gets rows only as quickly as it takes them, so that new changes do not wait behind them.")
         @Default("false")
         boolean pacedBackfill) {
 
@@ -52,10 +51,7 @@ public record NewConsumer(
         if (pacedBackfill) {
             return GroupBackfill.Wanted.PACED;
         }
-        if (exclusiveBackfill) {
-            return GroupBackfill.Wanted.EXCLUSIVE;
-        }
-        return backfill ? GroupBackfill.Wanted.SHARED : GroupBackfill.Wanted.NONE;
+        return backfill || exclusiveBackfill ? GroupBackfill.Wanted.FULL_SPEED : GroupBackfill.Wanted.NONE;
     }
 
     /** @param known the group if it exists, so that a repeated request has the same result */

@@ -122,7 +122,7 @@ public final class BackfillApi {
                     List<String> tables = tables(backfills, source, table);
                     return new Plan(
                             tables,
-                            backfills.recipients(source, tables, ""),
+                            backfills.recipients(source, tables),
                             backfills.list(source),
                             backfills.missed(source, tables, where));
                 })

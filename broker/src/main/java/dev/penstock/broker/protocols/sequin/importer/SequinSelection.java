@@ -55,7 +55,9 @@ final class SequinSelection {
         }
         sink.number("max_retry_count").ifPresent(retries -> members.put("max_deliveries", retries + 1));
         if (sink.get("initial_backfill").isContainerNode()) {
-            sink.note("initial_backfill", "not converted; use 'penstock backfill start' for single tables");
+            sink.note(
+                    "initial_backfill",
+                    "not converted; use 'penstock backfill start TABLE --group NAME' for single tables");
         } else if (sink.flag("initial_backfill", false)) {
             members.put("exclusive_backfill", true);
         }

@@ -24,6 +24,8 @@ class BackfillRecipientsApiTest extends OnTestNode {
     private static final String ITEMS = "'filter':{'tables':['public.items']}";
     private static final String OF_ITEMS = "{\"groups\":[\"all\",\"by-value\"],\"webhooks\":[\"items-hook\"]}";
 
+    private static final String NOBODY = "{\"groups\":[],\"webhooks\":[]}";
+
     private JsonNode post(int status, String path, String body) throws IOException {
         var response = client.call("POST", path, TestNode.ADMIN, body.replace('\'', '"'));
         assertThat(response.status()).as(response.text()).isEqualTo(status);
@@ -70,7 +72,7 @@ class BackfillRecipientsApiTest extends OnTestNode {
                 .hasToString("{\"tables\":[\"public.items\"],\"recipients\":" + OF_ITEMS + "}");
         assertThat(post(200, PREVIEW, "{'name':'all','filter':{'tables':['audit.*']}}")
                         .get("recipients"))
-                .hasToString("{\"groups\":[\"log\"],\"webhooks\":[\"log-hook\"]}");
+                .hasToString(NOBODY);
         post(404, PREVIEW, "{'stream':'none','table':'items'}");
         post(400, PREVIEW, "{'table':'items'," + ITEMS + "}");
         assertThat(backfills()).isEmpty();
@@ -82,23 +84,27 @@ class BackfillRecipientsApiTest extends OnTestNode {
     }
 
     @Test
-    void shouldNameTheOthersToANewGroup() throws IOException {
+    void shouldGiveTheRowsOfANewGroupToNobodyElse() throws IOException {
         String group = "{'name':'new','backfill':true," + ITEMS + "}";
 
-        assertThat(post(201, "/v1/groups", group).get("backfill_recipients")).hasToString(OF_ITEMS);
-        assertThat(post(200, "/v1/groups", group).get("backfill_recipients")).hasToString(OF_ITEMS);
+        assertThat(post(201, "/v1/groups", group).get("backfill_recipients")).hasToString(NOBODY);
+        post(200, "/v1/groups", group);
+
+        assertThat(backfills().findValuesAsText("group")).containsExactly("new");
     }
 
+    /** An earlier release has answered the first request with a backfill for all groups. */
     @Test
-    void shouldNameTheOthersToANewWebhookAndCopyOnlyItsTables() throws IOException {
-        JsonNode created = post(
-                201,
-                "/v1/webhooks",
-                "{'name':'new','url':'http://127.0.0.1:1/','backfill':true,"
-                        + "'filter':{'where':'metadata.table == \\'items\\''}}");
+    void shouldNotSendTheRowsAgainIfTheCreationIsRepeatedAfterABackfillForAll() throws IOException {
+        post(201, "/v1/groups", "{'name':'old'," + ITEMS + "}");
+        node.stored
+                .append(new BackfillCommand.BackfillTables(1, List.of("public.items"), Long.MAX_VALUE))
+                .join();
 
-        assertThat(created.get("backfill_recipients")).hasToString(OF_ITEMS);
-        assertThat(backfills().findValuesAsText("table")).containsExactly("public.items");
+        assertThat(post(200, "/v1/groups", "{'name':'old','backfill':true," + ITEMS + "}")
+                        .get("backfills"))
+                .hasToString("[1]");
+        assertThat(backfills()).hasSize(1);
     }
 
     @Test

@@ -326,16 +326,16 @@ class SourcesApiTest extends OnTestNode {
         RawClient.RawResponse again = call("POST", "/v1/groups", some);
         RawClient.RawResponse all = call("POST", "/v1/groups", "{\"name\":\"all\",\"backfill\":true}");
 
-        // then: the backfill starts again, once
+        // then: each group gets backfills of its own, once
         assertThat(created.status()).isEqualTo(201);
         assertThat(json(created).path("backfills").toString()).isEqualTo("[3,4]");
         assertThat(json(call("GET", BACKFILLS + "/1", "")).path("state").asText())
-                .isEqualTo("canceled");
+                .isEqualTo("running");
         assertThat(json(call("GET", BACKFILLS + "/3", "")).path("table").asText())
                 .isEqualTo("public.items");
         assertThat(again.status()).isEqualTo(200);
         assertThat(json(again).path("backfills").toString()).isEqualTo("[3,4]");
-        assertThat(json(all).path("backfills").toString()).as("not begun yet").isEqualTo("[2,3]");
+        assertThat(json(all).path("backfills").toString()).isEqualTo("[5,6]");
 
         // and: of no use without these events
         RawClient.RawResponse deaf = call(
