@@ -7457,7 +7457,7 @@ components:
           - number
           - text
           - safe
-          description: "Format of bigint values. JavaScript rounds large numbers: text writes all values as strings, safe only those beyond 2^53. Default: number."
+          description: "Format of bigint values. JavaScript rounds large numbers: text writes all values as strings, safe only those beyond 2^53. Default: number, but a new source gets safe."
         large_values:
           type: string
           enum:
@@ -7467,6 +7467,9 @@ components:
         accept_decoding_bugs:
           type: boolean
           description: "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop sending them, when a publication or a table is altered beside an open transaction. Default: false."
+        whole_rows:
+          type: boolean
+          description: "Read from the table the large values that an update has left unchanged, which Postgres does not send. Default: false, but a new source gets true."
       required:
       - name
       - url
@@ -8355,7 +8358,7 @@ components:
           - number
           - text
           - safe
-          description: "Format of bigint values. JavaScript rounds large numbers: text writes all values as strings, safe only those beyond 2^53. Default: number."
+          description: "Format of bigint values. JavaScript rounds large numbers: text writes all values as strings, safe only those beyond 2^53. Default: number, but a new source gets safe."
         large_values:
           type: string
           enum:
@@ -8365,6 +8368,9 @@ components:
         accept_decoding_bugs:
           type: boolean
           description: "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop sending them, when a publication or a table is altered beside an open transaction. Default: false."
+        whole_rows:
+          type: boolean
+          description: "Read from the table the large values that an update has left unchanged, which Postgres does not send. Default: false, but a new source gets true."
       required:
       - url
       additionalProperties: false
@@ -9650,7 +9656,7 @@ components:
           - number
           - text
           - safe
-          description: "Format of bigint values. JavaScript rounds large numbers: text writes all values as strings, safe only those beyond 2^53. Default: number."
+          description: "Format of bigint values. JavaScript rounds large numbers: text writes all values as strings, safe only those beyond 2^53. Default: number, but a new source gets safe."
         large_values:
           type: string
           enum:
@@ -9660,6 +9666,9 @@ components:
         accept_decoding_bugs:
           type: boolean
           description: "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop sending them, when a publication or a table is altered beside an open transaction. Default: false."
+        whole_rows:
+          type: boolean
+          description: "Read from the table the large values that an update has left unchanged, which Postgres does not send. Default: false, but a new source gets true."
         statements:
           type: array
           items:
@@ -14538,6 +14547,9 @@ components:
         accept_decoding_bugs:
           type: boolean
           description: "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop sending them, when a publication or a table is altered beside an open transaction."
+        whole_rows:
+          type: boolean
+          description: "Read from the table the large values that an update has left unchanged, which Postgres does not send."
         lag_seconds:
           type:
           - number
@@ -15862,6 +15874,11 @@ components:
           - boolean
           - "null"
           description: "Accept an old minor release of Postgres, such as 16.8. It can silently lose changes, or stop sending them, when a publication or a table is altered beside an open transaction. Null restores the default."
+        whole_rows:
+          type:
+          - boolean
+          - "null"
+          description: "Read from the table the large values that an update has left unchanged, which Postgres does not send. Null restores the default."
       additionalProperties: false
     UpdateStreamRequest:
       type: object

@@ -58,11 +58,10 @@ export const fixDatabase = (database, statements, as) => postDatabase(['database
 export const listTables = (database) =>
     postDatabase(['databases', 'tables'], words('sources tables', [withoutPassword(database.url)]), database);
 
-/** JavaScript consumers would round large ids, so these are written as text. @param {Api.Database & {name: string}} source */
+/** @param {Api.Database & {name: string}} source */
 export function addSource(source) {
-    const command = words('sources add', [source.name, withoutPassword(source.url)], {...databaseOptions(source), bigint: 'safe'});
-    const body = {...source, bigint: 'safe'};
-    return /** @type {Api.Action<Api.Source>} */ (postDatabase(['sources'], command, body));
+    const command = words('sources add', [source.name, withoutPassword(source.url)], databaseOptions(source));
+    return /** @type {Api.Action<Api.Source>} */ (postDatabase(['sources'], command, source));
 }
 
 /** @type {(source: string, change: Api.SourceChange) => Api.Action<Api.Source>} */

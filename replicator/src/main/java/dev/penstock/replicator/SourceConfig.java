@@ -1,5 +1,6 @@
 package dev.penstock.replicator;
 
+import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.render.NumberForms;
 import dev.penstock.storage.model.TablePattern;
@@ -143,6 +144,11 @@ public record SourceConfig(
 
     public NumberForms numbers() {
         return NumberForms.of(options);
+    }
+
+    /** True if the source reads the large values that an update has left unchanged. */
+    public boolean readsWholeRows() {
+        return options.getOrDefault(CaptureSettings.WHOLE_ROWS);
     }
 
     /** Name of the database, as the URL spells it. */

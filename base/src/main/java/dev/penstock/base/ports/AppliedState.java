@@ -54,6 +54,11 @@ public interface AppliedState extends FeatureSupport {
         return false;
     }
 
+    /** The feature level of the version that formed the cluster; 1 if this node's directory joined later or was restored. */
+    default int formedAtLevel() {
+        return 1;
+    }
+
     /** The feature level at which the cluster was restored from a backup; 1 if this node's directory was not restored. */
     default int restoredAtLevel() {
         return 1;

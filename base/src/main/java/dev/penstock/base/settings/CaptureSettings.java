@@ -28,7 +28,7 @@ public final class CaptureSettings {
                     oneOf("number, text or safe", "number", "text", "safe"),
                     "Format of bigint values. JavaScript rounds large numbers: text writes all values as strings, safe"
                             + " only those beyond 2^53.")
-            .byDefault("number")
+            .byDefault("number", "but a new source gets safe")
             .safe();
 
     public static final Setting<String> LARGE_VALUES = Setting.tagged(
@@ -50,7 +50,24 @@ public final class CaptureSettings {
             .byDefault(false)
             .safe();
 
-    public static final List<Setting<?>> ALL = List.of(NUMERIC, BIGINT, LARGE_VALUES, ACCEPT_DECODING_BUGS);
+    public static final Setting<Boolean> WHOLE_ROWS = Setting.tagged(
+                    5,
+                    Feature.WHOLE_ROWS,
+                    "whole_rows",
+                    ValueType.flag(),
+                    "Read from the table the large values that an update has left unchanged, which Postgres does not send.")
+            .byDefault(false, "but a new source gets true")
+            .safe();
+
+    public static final List<Setting<?>> ALL = List.of(NUMERIC, BIGINT, LARGE_VALUES, ACCEPT_DECODING_BUGS, WHOLE_ROWS);
+
+    /** What a new source gets unless it names another value. The default of a definition is that of the sources which exist. */
+    public static final SettingValues OF_NEW_SOURCE =
+            SettingValues.NONE.with(BIGINT, "safe").with(WHOLE_ROWS, true);
+
+    /** The settings with the defaults of a new source, as a resource file and the help of a command have them. */
+    public static final List<Setting<?>> AS_NEW =
+            ALL.stream().<Setting<?>>map(CaptureSettings::asNew).toList();
 
     /** The settings that decide whether a database is accepted, as options of {@code doctor} and {@code init}. */
     public static final List<Setting<?>> OF_CHECKS = List.of(ACCEPT_DECODING_BUGS.as(Setting.OptionForm.SWITCH));
@@ -58,6 +75,10 @@ public final class CaptureSettings {
     private static final String BIGINT_SEPARATOR = " bigint=";
 
     private CaptureSettings() {}
+
+    private static <T> Setting<T> asNew(Setting<T> setting) {
+        return OF_NEW_SOURCE.get(setting).map(setting::byDefault).orElse(setting);
+    }
 
     /** Returns the name to which the secrets of a source are bound. */
     public static String owner(String source) {

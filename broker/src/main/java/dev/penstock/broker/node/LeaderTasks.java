@@ -12,6 +12,7 @@ import dev.penstock.broker.features.backups.HistoryTask;
 import dev.penstock.broker.features.deadletters.DeadLetterTask;
 import dev.penstock.broker.features.deadletters.MoveTaskRunner;
 import dev.penstock.broker.features.deadletters.ReplayedLetterTask;
+import dev.penstock.broker.features.sources.NewSourceTask;
 import dev.penstock.broker.features.sources.SourceReaders;
 import dev.penstock.broker.features.streams.DiskShareInputs;
 import dev.penstock.broker.features.streams.DiskShareTask;
@@ -170,6 +171,7 @@ public final class LeaderTasks implements AutoCloseable {
         deadLetters = dead;
         tasks = List.of(
                 new RepeatedProposal(new HistoryTask(cluster, state), submitter, state, scheduler, term),
+                new RepeatedProposal(new NewSourceTask(state.formedAtLevel()), submitter, state, scheduler, term),
                 new RepeatedProposal(new ExpiryTask(), submitter, state, scheduler, term),
                 new RepeatedProposal(new RetentionTask(), submitter, state, scheduler, term),
                 new RepeatedProposal(new VersionRetentionTask(), submitter, state, scheduler, term),

@@ -123,6 +123,11 @@ final class RaftPorts implements CommandSubmitter, LeaderView, AppliedState {
     }
 
     @Override
+    public int formedAtLevel() {
+        return formedAtLevel;
+    }
+
+    @Override
     public int restoredAtLevel() {
         return restoredAtLevel;
     }

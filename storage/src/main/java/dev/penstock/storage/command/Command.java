@@ -38,6 +38,7 @@ public sealed interface Command
                 Command.SourceReady,
                 Command.SourceTables,
                 Command.RecordOmission,
+                Command.MarkNewSource,
                 Command.PutSource,
                 Command.PutSourceWithSettings,
                 Command.PauseSource,
@@ -179,6 +180,9 @@ public sealed interface Command
 
     /** Notes that an event lacks a value of this size. The table is empty for a logical message. Repeated: renews the time. */
     record RecordOmission(int streamId, String table, String column, long bytes) implements Command {}
+
+    /** Gives the new defaults to a source that a new cluster has opened before it had their feature level. Repeated: no effect. */
+    record MarkNewSource(int streamId) implements Command {}
 
     /**
      * Adds a source beside the one in the nodes' configuration, or replaces the settings of an added one. Refused if a

@@ -300,6 +300,12 @@ public enum CommandType {
             (out, c) ->
                     out.zigzag(c.streamId()).text(c.table()).text(c.column()).zigzag(c.bytes()),
             in -> new Command.RecordOmission(in.integer(), in.text(), in.text(), in.zigzag())),
+    MARK_NEW_SOURCE(
+            93,
+            Feature.WHOLE_ROWS,
+            Command.MarkNewSource.class,
+            (out, c) -> out.zigzag(c.streamId()),
+            in -> new Command.MarkNewSource(in.integer())),
     RECORD_SINK(
             87, Feature.SINK_RECORDS, GroupCommand.RecordSink.class, GroupCodec::writeRecord, GroupCodec::readRecord),
     APPEND_VERSIONS(

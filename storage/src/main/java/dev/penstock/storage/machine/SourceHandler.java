@@ -54,7 +54,11 @@ final class SourceHandler {
                 entry.tx, streamId, DiskShareTable.ofNewStreams(entry.tx).orElse(DiskShare.NONE));
         state.put(SourceState.intended(c.source(), streamId, c.database(), c.slot(), c.publication()));
         if (state.counters().supports(Feature.LARGE_VALUES)) {
-            LargeValueTable.put(entry.tx, streamId, LargeValues.OF_NEW_SOURCE);
+            boolean isNew = state.counters().supports(Feature.WHOLE_ROWS);
+            LargeValueTable.put(
+                    entry.tx,
+                    streamId,
+                    isNew ? LargeValues.OF_NEW_SOURCE.withNewDefaults() : LargeValues.OF_NEW_SOURCE);
         }
         return new Reply.SourceOpened(streamId);
     }
@@ -139,6 +143,17 @@ final class SourceHandler {
             return Refusal.malformed("expected at most " + SourceState.MAX_TABLES + " tables");
         }
         PublishedTable.put(entry.tx, c.streamId(), c.tables());
+        return new Reply.Done();
+    }
+
+    Reply markNew(ApplyContext entry, Command.MarkNewSource c) {
+        if (state.source(c.streamId()) == null) {
+            return Refusal.unknownSource(c.streamId());
+        }
+        LargeValueTable.put(
+                entry.tx,
+                c.streamId(),
+                LargeValueTable.get(entry.tx, c.streamId()).withNewDefaults());
         return new Reply.Done();
     }
 

@@ -60,6 +60,7 @@ public enum Feature {
     TRIMMED_TIMES(10, "The latest commit time among the deleted events of a stream (`32`)."),
     GROUP_ENDS(10, "The end of a group (its field 7)."),
     ARCHIVES(10, "Archives and their record in `31`, filled streams (`33`), and the spans of backfills (`34`)."),
+    WHOLE_ROWS(11, "The setting `whole_rows` of sources, and the mark of a source with the new defaults (`30`)."),
     ACCEPTED_RISKS(11, "The setting `accept` of consumers.");
 
     /** The feature level of this program. It becomes that of the cluster when the upgrade is finished. */

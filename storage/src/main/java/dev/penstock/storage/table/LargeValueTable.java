@@ -25,8 +25,9 @@ public final class LargeValueTable {
         for (int count = in.integer(); count > 0; count--) {
             recent.add(new LargeValues.Omitted(in.text(), in.text(), in.zigzag(), in.i64()));
         }
+        boolean hasNewDefaults = in.remaining() > 0 && in.flag("mark of the new defaults");
         in.finish();
-        return new LargeValues(omitsByDefault, recent);
+        return new LargeValues(omitsByDefault, hasNewDefaults, recent);
     }
 
     public static void put(Transaction tx, int streamId, LargeValues values) {
@@ -52,6 +53,6 @@ public final class LargeValueTable {
                         .text(one.column())
                         .zigzag(one.bytes())
                         .i64(one.wallMillis()));
-        return out.toBytes();
+        return (values.hasNewDefaults() ? out.flag(true) : out).toBytes();
     }
 }

@@ -40,6 +40,7 @@ class CommandCodecTest {
                     GoldenCommands.ofTakeovers(),
                     GoldenCommands.ofBackups(),
                     GoldenCommands.ofOmissions(),
+                    GoldenCommands.ofNewSources(),
                     GoldenCommands.ofSinkRecords(),
                     GoldenCommands.ofGroupEnds(),
                     GoldenCommands.ofFills(),

@@ -281,6 +281,11 @@ public final class GoldenCommands {
                 new Command.RecordOmission(9, "", "content", -1));
     }
 
+    /** Commands of feature level 11 for the defaults of sources. The second names no source. */
+    public static List<Command> ofNewSources() {
+        return List.of(new Command.MarkNewSource(1), new Command.MarkNewSource(9));
+    }
+
     /** Commands of feature level 7 for the records of sinks. The second comes too late. */
     public static List<Command> ofSinkRecords() {
         return List.of(

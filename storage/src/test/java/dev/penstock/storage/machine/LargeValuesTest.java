@@ -44,6 +44,37 @@ class LargeValuesTest {
     }
 
     @Test
+    void shouldGiveTheNewDefaultsOnlyToASourceThatIsCreatedAtTheirLevelOrMarked() {
+        f.apply(UPGRADE);
+        int old = ((Reply.SourceOpened) f.apply(OLD)).streamId();
+        f.apply(new Command.RaiseFeatureLevel(Feature.WHOLE_ROWS.level()));
+        f.apply(OLD);
+        f.apply(NEW);
+
+        assertThat(of("old").hasNewDefaults()).isFalse();
+        assertThat(of("new").hasNewDefaults()).isTrue();
+
+        f.apply(new Command.MarkNewSource(old));
+        f.apply(new Command.RecordOmission(old, "public.files", "body", 1));
+
+        assertThat(of("old").hasNewDefaults()).isTrue();
+    }
+
+    @Test
+    void shouldWriteAndReadTheMarkOfANewSourceByteForByte() {
+        List<Command> commands = Stream.concat(
+                        Stream.of(OLD, new Command.RaiseFeatureLevel(Feature.WHOLE_ROWS.level()), NEW),
+                        GoldenCommands.ofNewSources().stream())
+                .toList();
+        GoldenRun run =
+                new GoldenRun("new-sources-v1.txt", new KeyRange(new byte[] {0x30}, new byte[] {0x31}), commands);
+
+        run.checkWriting();
+
+        assertThat(run.checkReading()).anyMatch(line -> line.startsWith("ROW 30"));
+    }
+
+    @Test
     void shouldKeepTheLastValueOfTheLatestColumns() {
         f.apply(UPGRADE);
         int stream = ((Reply.SourceOpened) f.apply(NEW)).streamId();

@@ -226,6 +226,7 @@ final class Model {
             case APPEND_VERSIONS -> sources.appendVersions((VersionCommand.AppendVersions) command, clock);
             case RECORD_BACKUP,
                     RECORD_OMISSION,
+                    MARK_NEW_SOURCE,
                     RECORD_SINK,
                     TRIM_VERSIONS,
                     PUT_DOCUMENTS,

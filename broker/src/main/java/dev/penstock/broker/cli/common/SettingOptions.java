@@ -31,9 +31,6 @@ import picocli.CommandLine.TypeConversionException;
 @Command
 public final class SettingOptions {
 
-    /** The command gives a new source this form, because JavaScript would round large ids in the default of the API. */
-    public static final String NEW_BIGINT = "safe";
-
     private final Map<Setting<?>, OptionSpec> options = new LinkedHashMap<>();
 
     /** For each secret, the option that names an environment variable. */
@@ -85,10 +82,7 @@ public final class SettingOptions {
     }
 
     public static SettingOptions ofSource() {
-        return new SettingOptions(
-                CaptureSettings.ALL,
-                setting -> setting.description() + " Default: "
-                        + (setting.equals(CaptureSettings.BIGINT) ? NEW_BIGINT : setting.defaultInWords()) + ".");
+        return withDefaults(CaptureSettings.AS_NEW);
     }
 
     public static SettingOptions withDefaults(List<Setting<?>> settings) {

@@ -67,8 +67,7 @@ public record Declared(List<Resource> resources, List<String> leftOut, List<Stri
 
     /** Returns the settings that give events the form which they have in production. */
     Map<String, Object> settings() {
-        Map<String, Object> settings =
-                new TreeMap<>(Map.of("numeric", "string", "bigint", source().isPresent() ? "number" : "safe"));
+        Map<String, Object> settings = new TreeMap<>(Map.of("numeric", "string", "bigint", "safe", "whole_rows", true));
         source().ifPresent(source -> source.forEachEntry(settings::put));
         settings.keySet().removeAll(Set.of("name", "url", "publication", "tables", "excluded_columns"));
         return settings;

@@ -100,9 +100,6 @@ final class SourceChangeCommands {
             String password = passwordFile.password().orElse(target.password());
             Sources sources = session.client().sources();
             Map<String, Object> given = settings.given();
-            if (sources.list().stream().noneMatch(source -> source.name().equals(name))) {
-                given.putIfAbsent(CaptureSettings.BIGINT.name(), SettingOptions.NEW_BIGINT);
-            }
             SourceInfo added = sources.add(
                     new Sources.NewSource(
                             name,

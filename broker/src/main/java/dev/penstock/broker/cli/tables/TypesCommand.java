@@ -2,11 +2,9 @@ package dev.penstock.broker.cli.tables;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.penstock.base.settings.CaptureSettings;
-import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
-import dev.penstock.broker.cli.common.SettingOptions;
 import dev.penstock.broker.cli.sources.DatabaseOptions;
 import dev.penstock.broker.features.tables.RowTypes;
 import dev.penstock.client.TableVersions;
@@ -36,10 +34,6 @@ import picocli.CommandLine.Option;
             "See docs/recipes/typescript.md and docs/recipes/java-rows.md."
         })
 public final class TypesCommand extends ClientCommand implements Runnable {
-
-    /** Settings that {@code penstock init} writes. */
-    private static final SettingValues NUMBERS =
-            SettingValues.NONE.with(CaptureSettings.BIGINT, SettingOptions.NEW_BIGINT);
 
     @Option(names = "--typescript", description = "Print types for the TypeScript client.")
     private boolean typescript;
@@ -88,7 +82,8 @@ public final class TypesCommand extends ClientCommand implements Runnable {
     }
 
     private Map<String, List<Column>> columnsFromDatabase() {
-        SourceConfig source = database.source(session.cli(), java ? "types --java" : "types --typescript", NUMBERS);
+        SourceConfig source = database.source(
+                session.cli(), java ? "types --java" : "types --typescript", CaptureSettings.OF_NEW_SOURCE);
         Map<String, List<Column>> tables;
         try {
             tables = PublishedColumns.of(source);

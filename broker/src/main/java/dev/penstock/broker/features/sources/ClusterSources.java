@@ -3,6 +3,7 @@ package dev.penstock.broker.features.sources;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
+import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.expressions.lineage.DocumentNames;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.postgres.connection.ClusterPaused;
@@ -10,6 +11,7 @@ import dev.penstock.storage.command.Command;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.AddedSource;
 import dev.penstock.storage.model.DocumentDefinition;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.FeatureSupport;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.SourceState;
@@ -38,7 +40,9 @@ public final class ClusterSources implements FeatureSupport {
 
         /** True if both are read with the same settings. */
         public boolean isAs(ConfiguredSource other) {
-            return revision == other.revision && paused == other.paused;
+            return revision == other.revision
+                    && paused == other.paused
+                    && config.options().equals(other.config.options());
         }
     }
 
@@ -66,7 +70,7 @@ public final class ClusterSources implements FeatureSupport {
                 // The slot of an added source is unused while that one is paused, but it is not free.
                 boolean taken = addedSources.stream()
                         .anyMatch(added -> added.setup().slot().equals(source.slot()));
-                all.add(wanted(source.withAdoption(source.adoptsSlot() && !taken), 0, paused, view));
+                all.add(wanted(completed(source, view).withAdoption(source.adoptsSlot() && !taken), 0, paused, view));
             }
             for (AddedSource added : addedSources) {
                 if (!isConfigured(added.name())) {
@@ -75,6 +79,18 @@ public final class ClusterSources implements FeatureSupport {
             }
             return all;
         }
+    }
+
+    /** Gives a new source of the configuration the settings that the configuration leaves out. */
+    private SourceConfig completed(SourceConfig source, MachineView view) {
+        boolean isNew = Feature.WHOLE_ROWS.isIn(state.formedAtLevel())
+                || view.source(source.name())
+                        .map(known -> view.largeValues(known.streamId()).hasNewDefaults())
+                        .orElseGet(() -> Feature.WHOLE_ROWS.isIn(view.featureLevel()));
+        return isNew
+                ? source.withOptions(
+                        CaptureSettings.OF_NEW_SOURCE.changedBy(source.options().withoutNulls()))
+                : source;
     }
 
     /** Sources that are not paused. */

@@ -2,7 +2,6 @@ package dev.penstock.broker.features.sources;
 
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
-import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Check;
 import dev.penstock.replicator.doctor.Finding;
@@ -63,7 +62,7 @@ record SourceAdmission(ClusterSources sources, Databases databases) {
                         + "; each source needs a slot of its own");
             });
         }
-        List<String> advice = sources.find(source.name()).isEmpty() ? advice(source, config, result) : List.of();
+        List<String> advice = sources.find(source.name()).isEmpty() ? advice(config, result) : List.of();
         // Asked again, because a source whose addition is repeated may have created its slot during the check.
         if (!result.slotExists() || sources.ownsSlot(source.name())) {
             return new Admitted(Optional.empty(), result.warnings(), advice);
@@ -78,8 +77,8 @@ record SourceAdmission(ClusterSources sources, Databases databases) {
         return new Admitted(Optional.of(adoption), result.warnings(), advice);
     }
 
-    /** Names the failures that the doctor will report although the source can be read, an accepted risk, and a default that can falsify ids. */
-    private List<String> advice(NewSource source, SourceConfig config, SourcePreflight.Result checked) {
+    /** Names the failures that the doctor will report although the source can be read, and an accepted risk. */
+    private List<String> advice(SourceConfig config, SourcePreflight.Result checked) {
         List<String> advice = new ArrayList<>();
         for (Finding finding : databases.examine(config, false).findings()) {
             // The source creates a missing publication by itself.
@@ -92,11 +91,6 @@ record SourceAdmission(ClusterSources sources, Databases databases) {
             } else if (finding.check() == Check.SERVER_VERSION && finding.status() == Finding.Status.WARN) {
                 advice.add(finding.sentence());
             }
-        }
-        if (source.settings().get(CaptureSettings.BIGINT).isEmpty()) {
-            advice.add(
-                    "bigint values are written as JSON numbers, which JavaScript rounds beyond 2^53; set 'bigint' to safe to write"
-                            + " these as strings, or to number to accept that");
         }
         return advice;
     }

@@ -7,6 +7,7 @@ import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.secrets.MasterKey;
 import dev.penstock.base.settings.CaptureSettings;
+import dev.penstock.base.settings.SettingValues;
 import dev.penstock.expressions.settings.SettingCodec;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.storage.command.Command;
@@ -188,7 +189,13 @@ public final class SourceSetups {
 
     private TaggedFields settings(NewSource source) {
         String owner = CaptureSettings.owner(source.name());
-        return TaggedFields.NONE.changedBy(codec.change(source.settings(), owner, TaggedFields.NONE));
+        // A source that exists keeps its values of the settings whose default is another one for a new source.
+        SettingValues unnamed = sources.added(source.name())
+                .map(stored -> SettingValues.stored(CaptureSettings.ALL, CaptureSettings.of(stored))
+                        .only(CaptureSettings.OF_NEW_SOURCE.all()::containsKey))
+                .orElseGet(() -> CaptureSettings.OF_NEW_SOURCE.only(setting -> sources.supports(setting.feature())));
+        SettingValues all = unnamed.changedBy(source.settings().withoutNulls());
+        return TaggedFields.NONE.changedBy(codec.change(all, owner, TaggedFields.NONE));
     }
 
     private byte[] encrypted(String source, String password) {

@@ -57,7 +57,7 @@ class SourceDefaultsIT {
     }
 
     @Test
-    void shouldKeepLargeIdsOrWarn() throws SQLException {
+    void shouldGiveEveryNewSourceSafeIdsAndWholeRowsAndLeaveAnExistingOneAlone() throws Exception {
         String url = database("ids", "create table t(id bigint primary key)");
 
         assertThat(run("sources add ids " + url + " --table public.*").err()).doesNotContain("bigint", "publication");
@@ -68,8 +68,23 @@ class SourceDefaultsIT {
                 .add(new Sources.NewSource("numbers", url, null, null, null, null, List.of(), null));
 
         assertThat(run("tail ids --at earliest --limit 1").out()).contains("\"9007199254740993\"");
-        assertThat(byApi.warnings()).anyMatch(warning -> warning.contains("JavaScript rounds"));
-        assertThat(run("sources add numbers " + url + " --json").out()).doesNotContain("\"safe\"");
+        assertThat(byApi.warnings()).noneMatch(warning -> warning.contains("bigint"));
+        assertThat(cluster.client().json("/v1/sources/numbers")).contains("\"bigint\":\"safe\"", "\"whole_rows\":true");
+
+        run("sources update numbers --bigint number --whole-rows false");
+        run("sources add numbers " + url);
+        String login = "url: '" + url + "'";
+        Path file = Files.writeString(
+                home.resolve("sources.yaml"),
+                "sources: [{name: numbers, " + login + ", numeric: number}, {name: filed, " + login + "}]");
+        run("apply " + file);
+
+        assertThat(cluster.client().json("/v1/sources/filed")).contains("\"bigint\":\"safe\"", "\"whole_rows\":true");
+        assertThat(run("export").out())
+                .containsOnlyOnce("bigint: number")
+                .containsOnlyOnce("whole_rows: false")
+                .doesNotContain("bigint: safe", "whole_rows: true");
+        assertThat(run("plan " + file).out()).doesNotContain("bigint", "whole_rows");
     }
 
     @Test

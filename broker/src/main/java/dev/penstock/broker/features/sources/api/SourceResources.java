@@ -87,7 +87,7 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
     public static final ResourceDefinition DEFINITION = new ResourceDefinition() {
         @Override
         public List<Setting<?>> members(JsonNode source) {
-            return Setting.joined(MEMBERS, CaptureSettings.ALL);
+            return Setting.joined(MEMBERS, CaptureSettings.AS_NEW);
         }
 
         @Override
@@ -219,12 +219,13 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
                 .toList();
     }
 
-    /** A file need not name the tables that the publication has gained in another way. */
+    /** A file need not name the tables that the publication has gained in another way, or the defaults that the source was created with. */
     @Override
     public Resource comparedWith(Resource wanted, Resource present) {
         Set<String> named = new HashSet<>(wanted.texts("tables"));
         sources.setupOf(present.name()).ifPresent(setup -> named.addAll(setup.tables()));
         ObjectNode members = present.members().deepCopy();
+        keptDefaults(wanted).forEach(name -> members.set(name, wanted.members().get(name)));
         members.set(
                 "tables",
                 Member.array(
@@ -303,14 +304,21 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
         sources.remove(source.name(), false).join();
     }
 
-    /** Only a source whose slot the file names may adopt a slot that exists, and only a form of bigint that it names is a choice. */
+    /** Only a source whose slot the file names may adopt a slot that exists. */
     private static NewSource described(Resource source) {
         ObjectNode members = source.members().deepCopy();
-        Stream.of("slot", CaptureSettings.BIGINT.name())
-                .filter(name -> !source.named().contains(name))
-                .forEach(members::remove);
+        keptDefaults(source).forEach(members::remove);
+        if (!source.named().contains("slot")) {
+            members.remove("slot");
+        }
         return RecordReader.readPart(SourceRequests.Connection.class, members)
                 .toSource(GroupNames.checked(source.name(), "source"));
+    }
+
+    /** Returns the settings that the file leaves out, and that only a creation fills in. */
+    private static Stream<String> keptDefaults(Resource source) {
+        return CaptureSettings.OF_NEW_SOURCE.byName().keySet().stream()
+                .filter(name -> !source.named().contains(name));
     }
 
     /** Returns the tables that a change adds to a source. Its others may have been dropped since. */
