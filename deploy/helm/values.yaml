@@ -26,8 +26,6 @@ restore:
   target: ""
   # The default is the newest.
   backup: ""
-  # The cluster touches no source, webhook or sink.
-  paused: false
   # Further options of penstock backup restore.
   extraArgs: []
 

@@ -1,6 +1,6 @@
 {{- $name := include "penstock.name" . }}
 {{- $restore := .Values.restore | default dict }}
-{{- if and (not $restore.target) (or $restore.backup $restore.paused) }}
+{{- if and (not $restore.target) $restore.backup }}
 {{- fail "set restore.target to the bucket or directory that has the backups, or leave out all values of restore" }}
 {{- end }}
 {{- $grace := .Values.terminationGracePeriodSeconds | default 3600 | int }}
@@ -97,9 +97,6 @@ spec:
             - --config=/etc/penstock/penstock.yaml
             {{- with $restore.backup }}
             - {{ print "--backup=" . | quote }}
-            {{- end }}
-            {{- if $restore.paused }}
-            - --paused
             {{- end }}
             {{- range $restore.extraArgs }}
             - {{ quote . }}

@@ -77,7 +77,7 @@ public final class Backups {
                 .changed();
     }
 
-    /** Resumes a cluster that was restored with {@code --paused}. Returns false if it is not paused. */
+    /** Resumes a cluster that was restored from a backup. Returns false if it is not paused. */
     public boolean resumeCluster() {
         return requests.call("POST", "/v1/cluster/resume", Json.EMPTY_OBJECT, true, Resumed.class)
                 .wasPaused();

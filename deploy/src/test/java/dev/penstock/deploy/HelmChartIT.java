@@ -29,7 +29,7 @@ class HelmChartIT {
 
         assertThat(shell.run(1, template + " \"$DEPLOY/helm\"")).contains("set image.repository");
         assertThat(shell.run(1, template + " --set replicaz=5" + Release.CHART)).contains("replicaz");
-        assertThat(shell.run(1, template + " --set restore.paused=true" + Release.CHART))
+        assertThat(shell.run(1, template + " --set restore.backup=seventh" + Release.CHART))
                 .contains("set restore.target");
     }
 
@@ -69,7 +69,7 @@ class HelmChartIT {
                 .map(each -> each.get("name").asText())
                 .containsExactly("configuration", "fetch", "restore");
         assertThat(Containers.texts(pod.at("/initContainers/2/args")))
-                .contains("s3://backups/shop", "--backup=seventh", "--paused");
+                .contains("s3://backups/shop", "--backup=seventh");
         assertThat(pod.get("securityContext").toString())
                 .contains("1000660000", "runAsNonRoot")
                 .doesNotContain("runAsGroup");

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
 class PodsIT {
     private static final String RESTORE = """
-            restore: {target: /backups, paused: true}
+            restore: {target: /backups}
             extraVolumes: [{name: backups, persistentVolumeClaim: {claimName: backups}}]
             extraVolumeMounts: [{name: backups, mountPath: /backups}]
             """;

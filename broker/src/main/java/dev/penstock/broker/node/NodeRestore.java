@@ -52,8 +52,8 @@ public final class NodeRestore {
         return found;
     }
 
-    /** For a node without {@link #obstacles}. */
-    public static void restore(NodeConfig config, StoredBackup backup, boolean paused) throws IOException {
+    /** For a node without {@link #obstacles}. The cluster will be paused, because the one that made the backup may still run. */
+    public static void restore(NodeConfig config, StoredBackup backup) throws IOException {
         try (DataDirectory directory = DataDirectory.open(config.node().dataDir())) {
             Path root = directory.root();
             if (DataDirectory.hasData(root)) {
@@ -61,7 +61,7 @@ public final class NodeRestore {
             }
             ScratchDirectory.empty(root);
             ScratchDirectory.loadLibraries(root);
-            RestoredState.write(directory, backup, paused, NodeSettings.rocks(config));
+            RestoredState.write(directory, backup, /* paused= */ true, NodeSettings.rocks(config));
         } catch (StartRefused e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -17,7 +17,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,14 +47,16 @@ abstract class OnBackedUpCluster {
         }
     }
 
-    /** Starts a new cluster on other ports. */
-    void restore(int nodes, String... options) throws Exception {
+    /** Starts a new cluster on other ports, and resumes it. */
+    void restore(int nodes) throws Exception {
+        restorePaused(nodes);
+        penstock("cluster", "resume");
+    }
+
+    void restorePaused(int nodes) throws Exception {
         cluster.replaceNodes(
                 FreePorts.several(nodes),
-                config -> penstock(Stream.concat(
-                                Stream.of("backup", "restore", target(), "--config", config.toString()),
-                                Stream.of(options))
-                        .toArray(String[]::new)));
+                config -> penstock("backup", "restore", target(), "--config", config.toString()));
         cluster.awaitReady();
     }
 

@@ -176,7 +176,7 @@ class RestoreClusterIT extends OnBackedUpCluster {
                 .until(() ->
                         isTrue("not exists (select from pg_stat_activity where application_name like 'penstock%')"));
         long logins = logins();
-        restore(1, "--paused");
+        restorePaused(1);
         client = client();
         awaitAlerts(alerts -> alerts.contains("cluster_paused"));
         assertThat(client.events(STREAM, "0", 1, Duration.ZERO).events()).hasSize(1);

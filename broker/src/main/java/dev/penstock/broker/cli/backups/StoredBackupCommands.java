@@ -260,7 +260,8 @@ final class StoredBackupCommands {
             name = "restore",
             description = {
                 "Restores a backup for one node of a new cluster.",
-                "Run it for each node before you start them. Their configuration needs a new cluster.id and cluster.secret, and the old cluster.master_key."
+                "Run it for each node before you start them. Their configuration needs a new cluster.id and cluster.secret, and the old cluster.master_key.",
+                "The cluster connects to no source, webhook, sink or target of backups until 'penstock cluster resume'."
             },
             footer = {
                 "",
@@ -271,21 +272,13 @@ final class StoredBackupCommands {
 
         private static final String NEXT_STEPS = """
                 Restore the same backup on the other nodes, if any, and start them all.
-                Then run penstock status. If Postgres no longer has the changes since the
-                backup, the source records a gap and stops. To continue and read all rows again:
-                  penstock sources resync SOURCE --yes
-                Sinks and saved offsets may be ahead of the backup: see docs/production/backup.md.""";
+                The cluster is paused: it connects to no source, webhook, sink or target of
+                backups. If it is to replace the old cluster, stop that one and run:
+                  penstock cluster resume
+                Sinks and saved offsets may be ahead of the backup: see docs/production/restore.md.""";
 
-        private static final String NEXT_STEPS_IF_PAUSED = """
-                Restore the same backup with --paused on the other nodes, if any, and start them
-                all. The cluster connects to no source, webhook, sink or target of backups.
-                If it is to replace the old cluster, stop that one and run:
-                  penstock cluster resume""";
-
-        @Option(
-                names = "--paused",
-                description =
-                        "Connect to no source, webhook, sink or target of backups until 'penstock cluster resume'. Use it for a drill, on all nodes.")
+        @Option(names = "--paused", hidden = true, description = "Has no effect, because every restore is paused.")
+        @SuppressWarnings("UnusedVariable") // Scripts give it.
         private boolean paused;
 
         @Option(names = "--backup", paramLabel = "NAME", description = "The backup to restore. Default: the newest.")
@@ -329,7 +322,7 @@ final class StoredBackupCommands {
                     ExitCode.FAILURE,
                     "backup " + id + " is damaged; nothing was changed",
                     "find a whole one with penstock backup verify, and name it with --backup");
-            NodeRestore.restore(config, backup, paused);
+            NodeRestore.restore(config, backup);
             out().println("restored " + id + " of " + time(backup.summary()) + " for node "
                     + config.node().id());
             backup.summary()
@@ -337,7 +330,7 @@ final class StoredBackupCommands {
                     .forEach(source ->
                             out().println("source " + source.name() + " has the changes up to LSN " + source.bound()));
             out().flush();
-            err().println(paused ? NEXT_STEPS_IF_PAUSED : NEXT_STEPS);
+            err().println(NEXT_STEPS);
         }
     }
 }

@@ -129,7 +129,7 @@ public final class ClusterCommand extends ClientCommand implements Callable<Inte
     @Command(
             name = "resume",
             description = {
-                "Resumes a cluster that was restored with --paused.",
+                "Resumes a cluster that was restored from a backup.",
                 "It then reads its sources, sends to its webhooks and sinks, and makes its scheduled backups. Stop the old cluster first."
             })
     static final class Resume extends ClientCommand implements Runnable {
@@ -145,6 +145,9 @@ public final class ClusterCommand extends ClientCommand implements Callable<Inte
                 session.out().println("{\"was_paused\":" + wasPaused + "}");
             } else {
                 session.out().println(wasPaused ? "the cluster is resumed" : "the cluster is not paused");
+                if (wasPaused) {
+                    session.err().println("next: penstock status, which says whether a source has stopped at a gap");
+                }
             }
         }
     }

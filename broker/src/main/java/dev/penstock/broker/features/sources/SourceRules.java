@@ -312,7 +312,7 @@ public final class SourceRules {
         return new Finding(
                 AlertCode.CLUSTER_PAUSED,
                 view.cluster(),
-                "The cluster was restored with --paused, so it reads no source, sends to no webhook or sink, and makes no scheduled backups.",
+                "The cluster was restored and is paused, so it reads no source, sends to no webhook or sink, and makes no scheduled backups.",
                 "If this is a drill, delete the cluster when you are done. If it is to replace the old cluster, stop that one and run `penstock cluster resume`.");
     }
 

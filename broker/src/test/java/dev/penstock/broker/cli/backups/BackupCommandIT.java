@@ -73,9 +73,11 @@ class BackupCommandIT {
                 .at("/backups/0/name")
                 .asText();
 
-        succeed(backup("restore", target, "--config", config, "--backup", first));
+        CliRun restore = backup("restore", target, "--config", config, "--backup", first);
 
-        assertFails(backup("restore", target, "--config", config), ExitCode.CONFLICT, "has data");
+        succeed(restore);
+        assertThat(restore.err()).contains("penstock cluster resume");
+        assertFails(backup("restore", target, "--config", config, "--paused"), ExitCode.CONFLICT, "has data");
         nodes.withNode(config, cli -> {
             succeed(CliRun.of(cli, "keys", "create", "third-key", "--scope", "monitor"));
             assertThat(succeed(CliRun.of(cli, "keys", "ls")))
@@ -84,6 +86,7 @@ class BackupCommandIT {
             assertThat(CliRun.of(cli, "status").out().replaceAll("\\s+", " "))
                     .containsPattern("history (\\S{36}), restored from old \\((?!\\1)\\S{36}\\) at Raft index "
                             + first.substring(first.lastIndexOf('_') + 1));
+            assertThat(succeed(CliRun.of(cli, "cluster", "resume"))).contains("the cluster is resumed");
         });
     }
 

@@ -139,7 +139,7 @@ final class SourceChanges {
                         .handle(call -> forget(call.parameters().source(), call.body())),
                 Api.NODE
                         .post("/v1/cluster/resume", Access.admin())
-                        .named("resumeCluster", "Resume a cluster that was restored with `--paused`.")
+                        .named("resumeCluster", "Resume a cluster that was restored from a backup.")
                         .ignoringBody()
                         .returns(200, ResumedCluster.class, "Sources, destinations and scheduled backups run.")
                         .handle(call -> service.resumeCluster().thenApply(was -> Reply.ok(new ResumedCluster(was)))));

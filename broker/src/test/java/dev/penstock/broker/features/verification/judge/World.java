@@ -302,6 +302,7 @@ final class World implements AutoCloseable {
         source("update posts set v = 'lost'");
         new Verdict(this).require();
         cluster.replaceNodes(config -> cli(home, "backup", "restore", backups, "--config", config.toString()));
+        cli(home, "cluster", "resume");
         FileTrees.delete(home);
         mayAskAboutRepeats = true;
         isNewerThanBackup = table -> !filled.contains(table);
