@@ -3487,7 +3487,7 @@ paths:
       operationId: resumeCluster
       tags:
       - node
-      summary: Resume a cluster that was restored with `--paused`.
+      summary: Resume a cluster that was restored from a backup.
       security:
       - bearer:
         - admin

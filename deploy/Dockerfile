@@ -28,9 +28,10 @@ ENV PENSTOCK_NODE__DATA_DIR=/var/lib/penstock
 VOLUME /var/lib/penstock
 EXPOSE 7800 7900
 
-# Live, not ready: a node without a leader must not be restarted for it.
+# Live, not ready: a node without a leader must not be restarted for it. The request has no key, so it checks no certificate.
 HEALTHCHECK --interval=5s --timeout=3s --start-period=30s --retries=6 \
-  CMD curl --fail --silent --output /dev/null http://127.0.0.1:7800/health/live || exit 1
+  CMD curl --fail --silent --output /dev/null http://127.0.0.1:7800/health/live \
+   || curl --fail --silent --insecure --output /dev/null https://127.0.0.1:7800/health/live || exit 1
 
 # The launcher gives its process to the JVM, so that signals reach the node.
 ENTRYPOINT ["/opt/penstock/penstock"]

@@ -62,7 +62,7 @@ services:
       timeout: 3s
       retries: 30
 
-  # Writes the configurations, once: secrets are made here and stay in the volume.
+  # Writes the configurations, once: secrets are made here and stay in the volume. All ports are on this machine, so HTTP needs no TLS.
   init:
     image: penstock:0.8.0
     build: .
@@ -73,7 +73,7 @@ services:
     command:
       - >-
         test -f /etc/penstock/client.env ||
-        penstock init --nodes n1,n2,n3 --dir /etc/penstock --client-url http://127.0.0.1:7800
+        penstock init --nodes n1,n2,n3 --dir /etc/penstock --client-url http://127.0.0.1:7800 --accept plain_http
         --database-url postgresql://penstock@postgres:5432/shop
     restart: "no"
     volumes:

@@ -83,7 +83,7 @@ sidecars: []
 # These run after the node's files are copied, and before a restore.
 initContainers: []
 
-# Set it if the nodes have http.tls. The probes and the PodMonitor then use HTTPS.
+# Set it if the nodes have http.tls, as those of penstock init do. The probes and the PodMonitor then use HTTPS.
 https: false
 
 # Environment variables, such as PENSTOCK_JAVA_OPTS or PENSTOCK_LOG__LEVEL.

@@ -12,9 +12,9 @@ scrape_configs:
     authorization:
       # The file holds ID.SECRET of a key with the scope monitor.
       credentials_file: penstock.token
-    # For nodes with http.tls:
-    # scheme: https
-    # tls_config: { ca_file: penstock-ca.crt }
+    # Remove these two lines for nodes without http.tls.
+    scheme: https
+    tls_config: { ca_file: raft-ca.crt }
     static_configs:
       # Name every node, and no load balancer.
       - targets: ['a.example:7800', 'b.example:7800', 'c.example:7800']

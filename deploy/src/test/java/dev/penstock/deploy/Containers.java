@@ -89,7 +89,8 @@ final class Containers implements AutoCloseable {
     }
 
     void awaitReady(String host, Shell.Job node) throws IOException {
-        node.awaitThat(() -> shell.succeeds("curl -fs http://" + host + ":7800/health/ready"));
+        node.awaitThat(() -> shell.succeeds(
+                "curl -fs http://%1$s:7800/health/ready || curl -fsk https://%1$s:7800/health/ready".formatted(host)));
     }
 
     static List<String> texts(JsonNode array) {

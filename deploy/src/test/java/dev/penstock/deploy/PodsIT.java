@@ -167,8 +167,9 @@ class PodsIT {
     }
 
     private String get(int number, String path) throws Exception {
-        return client("curl -s -H \"Authorization: Bearer $PENSTOCK_TOKEN\" 'http://shop-" + number + ".shop-nodes:7800"
-                + path + "'");
+        return client(
+                "curl -s --cacert \"$PENSTOCK_CA_FILE\" -H \"Authorization: Bearer $PENSTOCK_TOKEN\" 'https://shop-"
+                        + number + ".shop-nodes:7800" + path + "'");
     }
 
     private String client(String command) throws Exception {

@@ -195,6 +195,7 @@ class DeployFilesTest {
         ClusterPlan plan = ClusterPlan.create(
                 NodeAddresses.of(List.of("n1", "n2", "n3")),
                 Optional.empty(),
+                true,
                 "",
                 PlannedSource.of(
                         "postgresql://penstock@postgres:5432/shop",

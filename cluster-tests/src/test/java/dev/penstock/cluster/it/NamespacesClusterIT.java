@@ -75,6 +75,8 @@ class NamespacesClusterIT {
                 "init",
                 "--nodes",
                 machines.host(1) + "," + machines.host(2) + "," + machines.host(3),
+                "--accept",
+                "plain_http",
                 "--dir",
                 directory.toString(),
                 "--database-url",

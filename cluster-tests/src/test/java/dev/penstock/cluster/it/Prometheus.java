@@ -42,6 +42,7 @@ final class Prometheus implements AutoCloseable {
         Files.writeString(
                 directory.resolve("prometheus.yml"),
                 Files.readString(SHIPPED.resolve("prometheus.yml"))
+                        .replaceAll("(?m)^ +(scheme|tls_config):.*\\n", "")
                         .replaceAll("targets: .*", "targets: " + targets)
                         .replace("interval: 15s", "interval: 5s"));
         Files.copy(SHIPPED.resolve("penstock-rules.yml"), directory.resolve("penstock-rules.yml"));

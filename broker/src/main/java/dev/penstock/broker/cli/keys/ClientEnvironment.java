@@ -52,6 +52,12 @@ public final class ClientEnvironment {
                 + "AWS_DEFAULT_REGION=us-east-1\n";
     }
 
+    /** Returns the variables by which Penstock's clients, boto3, the AWS CLI and Node.js trust an authority. */
+    public static String trusting(Path authority) {
+        String value = "='" + authority.toAbsolutePath().normalize().toString().replace("'", "'\\''") + "'\n";
+        return "PENSTOCK_CA_FILE" + value + "AWS_CA_BUNDLE" + value + "NODE_EXTRA_CA_CERTS" + value;
+    }
+
     boolean isWanted() {
         return file != null;
     }

@@ -82,9 +82,13 @@ final class PrepareNodeCommand extends MemberCommands.OfMembers implements Runna
         if (template.hasTls("raft")) {
             files.putAll(new CertificateFiles(authority(), Instant.now()).ofNode(own, id));
         }
+        boolean issuesForHttp = template.hasHttpCertificateOf(directory.resolve(CertificateFiles.AUTHORITY));
+        if (issuesForHttp) {
+            files.putAll(new CertificateFiles(authority(), Instant.now()).forClients(own, template.clientUrl(), http));
+        }
         NewFiles.write(directory, files).forEach(session.out()::println);
         session.out().flush();
-        printNextSteps(ClusterPlan.shown(directory.resolve(own)), http, template.hasTls("http"));
+        printNextSteps(ClusterPlan.shown(directory.resolve(own)), http, template.hasTls("http") && !issuesForHttp);
     }
 
     private static String hostDirectory(Address http) {
@@ -151,10 +155,10 @@ final class PrepareNodeCommand extends MemberCommands.OfMembers implements Runna
         }
     }
 
-    private void printNextSteps(String own, Address http, boolean https) {
+    private void printNextSteps(String own, Address http, boolean lacksCertificate) {
         PrintWriter err = session.err();
         err.println("These files contain the cluster's secrets (mode 0600). Next:");
-        if (https) {
+        if (lacksCertificate) {
             err.println("  # put the new node's certificate and key where 'http.tls' in its configuration names them");
         }
         if (http.isLoopback()) {

@@ -116,7 +116,7 @@ public final class RehearseCommand implements Callable<Integer> {
     /** False if a node did not start, for example because another program has taken its port, or if the leader changed. */
     boolean rehearse(List<Address> ports, Path directory)
             throws IOException, ConfigRefused, InterruptedException, StartRefused {
-        ClusterPlan plan = ClusterPlan.create(ports, Optional.empty(), "", Optional.empty(), random);
+        ClusterPlan plan = ClusterPlan.create(ports, Optional.empty(), false, "", Optional.empty(), random);
         List<NodeConfig> configs = configs(plan, directory);
         NodeLog.begin(configs.get(0).log());
         // At its first start each node waits for the others.

@@ -1,12 +1,16 @@
 package dev.penstock.broker.cli.setup;
 
+import dev.penstock.base.config.Address;
 import dev.penstock.base.tls.CertificateAuthority;
 import dev.penstock.base.tls.CertificateAuthority.Issued;
+import java.net.URI;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Names and content of the certificate files of a cluster. */
 public record CertificateFiles(CertificateAuthority authority, Instant now) {
@@ -26,6 +30,14 @@ public record CertificateFiles(CertificateAuthority authority, Instant now) {
         files.put(directory + "/" + KEY, issued.key());
         files.put(directory + "/" + AUTHORITY, authority.certificatePem());
         return files;
+    }
+
+    /** Files for the HTTP port of one node, which clients also reach by a forwarded port of their own machine. */
+    public Map<String, String> forClients(String directory, Optional<URI> clientUrl, Address node) {
+        return forClients(
+                directory,
+                Stream.concat(clientUrl.map(URI::getHost).stream(), Stream.of(node.host(), "localhost"))
+                        .toList());
     }
 
     /** Files for the HTTP port of one node, which clients reach under these host names or addresses. */

@@ -23,11 +23,13 @@ import java.util.Optional;
  *
  * @param http one address per node; node {@code n<i>} is the i-th
  * @param clientUrl the one address for clients
+ * @param plainHttp whether nodes on other machines take keys and rows without TLS
  * @param dataDirectory empty = {@code data} beside the configuration
  */
 public record ClusterPlan(
         List<Address> http,
         Optional<URI> clientUrl,
+        boolean plainHttp,
         String dataDirectory,
         Optional<PlannedSource> source,
         String clusterId,
@@ -70,6 +72,7 @@ public record ClusterPlan(
     public static ClusterPlan create(
             List<Address> http,
             Optional<URI> clientUrl,
+            boolean plainHttp,
             String dataDirectory,
             Optional<PlannedSource> source,
             SecureRandom random) {
@@ -78,6 +81,7 @@ public record ClusterPlan(
         return new ClusterPlan(
                 List.copyOf(http),
                 clientUrl,
+                plainHttp,
                 dataDirectory,
                 source,
                 clusterId,
@@ -106,7 +110,17 @@ public record ClusterPlan(
     }
 
     private boolean hasHttps() {
-        return clientUrl.filter(url -> url.getScheme().equals("https")).isPresent();
+        return !plainHttp
+                && (!isLocal()
+                        || clientUrl
+                                .filter(url -> url.getScheme().equals("https"))
+                                .isPresent());
+    }
+
+    /** True if clients would use plain HTTP at an address that leads to nodes with TLS. */
+    boolean contradictsClientUrl() {
+        return hasHttps()
+                && clientUrl.filter(url -> url.getScheme().equals("http")).isPresent();
     }
 
     private static String id(int node) {
@@ -129,11 +143,7 @@ public record ClusterPlan(
                     .ifPresent(password -> files.put(directory + "/" + PASSWORD_FILE, password + "\n"));
             files.putAll(certificates.ofNode(directory, id(node)));
             if (hasHttps()) {
-                files.putAll(certificates.forClients(
-                        directory,
-                        List.of(
-                                clientUrl.orElseThrow().getHost(),
-                                http.get(node).host())));
+                files.putAll(certificates.forClients(directory, clientUrl, http.get(node)));
             }
         }
         files.put(CLIENT_FILE, clientEnvironment(root));
@@ -142,17 +152,13 @@ public record ClusterPlan(
     }
 
     private String clientEnvironment(Path root) {
-        String authority = root.resolve(CertificateFiles.AUTHORITY)
-                .toAbsolutePath()
-                .normalize()
-                .toString();
         List<String> urls = http.stream()
                 .map(address -> (hasHttps() ? "https://" : "http://") + address)
                 .toList();
         return "# URL and key for the client commands: set -a; . ./" + CLIENT_FILE + "; set +a\n"
                 + ClientEnvironment.text(
                         String.join(",", urls), clientUrl.map(URI::toString).orElse(""), keyId, keySecret)
-                + (hasHttps() ? "PENSTOCK_CA_FILE='" + authority.replace("'", "'\\''") + "'\n" : "");
+                + (hasHttps() ? ClientEnvironment.trusting(root.resolve(CertificateFiles.AUTHORITY)) : "");
     }
 
     private String yaml(int node) {
@@ -279,9 +285,11 @@ public record ClusterPlan(
                     + " is not enough, because clients such as Spring's use only the first one.");
         }
         if (hasHttps()) {
-            steps.add("Clients must trust " + shown(directory.resolve(CertificateFiles.AUTHORITY))
-                    + ": docs/production/tls.md, and for the AWS SDK for Java docs/recipes/aws-sdk.md");
-        } else if (clientUrl.isEmpty() && http.size() > 1) {
+            steps.add("The nodes use TLS. Clients and browsers must trust "
+                    + shown(directory.resolve(CertificateFiles.AUTHORITY)) + ", which " + CLIENT_FILE
+                    + " names: docs/production/tls.md, and for the AWS SDK for Java docs/recipes/aws-sdk.md");
+        }
+        if (clientUrl.isEmpty() && http.size() > 1) {
             steps.add("warning: there is no --client-url, and " + ClientEnvironment.ONE_NODE);
         }
         return steps;

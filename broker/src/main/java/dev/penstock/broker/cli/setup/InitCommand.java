@@ -3,6 +3,7 @@ package dev.penstock.broker.cli.setup;
 import dev.penstock.base.config.Address;
 import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.base.settings.SettingValues;
+import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.broker.cli.common.SettingOptions;
 import dev.penstock.broker.cli.sources.PlannedSource;
@@ -27,7 +28,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Writes the configuration of each node of a new cluster.",
             "Each node gets <dir>/<host>/penstock.yaml and a certificate; with several nodes on one host the directories"
-                    + " are n1, n2 and so on. <dir>/client.env has the administrator's key for the client commands."
+                    + " are n1, n2 and so on. <dir>/client.env has the administrator's key for the client commands.",
+            "Nodes on other machines use TLS on both ports, with certificates of the cluster's own authority."
         },
         footer = {
             "",
@@ -36,6 +38,8 @@ import picocli.CommandLine.Spec;
             "Three nodes on this machine: penstock init --nodes localhost,localhost,localhost"
         })
 public final class InitCommand implements Callable<Integer> {
+
+    private static final String PLAIN_HTTP = "plain_http";
 
     @Option(
             names = "--nodes",
@@ -52,8 +56,16 @@ public final class InitCommand implements Callable<Integer> {
             paramLabel = "URL",
             description =
                     "Address of a load balancer in front of the nodes, with which AWS SDKs survive the loss of a node."
-                            + " With https the nodes get certificates for it, and use TLS.")
+                            + " With https the nodes get certificates for it.")
     private @Nullable String clientUrl;
+
+    @Option(
+            names = "--accept",
+            paramLabel = "RISK",
+            split = ",",
+            description = "plain_http: nodes on other machines take keys and rows without TLS. Use it only in a private"
+                    + " network.")
+    private List<String> accepted = List.of();
 
     @Option(
             names = "--dir",
@@ -111,9 +123,16 @@ public final class InitCommand implements Callable<Integer> {
         ClusterPlan plan = ClusterPlan.create(
                 addresses,
                 Optional.ofNullable(clientUrl).map(NodeAddresses::clientUrl),
+                acceptsPlainHttp(),
                 dataDirectory,
                 source,
                 new SecureRandom());
+        if (plan.contradictsClientUrl()) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "with an http:// --client-url, keys and rows would cross the network without TLS",
+                    "use https://, or in a private network add --accept " + PLAIN_HTTP);
+        }
         List<Path> files = NewFiles.write(directory, plan.files(directory));
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();
@@ -121,5 +140,12 @@ public final class InitCommand implements Callable<Integer> {
         out.flush();
         plan.nextSteps(directory).forEach(err::println);
         return ExitCode.OK;
+    }
+
+    private boolean acceptsPlainHttp() {
+        if (!accepted.stream().allMatch(PLAIN_HTTP::equals)) {
+            throw new CommandFailed(ExitCode.USAGE, "expected " + PLAIN_HTTP + " for --accept", "");
+        }
+        return !accepted.isEmpty();
     }
 }

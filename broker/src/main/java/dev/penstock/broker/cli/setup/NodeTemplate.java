@@ -10,11 +10,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.penstock.base.config.Address;
+import dev.penstock.base.tls.PemFiles;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
 import dev.penstock.client.ClusterMembers.Member;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +24,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -93,6 +96,25 @@ public final class NodeTemplate {
     /** @param port http or raft */
     public boolean hasTls(String port) {
         return settings.path(port).path("tls").isObject();
+    }
+
+    /** Returns whether the HTTP port has the files of {@code init}, with a certificate of this authority. */
+    public boolean hasHttpCertificateOf(Path authority) {
+        JsonNode tls = settings.at("/http/tls");
+        try {
+            return tls.path("certificate_file").asText().equals(CertificateFiles.HTTP_CERTIFICATE)
+                    && tls.path("key_file").asText().equals(CertificateFiles.HTTP_KEY)
+                    && PemFiles.certificates(file.resolveSibling(CertificateFiles.HTTP_CERTIFICATE))
+                            .getFirst()
+                            .getIssuerX500Principal()
+                            .equals(PemFiles.certificates(authority).getFirst().getSubjectX500Principal());
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
+    public Optional<URI> clientUrl() {
+        return Optional.ofNullable(settings.at("/http/client_url").textValue()).map(NodeAddresses::clientUrl);
     }
 
     /** Content by file name: the configuration of the new node, and the files with secrets that lie beside the template. */

@@ -11,6 +11,7 @@ import dev.penstock.broker.cli.OnFakeApi;
 import dev.penstock.broker.cli.common.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -122,6 +123,8 @@ class MemberCommandsTest extends OnFakeApi {
                 .extracting(NodeConfig::cluster, NodeConfig::keys, NodeConfig::sqs, NodeConfig::limits)
                 .containsExactly(member.cluster(), member.keys(), member.sqs(), member.limits());
         assertThat(own.resolve("source.password")).hasContent("pw");
+        assertThat(PemFiles.certificates(own.resolve("http.crt")).getFirst().getSubjectAlternativeNames())
+                .contains(List.of(2, "c.example"));
         PemFiles.certificates(own.resolve("raft.crt"))
                 .get(0)
                 .verify(PemFiles.certificates(home.resolve("raft-ca.crt"))

@@ -59,7 +59,7 @@ class InitCommandTest {
 
         // then
         assertThat(run.exitCode()).isZero();
-        assertThat(run.out().lines()).hasSize(15).first().asString().endsWith("c/a.example/penstock.yaml");
+        assertThat(run.out().lines()).hasSize(21).first().asString().endsWith("c/a.example/penstock.yaml");
         List<NodeConfig> configs = load("a.example", "b.example", "10.0.0.3");
         NodeConfig second = configs.get(1);
         assertThat(second.node().id()).isEqualTo("n2");
@@ -67,7 +67,8 @@ class InitCommandTest {
         assertThat(second.http().bind()).isEqualTo(new Address("0.0.0.0", 7800));
         assertThat(second.raft().bind()).isEqualTo(new Address("0.0.0.0", 7900));
         assertThat(second.insecure()).isFalse();
-        assertThat(second.http().insecure()).isTrue();
+        assertThat(second.http().insecure()).isFalse();
+        assertThat(second.http().tls()).isPresent();
         assertThat(second.raft().insecure()).isFalse();
         assertThat(second.raft().tls().orElseThrow().mode()).isEqualTo(TlsMode.REQUIRE);
         assertThat(second.peers())
@@ -84,6 +85,20 @@ class InitCommandTest {
         assertThat(configs).extracting(NodeConfig::cluster).containsOnly(second.cluster());
         assertThat(configs).extracting(NodeConfig::keys).containsOnly(second.keys());
         assertThat(configs).extracting(NodeConfig::source).containsOnly(second.source());
+    }
+
+    @Test
+    void shouldUsePlainHttpOnOtherMachinesOnlyIfThatIsAccepted() throws Exception {
+        CliRun refused = init("--nodes", "a,b,c", "--client-url", "http://penstock:7800");
+        assertThat(refused.exitCode()).isEqualTo(2);
+        assertThat(refused.err()).contains("--accept plain_http");
+        assertThat(init("--nodes", "a", "--accept", "anything").exitCode()).isEqualTo(2);
+        assertThat(directory.resolve("c")).doesNotExist();
+
+        init("--nodes", "a,b,c", "--client-url", "http://penstock:7800", "--accept", "plain_http");
+
+        assertThat(load("a").get(0).http().tls()).isEmpty();
+        assertThat(directory.resolve("c/client.env")).content().contains("PENSTOCK_URL=http://a:7800");
     }
 
     @Test
@@ -113,7 +128,7 @@ class InitCommandTest {
                 .isEqualTo("hunt@er-two-2");
         try (Stream<Path> files = Files.walk(directory.resolve("c")).filter(Files::isRegularFile)) {
             assertThat(files)
-                    .hasSize(18)
+                    .hasSize(24)
                     .allSatisfy(file -> assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                             .isEqualTo("rw-------"));
         }
@@ -164,7 +179,7 @@ class InitCommandTest {
         String token = load("a").get(0).keys().get(0).id() + "."
                 + load("a").get(0).keys().get(0).secret().reveal();
         assertThat(Files.readAllLines(directory.resolve("c/client.env")))
-                .contains("PENSTOCK_URL=http://a:7800,http://b:7800,http://c:7800", "PENSTOCK_TOKEN=" + token)
+                .contains("PENSTOCK_URL=https://a:7800,https://b:7800,https://c:7800", "PENSTOCK_TOKEN=" + token)
                 // Java, JavaScript and Go read the first, Python the second.
                 .contains("AWS_REGION=us-east-1", "AWS_DEFAULT_REGION=us-east-1");
     }
@@ -291,7 +306,7 @@ class InitCommandTest {
                         .chain()
                         .get(0)
                         .getSubjectAlternativeNames())
-                .containsExactly(List.of(2, "penstock.example"), List.of(7, "10.0.0.3"));
+                .containsExactly(List.of(2, "penstock.example"), List.of(7, "10.0.0.3"), List.of(2, "localhost"));
         assertThat(directory.resolve("c/client.env"))
                 .content()
                 .contains(
