@@ -10442,7 +10442,7 @@ components:
           enum:
           - none
           - key
-          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged."
+          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged. That is the default, except for a queue, an archive and a stream of Prisma Pulse."
         key_columns:
           type: object
           maxProperties: 1000
@@ -10565,7 +10565,7 @@ components:
           enum:
           - none
           - key
-          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged."
+          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged. That is the default, except for a queue, an archive and a stream of Prisma Pulse."
         key_columns:
           type: object
           maxProperties: 1000
@@ -10750,7 +10750,7 @@ components:
           enum:
           - none
           - key
-          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged."
+          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged. That is the default, except for a queue, an archive and a stream of Prisma Pulse."
         key_columns:
           type: object
           maxProperties: 1000
@@ -10862,7 +10862,7 @@ components:
           enum:
           - none
           - key
-          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged."
+          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged. That is the default, except for a queue, an archive and a stream of Prisma Pulse."
         key_columns:
           type: object
           maxProperties: 1000
@@ -11049,7 +11049,7 @@ components:
           enum:
           - none
           - key
-          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged."
+          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged. That is the default, except for a queue, an archive and a stream of Prisma Pulse."
         key_columns:
           type: object
           maxProperties: 1000
@@ -11189,7 +11189,7 @@ components:
           enum:
           - none
           - key
-          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged."
+          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged. That is the default, except for a queue, an archive and a stream of Prisma Pulse."
         key_columns:
           type: object
           maxProperties: 1000
@@ -11328,7 +11328,7 @@ components:
           enum:
           - none
           - key
-          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged."
+          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged. That is the default, except for a queue, an archive and a stream of Prisma Pulse."
         key_columns:
           type: object
           maxProperties: 1000
@@ -11474,7 +11474,7 @@ components:
           enum:
           - none
           - key
-          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged."
+          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged. That is the default, except for a queue, an archive and a stream of Prisma Pulse."
         key_columns:
           type: object
           maxProperties: 1000
@@ -11626,7 +11626,7 @@ components:
           enum:
           - none
           - key
-          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged."
+          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged. That is the default, except for a queue, an archive and a stream of Prisma Pulse."
         key_columns:
           type: object
           maxProperties: 1000
@@ -11762,7 +11762,7 @@ components:
           enum:
           - none
           - key
-          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged."
+          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged. That is the default, except for a queue, an archive and a stream of Prisma Pulse."
         key_columns:
           type: object
           maxProperties: 1000
@@ -11951,7 +11951,7 @@ components:
           enum:
           - none
           - key
-          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged."
+          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged. That is the default, except for a queue, an archive and a stream of Prisma Pulse."
         key_columns:
           type: object
           maxProperties: 1000
@@ -12069,7 +12069,7 @@ components:
           enum:
           - none
           - key
-          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged."
+          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged. That is the default, except for a queue, an archive and a stream of Prisma Pulse."
         key_columns:
           type: object
           maxProperties: 1000
@@ -12234,7 +12234,7 @@ components:
           enum:
           - none
           - key
-          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged."
+          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged. That is the default, except for a queue, an archive and a stream of Prisma Pulse."
         key_columns:
           type: object
           maxProperties: 1000
@@ -12369,7 +12369,7 @@ components:
           enum:
           - none
           - key
-          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged."
+          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged. That is the default, except for a queue, an archive and a stream of Prisma Pulse."
         key_columns:
           type: object
           maxProperties: 1000
@@ -12540,7 +12540,7 @@ components:
           enum:
           - none
           - key
-          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged."
+          description: "With `key`, a change of a row is delivered after the earlier ones were acknowledged. That is the default, except for a queue, an archive and a stream of Prisma Pulse."
         key_columns:
           type: object
           maxProperties: 1000

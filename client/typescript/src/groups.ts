@@ -43,6 +43,7 @@ export interface GroupSettings {
     /** Receives wait while this many messages are leased; 0 is no limit. */
     max_in_flight?: number;
     dead_letter_group?: string;
+    /** With `key`, which is the default of a new group, the changes of each row come in order. */
     ordering?: 'none' | 'key';
     key_columns?: Record<string, readonly string[]>;
     mode?: 'changes' | 'rows';

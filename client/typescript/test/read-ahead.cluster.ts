@@ -52,6 +52,7 @@ class Backlog {
             start: {offset: FROM},
             filter: {tables: ['public.orders']},
             visibility_timeout: `${LEASE_MILLIS}ms`,
+            ordering: 'none',
             ...settings,
         });
         context.mock.method(performance, 'now', () => backlog.now);

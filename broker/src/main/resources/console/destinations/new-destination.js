@@ -51,14 +51,14 @@ const NewSink = component(({stream, choice, table, all, purpose}) => {
     const types = typesOf(purpose, all.types.map(({name}) => name));
     /** @type {import('../logic/sinks.js').SinkFields} */
     const untouched = purpose.keepsRows ? {mirror: 'true'} : {};
-    const [typed, set] = useForm({...firstFields(table), ordering: 'key', type: types[0] ?? '', sink: untouched});
+    const [typed, set] = useForm({...firstFields(table), type: types[0] ?? '', sink: untouched});
     const {type, sink} = typed;
     const isMirror = sink.mirror === 'true';
     const fields = isMirror ? {...typed, start: 'latest', removes: '', filter: {...typed.filter, actions: undefined}} : typed;
     const definitions = definitionsOf(all, type);
     const shown = definitions.filter(({name}) => applies(purpose, isMirror, name));
     const settings = {...purpose.types[type], ...changesOf(shown, sink)};
-    const {paced_backfill: copiesRows, ...consumer} = consumerOf(stream, fields, 'key');
+    const {paced_backfill: copiesRows, ...consumer} = consumerOf(stream, fields);
     const action = actions.createSink({...consumer, exclusive_backfill: copiesRows}, type, settings, definitions);
     return GroupForm({
         stream, choice, fields, set, action, getsEvents: !isMirror, label: LABEL, next: purpose.keepsRows ? 'destinations' : 'try',

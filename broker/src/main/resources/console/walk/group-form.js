@@ -16,7 +16,7 @@ import {useRunner} from '../ui/runner.js';
 import {issued} from './steps.js';
 
 export const DEFAULTS = {
-    name: '', filter: /** @type {Api.Filter} */ ({}), mode: 'changes', ordering: 'none', start: 'latest',
+    name: '', filter: /** @type {Api.Filter} */ ({}), mode: 'changes', ordering: 'key', start: 'latest',
     most: '', removes: '', wantsOldValues: false, shape: fieldsOf(),
 };
 
@@ -33,13 +33,13 @@ function filterOf({filter, start}) {
 
 /**
  * Defaults are left out, so that the command is as short as one that a person would type.
- * @param {string} stream @param {Fields} fields @param {string} [usualOrdering] that of its kind
+ * @param {string} stream @param {Fields} fields
  */
-export function consumerOf(stream, fields, usualOrdering = 'none') {
+export function consumerOf(stream, fields) {
     const {name, mode, ordering, start, most, removes} = fields;
     return {
         name: name || 'NAME', stream, filter: filterOf(fields), mode: mode === 'rows' ? mode : undefined,
-        ordering: ordering === usualOrdering && mode !== 'rows' ? undefined : ordering, transform: transformOf(fields.shape),
+        ordering: ordering === 'key' ? undefined : ordering, transform: transformOf(fields.shape),
         start: start === 'earliest' ? start : undefined, paced_backfill: start === 'rows' || undefined,
         max_deliveries: Number(most) || undefined, remove_unmatched: removes === '' ? undefined : removes === 'true',
     };
@@ -60,8 +60,8 @@ export const behaviour = (fields, set) => card({title: 'How it gets them'},
         ['rows', 'The newest version', 'Skips older versions that still wait. It gets no deletes and no truncates.'],
     ], onChange: (value) => set({mode: value, ordering: value === 'rows' ? 'key' : fields.ordering})}),
     fields.mode !== 'rows' && Choice({label: 'Order', value: fields.ordering, onChange: (value) => set({ordering: value}), options: [
-        ['none', 'Any order', 'A failing message holds up no other.'],
         ['key', 'In order for each row', 'A change waits until the earlier ones of its row are acknowledged.'],
+        ['none', 'Any order', 'An old state of a row can come after a newer one.'],
     ]}));
 
 /** @param {string} stream @param {Fields} fields @param {Setter} set @param {import('../consumers/transform.js').Offer} [offer] */

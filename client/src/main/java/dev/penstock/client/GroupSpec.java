@@ -68,9 +68,14 @@ public final class GroupSpec {
         return with("dead_letter_group", group);
     }
 
-    /** Delivers the changes of each row in order. In SQS the group is the queue {@code <name>.fifo}. */
+    /** Delivers the changes of each row in order. That is the default of a new group, but this also refuses an existing one without an order. */
     public GroupSpec inOrder() {
         return with("ordering", "key");
+    }
+
+    /** Delivers a change without waiting for the earlier ones of its row, so an old state of a row can come after a newer one. */
+    public GroupSpec inAnyOrder() {
+        return with("ordering", "none");
     }
 
     /**

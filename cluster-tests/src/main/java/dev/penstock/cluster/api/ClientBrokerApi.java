@@ -91,7 +91,8 @@ public final class ClientBrokerApi implements BrokerApi {
     public void createGroup(String name, String stream, String start, Duration visibility)
             throws IOException, InterruptedException {
         StartAt position = start.equals("earliest") ? StartAt.earliest() : StartAt.latest();
-        GroupSpec spec = GroupSpec.named(name).on(stream).from(position).visibleAfter(visibility);
+        GroupSpec spec =
+                GroupSpec.named(name).inAnyOrder().on(stream).from(position).visibleAfter(visibility);
         ask(() -> client.createGroup(spec));
     }
 

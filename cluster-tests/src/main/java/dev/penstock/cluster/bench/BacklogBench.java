@@ -76,6 +76,7 @@ public final class BacklogBench implements Benchmark {
         for (int i = 1; i < options.groups(); i++) {
             String name = "other-" + i;
             client.createGroup(GroupSpec.named(name)
+                    .inAnyOrder()
                     .on(ClusterRig.STREAM)
                     .from(StartAt.earliest())
                     .visibleAfter(Duration.ofHours(1)));

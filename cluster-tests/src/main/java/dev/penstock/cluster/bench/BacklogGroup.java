@@ -35,7 +35,8 @@ final class BacklogGroup {
         Backlog.write(run.postgres().jdbcUrl(), rows, 100);
         rig.awaitLogEnd(end, PATIENCE);
         PenstockClient client = GroupsBench.client(rig);
-        client.createGroup(GroupSpec.named(NAME).on(ClusterRig.STREAM).from(StartAt.earliest()));
+        client.createGroup(
+                GroupSpec.named(NAME).inAnyOrder().on(ClusterRig.STREAM).from(StartAt.earliest()));
         return new BacklogGroup(
                 client,
                 new SqsQueue(rig.node(rig.leader()).url(), rig.plan().key().token(), NAME));

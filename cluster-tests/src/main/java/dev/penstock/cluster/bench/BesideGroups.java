@@ -55,7 +55,10 @@ public final class BesideGroups {
                 report,
                 "waiting",
                 options.waiting(),
-                i -> GroupSpec.named("waiting-" + i).on(ClusterRig.STREAM).ofTables(List.of("public.other_" + i)));
+                i -> GroupSpec.named("waiting-" + i)
+                        .inAnyOrder()
+                        .on(ClusterRig.STREAM)
+                        .ofTables(List.of("public.other_" + i)));
     }
 
     void scanning(Report report) throws Exception {
@@ -67,6 +70,7 @@ public final class BesideGroups {
                 "scanning",
                 options.scanning(),
                 i -> GroupSpec.named("scanning-" + i)
+                        .inAnyOrder()
                         .on(ClusterRig.STREAM)
                         .from(StartAt.earliest())
                         .matching("record.status == 'never " + i + "'"));

@@ -146,7 +146,8 @@ public final class DocumentsBench implements Benchmark {
 
     /** Each delay begins before the update, so it includes the commit. */
     private Samples delays(PenstockClient client, Connection connection) throws SQLException {
-        client.createGroup(GroupSpec.named(NAME).on(ClusterRig.STREAM).ofTables(List.of("documents." + NAME)));
+        client.createGroup(
+                GroupSpec.named(NAME).inAnyOrder().on(ClusterRig.STREAM).ofTables(List.of("documents." + NAME)));
         double[] millis = new double[options.changes()];
         try (PreparedStatement update =
                 connection.prepareStatement("update shop.items set quantity = quantity + 1 where id = ?")) {

@@ -36,8 +36,9 @@ final class ExcludeBench {
         long start = rig.logEnd();
         SinksBench.writeRound(run, rig, options);
         rig.awaitLogEnd(start + options.rows(), PATIENCE);
-        client.createGroup(GroupSpec.named(PLAIN).on(ClusterRig.STREAM));
+        client.createGroup(GroupSpec.named(PLAIN).inAnyOrder().on(ClusterRig.STREAM));
         client.createGroup(GroupSpec.named(EXCLUDING)
+                .inAnyOrder()
                 .on(ClusterRig.STREAM)
                 .with(GroupUpdate.none().withSettings(Map.of("transform", TRANSFORM))));
         Rounds<String> rates = run.measure(

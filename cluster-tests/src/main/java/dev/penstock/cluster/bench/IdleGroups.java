@@ -72,8 +72,10 @@ final class IdleGroups {
     private double measure(Kind kind) throws Exception {
         int groups = kind == Kind.NONE ? 0 : options.idleGroups();
         for (int i = 0; i < groups; i++) {
-            client.createGroup(
-                    GroupSpec.named("idle-" + i).on(ClusterRig.STREAM).ofTables(List.of("public.other")));
+            client.createGroup(GroupSpec.named("idle-" + i)
+                    .inAnyOrder()
+                    .on(ClusterRig.STREAM)
+                    .ofTables(List.of("public.other")));
         }
         List<CompletableFuture<Received>> waiting = new ArrayList<>();
         if (kind == Kind.WAITING) {

@@ -48,6 +48,7 @@ final class LiveRows implements AutoCloseable {
         this.client = client;
         this.perSecond = perSecond;
         client.createGroup(GroupSpec.named(GROUP)
+                .inAnyOrder()
                 .on(ClusterRig.STREAM)
                 .ofTables(List.of("public." + TABLE))
                 .visibleAfter(LEASE));

@@ -60,6 +60,7 @@ final class ManyLeases {
         rig.awaitLogEnd(end, PATIENCE);
         for (int i = 0; i < groups; i++) {
             client.createGroup(GroupSpec.named("leases-" + i)
+                    .inAnyOrder()
                     .on(ClusterRig.STREAM)
                     .from(StartAt.earliest())
                     .visibleAfter(LEASE));

@@ -46,6 +46,7 @@ final class RareMatch {
 
     void measure(Report report) throws Exception {
         client.createGroup(GroupSpec.named(GROUP)
+                .inAnyOrder()
                 .on(ClusterRig.STREAM)
                 .ofTables(List.of("public." + Backlog.TABLE))
                 .matching("record.status == '" + RARE + "'"));

@@ -68,10 +68,10 @@ public final class TimersBench implements Benchmark {
         PenstockClient client = GroupsBench.client(rig);
         Report report = new Report("timers");
         long leader = rig.process(rig.leader()).pid();
-        client.createGroup(GroupSpec.named(LIVE).ofTables(List.of("public.clicks")));
+        client.createGroup(GroupSpec.named(LIVE).inAnyOrder().ofTables(List.of("public.clicks")));
         report.put("heap_before_mib", NodeHeap.liveBytes(leader) >> 20);
         client.timers().add(NAME, null, Timers.Rule.of("jobs", "due_at", "status = 'new'"));
-        client.createGroup(GroupSpec.named(NAME).ofTables(List.of("timers." + NAME)));
+        client.createGroup(GroupSpec.named(NAME).inAnyOrder().ofTables(List.of("timers." + NAME)));
 
         sql.execute("update jobs set due_at = now() + '1s' + id * interval '47ms' where id <= " + SINGLE_ROWS);
         Samples late = lateness(client);

@@ -42,7 +42,7 @@ final class FaultRun {
         cluster.client().groups().forEach(group -> cluster.client().deleteGroup(group.name()));
         for (Trial.Group group : GROUPS) {
             GroupSpec spec = group(group.name());
-            cluster.client().createGroup(group.ordered() ? spec.inOrder() : spec);
+            cluster.client().createGroup(group.ordered() ? spec.inOrder() : spec.inAnyOrder());
         }
     }
 
@@ -60,7 +60,7 @@ final class FaultRun {
         String name = turn.fault().name();
         try {
             turn.fault().preparation().play(scene);
-            cluster.client().createGroup(group(PROBE_GROUP));
+            cluster.client().createGroup(group(PROBE_GROUP).inAnyOrder());
             Trial.Outcome outcome = new Trial(cluster.rig(), cluster.postgres(), (double) rowsPerSecond)
                     .observe(GROUPS, turn.seed(), this::strike);
             cluster.client().deleteGroup(PROBE_GROUP);

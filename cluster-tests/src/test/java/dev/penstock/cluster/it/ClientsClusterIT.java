@@ -161,7 +161,7 @@ class ClientsClusterIT {
                 .visibleAfter(LEASE)
                 .ofTables(List.of("public.orders"))
                 .matching("record.note like 'round %'");
-        return queue.isOrdered() ? spec.inOrder() : spec;
+        return queue.isOrdered() ? spec.inOrder() : spec.inAnyOrder();
     }
 
     private static boolean areAtWork(List<DrainedQueue> queues) {

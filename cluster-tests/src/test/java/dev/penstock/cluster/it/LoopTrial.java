@@ -38,6 +38,7 @@ final class LoopTrial implements AutoCloseable {
         // No lease runs out, so only a loop can pass a message on.
         cluster.client()
                 .createGroup(settings.apply(GroupSpec.named(name)
+                        .inAnyOrder()
                         .ofTables(List.of("public." + name))
                         .visibleAfter(Duration.ofHours(2))));
     }

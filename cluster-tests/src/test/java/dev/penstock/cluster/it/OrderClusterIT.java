@@ -95,10 +95,8 @@ class OrderClusterIT {
         cluster.addSource();
         KeyOrderWatch watch = new KeyOrderWatch();
         try (WebhookReceiver receiver = new WebhookReceiver(watch)) {
-            GroupSpec group = cluster.group("hook")
-                    .inOrder()
-                    .ofTables(List.of("public.orders"))
-                    .matching("record.note like 'round %'");
+            GroupSpec group =
+                    cluster.group("hook").ofTables(List.of("public.orders")).matching("record.note like 'round %'");
             Webhooks.Settings endpoint = new Webhooks.Settings(
                     receiver.url(), null, null, Duration.ofSeconds(1), null, null, Map.of(), null, null);
             String secret = cluster.client().webhooks().create(group, endpoint).secret();

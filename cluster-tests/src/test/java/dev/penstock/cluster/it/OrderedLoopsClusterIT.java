@@ -55,7 +55,7 @@ class OrderedLoopsClusterIT {
         List<String> groups = List.of("lanes-java", "lanes-ts", "lanes-py");
         groups.forEach(name ->
                 cluster.client().createGroup(cluster.group(name).inOrder().visibleAfter(Duration.ofSeconds(10))));
-        cluster.client().createGroup(cluster.group("unordered-py").visibleAfter(Duration.ofSeconds(10)));
+        cluster.client().createGroup(cluster.group("unordered-py").inAnyOrder().visibleAfter(Duration.ofSeconds(10)));
         cluster.postgres()
                 .execute("insert into orders (status, note) select 'new', '0' from generate_series(1, " + ROWS + ")");
         Queue<String> handled = new ConcurrentLinkedQueue<>();

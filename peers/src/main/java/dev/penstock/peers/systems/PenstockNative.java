@@ -66,7 +66,7 @@ final class PenstockNative extends PenstockCluster implements Broker.Pushing, Br
 
     private static GroupSpec group(String name, String table, boolean ordered) {
         GroupSpec group = GroupSpec.named(name).ofTables(List.of("public." + table));
-        return ordered ? group.inOrder() : group;
+        return ordered ? group.inOrder() : group.inAnyOrder();
     }
 
     @Override

@@ -9,9 +9,9 @@ import dev.penstock.broker.cli.common.ParentCommand;
 import dev.penstock.broker.cli.common.SettingOptions;
 import dev.penstock.broker.cli.groups.NewBackfillOptions;
 import dev.penstock.broker.cli.groups.NewGroupOptions;
+import dev.penstock.broker.cli.groups.OrderingOption;
 import dev.penstock.broker.cli.streams.TransformOptions;
 import dev.penstock.client.GroupSpec;
-import dev.penstock.client.GroupUpdate;
 import dev.penstock.client.Sinks;
 import dev.penstock.client.Transform;
 import dev.penstock.sinks.types.SinkTypes;
@@ -20,7 +20,6 @@ import dev.penstock.sinks.types.webhook.EndpointSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -64,12 +63,6 @@ final class AddSinkCommand extends ParentCommand {
     @Command
     static final class OfType extends ClientCommand implements Callable<Integer> {
 
-        /** Names of the HTTP API. */
-        private enum Ordering {
-            none,
-            key
-        }
-
         private final SinkType type;
 
         @Parameters(
@@ -84,12 +77,8 @@ final class AddSinkCommand extends ParentCommand {
         @Mixin
         private final NewGroupOptions newGroup = new NewGroupOptions();
 
-        @Option(
-                names = "--ordering",
-                paramLabel = "none|key",
-                description =
-                        "key: write a change only after the earlier changes of its row. Default: key, but none for a webhook.")
-        private @Nullable Ordering ordering;
+        @Mixin
+        private final OrderingOption ordering = new OrderingOption();
 
         @Mixin
         private final SettingOptions groupSettings;
@@ -120,10 +109,8 @@ final class AddSinkCommand extends ParentCommand {
 
         @Override
         public Integer call() {
-            GroupUpdate ordered = transform
-                    .with(groupSettings, Transform::none)
-                    .withSettings(ordering == null ? Map.of() : Map.of("ordering", ordering.name()));
-            GroupSpec group = newGroup.of(sink, session, type.defaultStart()).with(ordered);
+            GroupSpec group = ordering.applyTo(newGroup.of(sink, session, type.defaultStart())
+                    .with(transform.with(groupSettings, Transform::none)));
             // Standard input can be read only once.
             Map<String, Object> given = settings.given();
             Sinks sinks = session.client().sinks();

@@ -11,6 +11,7 @@ import dev.penstock.broker.cli.common.SettingOptions;
 import dev.penstock.broker.cli.groups.FilterChangeOptions;
 import dev.penstock.broker.cli.groups.NewBackfillOptions;
 import dev.penstock.broker.cli.groups.NewGroupOptions;
+import dev.penstock.broker.cli.groups.OrderingOption;
 import dev.penstock.broker.cli.groups.ReviewedUpdate;
 import dev.penstock.broker.cli.streams.TransformOptions;
 import dev.penstock.client.GroupSpec;
@@ -57,10 +58,7 @@ public final class WebhooksCommand extends ParentCommand {
             name = "add",
             aliases = "create",
             description = "Creates a group whose messages are sent to an endpoint, and shows the signing secret once.",
-            footer = {
-                "",
-                "Example: penstock webhooks add orders https://example.com/hook --table public.orders --ordering key"
-            })
+            footer = {"", "Example: penstock webhooks add orders https://example.com/hook --table public.orders"})
     static final class Add extends ClientCommand implements Runnable {
 
         @Parameters(
@@ -75,19 +73,8 @@ public final class WebhooksCommand extends ParentCommand {
         @Mixin
         private final NewGroupOptions newGroup = new NewGroupOptions();
 
-        /** Names of the HTTP API. */
-        private enum Ordering {
-            none,
-            key
-        }
-
-        @Option(
-                names = "--ordering",
-                paramLabel = "none|key",
-                defaultValue = "none",
-                description =
-                        "key: send a change only after the earlier changes of its row were accepted. Default: none, but key with --mode rows.")
-        private Ordering ordering = Ordering.none;
+        @Mixin
+        private final OrderingOption ordering = new OrderingOption();
 
         @Mixin
         private final SettingOptions settings = SettingOptions.ofGroup(KindSettings.of(ConsumerKind.WEBHOOK));
@@ -109,7 +96,7 @@ public final class WebhooksCommand extends ParentCommand {
         public void run() {
             GroupSpec group = newGroup.of(webhook, session)
                     .with(transform.withFormat(endpoint.formatOfTransform()).with(settings, Transform::none));
-            group = (ordering == Ordering.key ? group.inOrder() : group).with(endpoint.generated.update());
+            group = ordering.applyTo(group).with(endpoint.generated.update());
             group = backfill.applyTo(group);
             show(session, session.client().webhooks().create(group, endpoint.settings(url)));
             session.err().println("next: penstock webhooks test " + webhook);

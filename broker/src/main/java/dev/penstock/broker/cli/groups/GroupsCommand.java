@@ -69,24 +69,13 @@ public final class GroupsCommand extends ParentCommand {
         @Mixin
         private final UntilOption until = new UntilOption();
 
-        /** Names of the HTTP API. */
-        private enum Ordering {
-            none,
-            key
-        }
-
-        @Option(
-                names = "--ordering",
-                paramLabel = "none|key",
-                defaultValue = "none",
-                description =
-                        "key: deliver the changes of each row in order. In SQS the queue is NAME.fifo. Default: none.")
-        private Ordering ordering = Ordering.none;
+        @Mixin
+        private final OrderingOption ordering = new OrderingOption();
 
         @Option(
                 names = "--key-column",
                 paramLabel = "SCHEMA.TABLE=COLUMN[,COLUMN]",
-                description = "With --ordering key: order by these columns instead of the primary key, such as"
+                description = "Order by these columns instead of the primary key, such as"
                         + " public.orders=customer_id. The table may be a pattern. May be repeated.")
         private Map<String, String> keyColumns = Map.of();
 
@@ -125,7 +114,7 @@ public final class GroupsCommand extends ParentCommand {
 
         private GroupSpec spec() {
             GroupSpec spec = newGroup.of(group, session).with(transform.with(settings, Transform::none));
-            spec = ordering == Ordering.key ? spec.inOrder() : spec;
+            spec = ordering.applyTo(spec);
             spec = until.position(session).map(spec::until).orElse(spec);
             spec = pulse ? spec.forPulse() : spec;
             for (Map.Entry<String, String> column : keyColumns.entrySet()) {

@@ -25,7 +25,7 @@ import java.util.OptionalLong;
  * @param gate for a receiver with a budget of its own
  * @param followerIndex Raft index up to which the node that forwards the request reads events itself, or 0. Messages may
  *     then come without the JSON of their event
- *
+ * @param onePerKey whether an ordered group puts at most one message of each key into the response
  */
 public record ReceiveRequest(
         String group,
@@ -38,7 +38,8 @@ public record ReceiveRequest(
         Optional<ReadGate> gate,
         long followerIndex,
         ResponseForm form,
-        Retries retries) {
+        Retries retries,
+        boolean onePerKey) {
 
     public static final int MAX_MESSAGES = 1_000;
 
@@ -73,7 +74,8 @@ public record ReceiveRequest(
                 Optional.empty(),
                 0,
                 ResponseForm.PLAIN,
-                Retries.ANY);
+                Retries.ANY,
+                false);
     }
 
     /** A request that is refused at the in-flight limit, and cannot be repeated. */
@@ -93,12 +95,24 @@ public record ReceiveRequest(
                 Optional.of(own),
                 followerIndex,
                 form,
-                retries);
+                retries,
+                onePerKey);
     }
 
     public ReceiveRequest withFollowerIndex(long index) {
         return new ReceiveRequest(
-                group, max, waitMillis, visibilityMillis, maxBytes, waitsAtLimit, attempt, gate, index, form, retries);
+                group,
+                max,
+                waitMillis,
+                visibilityMillis,
+                maxBytes,
+                waitsAtLimit,
+                attempt,
+                gate,
+                index,
+                form,
+                retries,
+                onePerKey);
     }
 
     public ReceiveRequest in(ResponseForm wanted) {
@@ -113,7 +127,24 @@ public record ReceiveRequest(
                 gate,
                 followerIndex,
                 wanted,
-                retries);
+                retries,
+                onePerKey);
+    }
+
+    public ReceiveRequest withOnePerKey(boolean wanted) {
+        return new ReceiveRequest(
+                group,
+                max,
+                waitMillis,
+                visibilityMillis,
+                maxBytes,
+                waitsAtLimit,
+                attempt,
+                gate,
+                followerIndex,
+                form,
+                retries,
+                wanted);
     }
 
     /** Limits the messages that have a failed delivery. */
@@ -138,7 +169,8 @@ public record ReceiveRequest(
                 gate,
                 followerIndex,
                 form,
-                wanted);
+                wanted,
+                onePerKey);
     }
 
     /** The request's visibility timeout, else the group's. */
@@ -150,8 +182,11 @@ public record ReceiveRequest(
     GrantPlan planWith(GrantPlanner grants, GroupState of) {
         return !canReleaseSurplus(of) && hasTransform(of)
                 ? grants.next(
-                        Math.min(max, MAX_UNRELEASABLE_MESSAGES), Math.min(maxBytes, MAX_UNRELEASABLE_BYTES), retries)
-                : grants.next(max, maxBytes, retries);
+                        Math.min(max, MAX_UNRELEASABLE_MESSAGES),
+                        Math.min(maxBytes, MAX_UNRELEASABLE_BYTES),
+                        retries,
+                        onePerKey)
+                : grants.next(max, maxBytes, retries, onePerKey);
     }
 
     /** Returns the size at which the messages of a grant are cut off, because the plan knows only their stored size. */

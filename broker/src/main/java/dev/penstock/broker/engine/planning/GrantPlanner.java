@@ -35,6 +35,11 @@ public sealed interface GrantPlanner permits UnorderedGrantPlanner, OrderedGrant
 
     GrantPlan next(int max, long maxBytes, Retries retries);
 
+    /** @param onePerKey whether no two of the messages may have a key in common. Only those of an ordered group have keys */
+    default GrantPlan next(int max, long maxBytes, Retries retries, boolean onePerKey) {
+        return next(max, maxBytes, retries);
+    }
+
     /** The plan made last is proposed: the next one of the round begins where it ends. */
     void accept(GrantPlan plan);
 }

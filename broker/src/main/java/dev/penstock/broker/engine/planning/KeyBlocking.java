@@ -50,6 +50,7 @@ final class KeyBlocking {
         boolean redriven = RedrivenOffset.isRedriven(offset);
         return (!redriven && blocked.holds(order, offset))
                 || (!subjectsOut.isEmpty() && isOut(order))
+                || picks.excludes(order)
                 || (!picks.barriers.isEmpty() && picks.barriers.contains(order.subject()))
                 || (order.isBarrier() && (picks.subjects.contains(order.subject()) || waitsForOthers(order, offset)))
                 || isBehind(order.key(), offset, picks)

@@ -3,6 +3,7 @@ package dev.penstock.broker.engine.planning;
 import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.UnsettledMessage;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The messages picked for one plan of an ordered group, within its limits. */
 final class KeyedPicks {
@@ -31,7 +33,11 @@ final class KeyedPicks {
     private long bytes;
     boolean full;
 
-    KeyedPicks(int max, long maxBytes) {
+    /** The keys of the messages, if no two of them may have one in common. */
+    private final @Nullable Set<Long> takenKeys;
+
+    KeyedPicks(int max, long maxBytes, boolean onePerKey) {
+        this.takenKeys = onePerKey ? new HashSet<>() : null;
         this.max = max;
         this.maxBytes = maxBytes;
         this.full = max <= 0;
@@ -73,7 +79,15 @@ final class KeyedPicks {
         return true;
     }
 
+    /** Returns whether the message must wait for another response, because this one has a message of its key. */
+    boolean excludes(KeyOrder order) {
+        return takenKeys != null && Arrays.stream(order.keys()).anyMatch(takenKeys::contains);
+    }
+
     private void note(KeyOrder order) {
+        if (takenKeys != null) {
+            Arrays.stream(order.keys()).forEach(takenKeys::add);
+        }
         subjects.add(order.subject());
         if (order.isBarrier()) {
             barriers.add(order.subject());

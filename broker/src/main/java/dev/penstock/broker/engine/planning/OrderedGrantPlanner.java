@@ -108,9 +108,14 @@ public final class OrderedGrantPlanner implements GrantPlanner {
 
     @Override
     public GrantPlan next(int max, long maxBytes, Retries retries) {
+        return next(max, maxBytes, retries, false);
+    }
+
+    @Override
+    public GrantPlan next(int max, long maxBytes, Retries retries, boolean onePerKey) {
         long readPosition = blocked.readPosition();
         int share = (int) Math.min(max, Math.max(MAX_BESIDE_OTHERS, max - held));
-        KeyedPicks picks = new KeyedPicks(Math.min(share, room), maxBytes);
+        KeyedPicks picks = new KeyedPicks(Math.min(share, room), maxBytes, onePerKey);
         blocking.begin(picks);
         readOn();
         boolean more = ready.fill(new Filling(picks), retries);

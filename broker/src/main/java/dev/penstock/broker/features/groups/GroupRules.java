@@ -34,15 +34,7 @@ public final class GroupRules {
                 new GroupRule(AlertCode.FILTER_FAILING, Group::filterFails, GroupRules::filter),
                 new GroupRule(AlertCode.GROUP_STALLED, group -> group.stall().isPresent(), GroupRules::stalled),
                 new GroupRule(AlertCode.MESSAGES_WAITING, Group::waits, GroupRules::waiting),
-                new GroupRule(
-                        AlertCode.QUEUE_SHADOWS_GROUP,
-                        group -> group.unused().filter(UnusedQueue::shadows).isPresent(),
-                        GroupRules::shadows),
-                new GroupRule(
-                        AlertCode.QUEUE_UNUSED,
-                        group ->
-                                group.unused().filter(queue -> !queue.shadows()).isPresent(),
-                        GroupRules::unused));
+                new GroupRule(AlertCode.QUEUE_UNUSED, group -> group.unused().isPresent(), GroupRules::unused));
     }
 
     private static Finding lost(Group group) {
@@ -158,19 +150,6 @@ public final class GroupRules {
                 "Start or speed up its consumers; `penstock groups messages " + group.name() + "` shows what waits.");
     }
 
-    private static Finding shadows(Group group) {
-        UnusedQueue queue = group.unused().orElseThrow();
-        String meant = queue.meant().orElseThrow();
-        return new Finding(
-                AlertCode.QUEUE_SHADOWS_GROUP,
-                group.subject(),
-                "The queue " + queue.name()
-                        + " gets no changes, and no message was sent to it. The changes are in the queue " + meant
-                        + ".",
-                renaming(meant, group) + " If you want both queues, the first message to " + queue.name()
-                        + " ends this alert.");
-    }
-
     private static Finding unused(Group group) {
         UnusedQueue queue = group.unused().orElseThrow();
         return new Finding(
@@ -180,12 +159,8 @@ public final class GroupRules {
                         + queue.meant()
                                 .map(meant -> " They may mean the queue " + meant + ".")
                                 .orElse(""),
-                "If the name is right, the first message ends this alert. "
-                        + renaming(queue.meant().orElse("that they need"), group));
-    }
-
-    private static String renaming(String meant, Group group) {
-        return "A framework creates such a queue for a wrong name. In that case give the consumers the queue " + meant
-                + ", and then run `penstock groups delete " + group.name() + "`.";
+                "If the name is right, the first message ends this alert. A framework creates such a queue for a wrong name. In that case give the consumers the queue "
+                        + queue.meant().orElse("that they need")
+                        + ", and then run `penstock groups delete " + group.name() + "`.");
     }
 }

@@ -24,7 +24,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Finds the queues for own messages that nobody sends to, although consumers poll them or they have the name of a group of changes. A
+ * Finds the queues for own messages that nobody sends to, although consumers poll them. A
  * framework creates such a queue when its listener has a wrong name. Nothing of this is stored. One thread.
  */
 public final class UnusedQueues {
@@ -100,32 +100,19 @@ public final class UnusedQueues {
         List<GroupState> pulled = all.stream()
                 .filter(group -> ConsumerKind.of(view, group).can(Ability.RECEIVE))
                 .toList();
-        Map<String, List<String>> ofChanges = pulled.stream()
-                .filter(group -> group.config().queue().isEmpty())
-                .map(UnusedQueues::queueName)
-                .collect(Collectors.groupingBy(MeantGroup::stem));
-        queues.entrySet()
-                .removeIf(queue -> now >= queue.getValue().polledUntilMillis
-                        && !ofChanges.containsKey(MeantGroup.stem(queue.getKey().name())));
+        queues.values().removeIf(watch -> now >= watch.polledUntilMillis);
         long eachMillis = SEARCH_MILLIS / Math.max(1, queues.size());
         queues.forEach((queue, watch) -> proceed(view, queue, watch.search, eachMillis));
         queues.values().removeIf(watch -> !watch.search.hasFoundNone());
 
+        QueueNames names = QueueNames.among(all);
         List<String> others = pulled.stream()
                 .filter(group -> !queues.containsKey(group))
-                .map(UnusedQueues::queueName)
+                .flatMap(group -> names.of(group).stream())
                 .toList();
         compareNames(queues, others);
         Map<Integer, UnusedQueue> found = new HashMap<>();
-        queues.forEach((queue, watch) -> {
-            String name = queueName(queue);
-            List<String> shadowed = ofChanges.get(MeantGroup.stem(name));
-            found.put(
-                    queue.id(),
-                    shadowed == null
-                            ? new UnusedQueue(name, watch.meant, false)
-                            : new UnusedQueue(name, MeantGroup.of(name, shadowed), true));
-        });
+        queues.forEach((queue, watch) -> found.put(queue.id(), new UnusedQueue(queueName(queue), watch.meant)));
         return found;
     }
 

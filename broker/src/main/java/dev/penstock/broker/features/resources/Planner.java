@@ -6,7 +6,6 @@ import dev.penstock.broker.engine.resources.Change;
 import dev.penstock.broker.engine.resources.Kind;
 import dev.penstock.broker.engine.resources.Problem;
 import dev.penstock.broker.engine.resources.Resource;
-import dev.penstock.sinks.types.settings.SinkSettings;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -29,8 +28,6 @@ public final class Planner {
 
     /** A key or a webhook always has one, so a file that leaves it out keeps it. */
     private static final String SECRET = "secret";
-
-    private static final String MAX_DELIVERIES = "max_deliveries";
 
     private Planner() {}
 
@@ -62,20 +59,27 @@ public final class Planner {
         if (before.isEmpty()) {
             return Optional.of(new Change(Change.Action.CREATE, wanted, before, List.of()));
         }
-        ObjectNode present = before.get().members();
+        Optional<Change> change = difference(FormerDefaults.keptIn(wanted, before.get()), before.get());
+        // A replacement is a creation, and so has today's defaults.
+        return change.filter(found -> found.action() == Change.Action.REPLACE)
+                .flatMap(replacement -> difference(wanted, before.get()))
+                .or(() -> change);
+    }
+
+    private static Optional<Change> difference(Resource wanted, Resource before) {
+        ObjectNode present = before.members();
         List<String> differing = Stream.concat(wanted.members().propertyStream(), present.propertyStream())
                 .map(Map.Entry::getKey)
                 .distinct()
                 .filter(name -> !INITIAL.contains(name)
                         && !present.path(name).equals(wanted.members().path(name)))
                 .toList();
-        if (wanted.kind() != before.get().kind()
-                || (wanted.kind().isGroup() && !Collections.disjoint(differing, FIXED))) {
-            return Optional.of(new Change(Change.Action.REPLACE, wanted, before, differing));
+        if (wanted.kind() != before.kind() || (wanted.kind().isGroup() && !Collections.disjoint(differing, FIXED))) {
+            return Optional.of(new Change(Change.Action.REPLACE, wanted, Optional.of(before), differing));
         }
         return differing.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Change(Change.Action.UPDATE, wanted, before, differing));
+                : Optional.of(new Change(Change.Action.UPDATE, wanted, Optional.of(before), differing));
     }
 
     private static Resource withStoredValues(Resource wanted, Optional<Resource> before, List<Problem> problems) {
@@ -84,12 +88,6 @@ public final class Planner {
         if (!members.has(SECRET)
                 && (wanted.kind() == Kind.KEY || (wanted.kind() == Kind.WEBHOOK && stored.has(SECRET)))) {
             members.set(SECRET, Resource.STORED);
-        }
-        // An upgrade must not make a file differ from the sink that it has created.
-        if (wanted.kind() == Kind.SINK
-                && !wanted.named().contains(MAX_DELIVERIES)
-                && stored.path(MAX_DELIVERIES).asInt() == SinkSettings.RELEASED_MAX_DELIVERIES) {
-            members.set(MAX_DELIVERIES, stored.get(MAX_DELIVERIES));
         }
         for (String name : new TreeSet<>(wanted.secrets())) {
             fill(members, stored, name, wanted.key() + "." + name, problems);

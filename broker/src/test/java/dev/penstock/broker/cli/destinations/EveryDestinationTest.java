@@ -176,7 +176,7 @@ class EveryDestinationTest {
         assertThat(client.sinks().listWithWebhooks()).map(SinkInfo::type).containsExactly("memory", "webhook");
         assertThat(client.webhooks().list()).map(WebhookInfo::url).containsExactly("https://example.com/t0ken");
         assertThat(run("sinks show hook --json"))
-                .contains("\"headers\":{\"x-key\":true}", "\"ordering\":\"none\"")
+                .contains("\"headers\":{\"x-key\":true}", "\"ordering\":\"key\"")
                 .doesNotContain("s3cret", "whsec_");
         assertThat(viewed("/v1/sinks?all=true")).contains("https://example.com").doesNotContain("t0ken");
         assertThat(node.webhooks.service.named("hook").group().config().maxDeliveries())

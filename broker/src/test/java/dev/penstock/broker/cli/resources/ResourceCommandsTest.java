@@ -73,24 +73,43 @@ class ResourceCommandsTest {
     void shouldLoseAPositionOnlyWhenTold() throws IOException {
         cluster.apply("groups: [{name: g, max_deliveries: 3}]");
         cluster.node.groups.insert(5);
-        String ordered = "groups: [{name: other}, {name: g, ordering: key}]";
+        String unordered = "groups: [{name: other}, {name: g, ordering: none}]";
 
         assertThat(cluster.apply("groups: [{name: g}]")).contains("max_deliveries: 3 -> 0");
-        assertThat(cluster.with(ordered, "apply", "--prune").exitCode()).isEqualTo(4);
+        assertThat(cluster.with(unordered, "apply", "--prune").exitCode()).isEqualTo(4);
         assertThat(cluster.status(
                         "POST",
                         "/v1/resources/apply",
                         TestNode.ADMIN,
                         "{\"resources\":{\"queues\":[{\"name\":\"g\"}]}}"))
                 .isEqualTo(409);
-        assertThat(cluster.with("groups: [{name: g, ordering: key, start: {offset: 99}}]", "apply", "--allow-replace")
+        assertThat(cluster.with("groups: [{name: g, ordering: none, start: {offset: 99}}]", "apply", "--allow-replace")
                         .exitCode())
                 .isEqualTo(2);
         assertThat(cluster.node.groups.service.list()).hasSize(1);
         assertThat(cluster.node.groups.unsettled("g")).isEqualTo(5);
 
-        assertThat(cluster.apply(ordered, "--allow-replace")).contains("! replace group g", "loses its position");
+        assertThat(cluster.apply(unordered, "--allow-replace")).contains("! replace group g", "loses its position");
         assertThat(cluster.node.groups.unsettled("g")).isZero();
+    }
+
+    @Test
+    void shouldOrderWhatIsNewAndKeepWhatHasNoOrder() throws IOException {
+        String file = """
+                groups: [{name: g%1$s}]
+                webhooks: [{name: hook, url: 'https://example.com/'%1$s}]
+                queues: [{name: jobs}]
+                """;
+        cluster.apply(file.formatted(", ordering: none"));
+
+        assertThat(cluster.apply(file.formatted(""))).isEqualToIgnoringNewLines("No changes.");
+        cluster.apply("groups: [{name: g, max_deliveries: 3}, {name: new}]");
+        assertThat(List.of("g", "hook", "jobs", "new"))
+                .map(name -> cluster.node.groups.state(name).config().ordering().name())
+                .containsExactly("NONE", "NONE", "NONE", "KEY");
+
+        cluster.apply("groups: [{name: g, key_columns: {public.orders: [id]}}]", "--allow-replace");
+        assertThat(cluster.node.groups.state("g").config().ordering()).hasToString("KEY");
     }
 
     @Test

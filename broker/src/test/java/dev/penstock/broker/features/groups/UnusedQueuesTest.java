@@ -58,25 +58,15 @@ class UnusedQueuesTest extends OnOneGroup {
     }
 
     @Test
-    void shouldReportAShadowUntilAMessageIsSentToIt() {
-        queue("g.standard");
-        send("other");
-        assertThat(afterPolls()).containsExactly(new UnusedQueue("g", Optional.of("g.fifo"), true));
-
-        send("g.standard");
-        assertThat(afterPolls()).isEmpty();
-    }
-
-    @Test
-    void shouldReportOtherQueuesOnlyWhileTheyArePolled() {
+    void shouldReportQueuesOnlyWhileTheyArePolled() {
         queue("invoice");
         queue("mails");
         assertThat(afterPolls()).isEmpty();
 
         assertThat(afterPolls("invoice", "mails", "invoices"))
                 .containsExactlyInAnyOrder(
-                        new UnusedQueue("invoice", Optional.of("invoices"), false),
-                        new UnusedQueue("mails", Optional.empty(), false));
+                        new UnusedQueue("invoice", Optional.of("invoices")),
+                        new UnusedQueue("mails", Optional.empty()));
         assertThat(afterPolls()).isEmpty();
     }
 

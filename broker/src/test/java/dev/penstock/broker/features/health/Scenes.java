@@ -149,8 +149,7 @@ public final class Scenes {
             case FILTER_FAILING -> group(0, List.of(), 2, false, Optional.empty());
             case GROUP_STALLED -> stalled(new Stall(180_000, Stall.Cause.HANDLERS_FAIL, 12, true, 0));
             case MESSAGES_WAITING -> group(0, List.of(), 0, true, Optional.empty());
-            case QUEUE_SHADOWS_GROUP -> unused(new UnusedQueue("g", Optional.of("g.fifo"), true));
-            case QUEUE_UNUSED -> unused(new UnusedQueue("g", Optional.empty(), false));
+            case QUEUE_UNUSED -> unused(new UnusedQueue("g", Optional.empty()));
             case WEBHOOK_DISABLED ->
                 group(
                         0,

@@ -103,17 +103,20 @@ class StateSurveyorTest {
     }
 
     @Test
-    void shouldFindAQueueThatShadowsAGroup() {
+    void shouldFindAQueueThatIsPolledInPlaceOfAGroup() {
         GroupConfig queue =
                 new GroupConfig.Builder().queue(QueueConfig.defaults()).build();
         group("orders", new StartPosition.Latest());
         served.groups
                 .create("Orders", "main", new StartPosition.Latest(), queue)
                 .join();
+        served.groups
+                .receive(new ReceiveRequest("Orders", 1, 0, OptionalLong.empty(), 1 << 20))
+                .join();
 
         assertThat(survey(Clock.systemUTC()).groups())
                 .extracting(StateSurvey.Group::unused)
-                .containsExactly(Optional.of(new UnusedQueue("Orders", Optional.of("orders"), true)));
+                .containsExactly(Optional.of(new UnusedQueue("Orders", Optional.of("orders"))));
     }
 
     @Test

@@ -29,15 +29,16 @@ class WrongNamesTest extends OnTestNode {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            OTHERS     | GetQueueUrl    | yields          | 400 | The specified queue does not exist. Did you mean 'yields.fifo'?
+            OTHERS     | GetQueueUrl    | yield.fifo      | 400 | The specified queue does not exist. Did you mean 'yields.fifo'?
             SENDER     | GetQueueUrl    | Invoices.fifo   | 400 | The specified queue does not exist. Did you mean 'invoices'?
             ADMIN      | GetQueueUrl    | x.standard      | 400 | The specified queue does not exist. Did you mean 'x'?
             CONSUMER   | ReceiveMessage | invoice         | 400 | The specified queue does not exist. Did you mean 'invoices'?
             OTHERS     | GetQueueUrl    | invoicey        | 400 | The specified queue does not exist.
             CONSUMES-X | GetQueueUrl    | X               | 403 | the key 'CONSUMES-X' lacks the scope consume:X or send:X; did you mean 'x'?
             CONSUMES-X | GetQueueUrl    | invoice         | 403 | the key 'CONSUMES-X' lacks the scope consume:invoice or send:invoice
-            OTHERS     | CreateQueue    | yields          | 403 | the queue 'yields' does not exist, and the key 'OTHERS' lacks the scope admin to create it; did you mean 'yields.fifo'?
+            OTHERS     | CreateQueue    | yield.fifo      | 403 | the queue 'yield.fifo' does not exist, and the key 'OTHERS' lacks the scope admin to create it; did you mean 'yields.fifo'?
             OTHERS     | CreateQueue    | invoicey        | 403 | the queue 'invoicey' does not exist, and the key 'OTHERS' lacks the scope admin to create it
+            OTHERS     | CreateQueue    | yields          | 403 | the key 'OTHERS' lacks the scope admin
             OTHERS     | CreateQueue    | yields.fifo     | 403 | the key 'OTHERS' lacks the scope admin
             OTHERS     | CreateQueue    | invoices        | 403 | the key 'OTHERS' lacks the scope admin
             OTHERS     | CreateQueue    | invoice         | 403 | the key 'OTHERS' lacks the scope admin
@@ -95,10 +96,10 @@ class WrongNamesTest extends OnTestNode {
 
     @Test
     void shouldNameTheQueueInTheQueryProtocol() throws IOException {
-        assertThat(client.call("GET", "/?Action=GetQueueUrl&QueueName=yields", TestNode.CONSUMER, "")
+        assertThat(client.call("GET", "/?Action=GetQueueUrl&QueueName=yield.fifo", TestNode.CONSUMER, "")
                         .text())
                 .containsPattern("does not exist for this wsdl version. Did you mean .+yields.fifo");
-        assertThat(client.call("GET", "/?Action=CreateQueue&QueueName=yields", TestNode.CONSUMER, "")
+        assertThat(client.call("GET", "/?Action=CreateQueue&QueueName=yield.fifo", TestNode.CONSUMER, "")
                         .text())
                 .containsPattern("does not exist, and .* did you mean .+yields.fifo");
     }
@@ -111,10 +112,10 @@ class WrongNamesTest extends OnTestNode {
             follower.leader.follows("n1");
             follower.peers.put("n1", node.uri());
 
-            assertThat(there.sqs("GetQueueUrl", TestNode.CONSUMER, "{\"QueueName\":\"yields\"}")
+            assertThat(there.sqs("GetQueueUrl", TestNode.CONSUMER, "{\"QueueName\":\"yield.fifo\"}")
                             .text())
                     .contains("Did you mean 'yields.fifo'?");
-            assertThat(there.sqs("CreateQueue", TestNode.CONSUMER, "{\"QueueName\":\"yields\"}")
+            assertThat(there.sqs("CreateQueue", TestNode.CONSUMER, "{\"QueueName\":\"yield.fifo\"}")
                             .text())
                     .contains("does not exist", "did you mean 'yields.fifo'?");
         }

@@ -50,9 +50,6 @@ record SinkRequests(SinkDestinations destinations, DefaultStream defaultStream) 
         SinkType type =
                 destinations.type(RecordReader.readPart(Typed.class, request).type());
         ObjectNode body = normalized(type, request).without("type");
-        if (type.isOrderedByDefault() && !body.hasNonNull("ordering")) {
-            body.put("ordering", "key");
-        }
         if (!body.hasNonNull("start")) {
             body.put("start", type.defaultStart());
         }
@@ -66,7 +63,11 @@ record SinkRequests(SinkDestinations destinations, DefaultStream defaultStream) 
                 .or(() -> defaultName)
                 .orElseThrow(() -> HttpFailure.invalid("the member 'name' is missing"));
         GroupConfig group = common.group.config(
-                SettingValues.read(GroupSettings.ALL, body), destinations.codec(), name, Optional.empty());
+                SettingValues.read(GroupSettings.ALL, body),
+                destinations.codec(),
+                name,
+                Optional.empty(),
+                type.isOrderedByDefault() ? NewConsumer.usualOrdering(name) : GroupConfig.Ordering.NONE);
         KindSettings.check(type.kind(), name, group);
         String stream = common.group.stream().orElseGet(defaultStream::required);
         return new Creation(

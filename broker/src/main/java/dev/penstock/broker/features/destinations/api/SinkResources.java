@@ -35,7 +35,7 @@ public record SinkResources(Kind kind, SinkService sinks, DefaultStream defaultS
         implements ResourceStore {
 
     public static final ResourceDefinition WEBHOOKS =
-            new ConsumerDefinition(members(List.of(), Optional.of(SinkTypes.WEBHOOK)));
+            new ConsumerDefinition(members(List.of(), Optional.of(SinkTypes.WEBHOOK)), Kind.WEBHOOK);
 
     /** The members of a sink, which depend on its type. */
     public record Definition(List<SinkType> sinkTypes) implements ResourceDefinition {
@@ -64,10 +64,8 @@ public record SinkResources(Kind kind, SinkService sinks, DefaultStream defaultS
         @Override
         public Map<String, String> defaults(JsonNode sink, String defaultStream) {
             Optional<SinkType> type = typeOf(sink);
-            Map<String, String> defaults = new HashMap<>(
-                    type.map(SinkType::isOrderedByDefault).orElse(true)
-                            ? Map.of("stream", defaultStream, "ordering", "key")
-                            : WEBHOOKS.defaults(sink, defaultStream));
+            Map<String, String> defaults = new HashMap<>(WEBHOOKS.defaults(sink, defaultStream));
+            type.filter(known -> !known.isOrderedByDefault()).ifPresent(known -> defaults.put("ordering", "none"));
             type.ifPresent(known -> defaults.put("start", known.defaultStart()));
             return defaults;
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.resources.Kind;
 import dev.penstock.broker.engine.resources.Member;
 import dev.penstock.broker.engine.resources.ResourceDefinition;
 import dev.penstock.broker.features.streams.api.FilterMembers;
@@ -12,6 +13,7 @@ import dev.penstock.broker.http.bind.RecordReader;
 import dev.penstock.broker.http.bind.SettingMembers;
 import dev.penstock.broker.http.route.GroupNames;
 import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupName;
 import dev.penstock.storage.model.KeyColumns;
 import java.util.List;
@@ -20,7 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** The definition of a resource that is stored as a consumer group: a group, a queue, a webhook or a sink. */
-public record ConsumerDefinition(List<Setting<?>> members) implements ResourceDefinition {
+public record ConsumerDefinition(List<Setting<?>> members, Kind kind) implements ResourceDefinition {
 
     public static final List<Setting<?>> IDENTITY = List.of(
             Member.of(
@@ -48,8 +50,10 @@ public record ConsumerDefinition(List<Setting<?>> members) implements ResourceDe
 
     @Override
     public Map<String, String> defaults(JsonNode resource, String defaultStream) {
-        boolean ordered = GroupName.isFifo(resource.path("name").asText())
-                || resource.path("mode").asText().equals("rows");
+        String name = resource.path("name").asText();
+        boolean ordered = kind == Kind.QUEUE
+                ? GroupName.isFifo(name)
+                : NewConsumer.usualOrdering(name) == GroupConfig.Ordering.KEY;
         return Map.of("stream", defaultStream, "ordering", ordered ? "key" : "none");
     }
 

@@ -130,7 +130,8 @@ public record ConsumerResources(
                         SettingValues.read(GroupSettings.ALL, group.members()),
                         values.codec(),
                         group.name(),
-                        Optional.empty());
+                        Optional.empty(),
+                        NewConsumer.usualOrdering(group.name()));
     }
 
     /** Returns the change of the filter and of the settings that every group has. */

@@ -20,6 +20,7 @@ import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.engine.settings.GroupEnd;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.GroupWriter;
+import dev.penstock.broker.features.groups.QueueNames;
 import dev.penstock.broker.features.sources.BackfillRecipients;
 import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.broker.features.sources.api.BackfillApi;
@@ -142,7 +143,8 @@ record CreationApi(
         Optional<GroupState> known = groups.state(name);
         ConsumerKind kind = request.delivery().equals(Optional.of("pulse")) ? ConsumerKind.PULSE : ConsumerKind.GROUP;
         boolean isPulse = kind == ConsumerKind.PULSE;
-        GroupConfig given = request.consumer().config(request.settings(), codec, name, known);
+        GroupConfig.Ordering usual = isPulse ? GroupConfig.Ordering.NONE : NewConsumer.usualOrdering(name);
+        GroupConfig given = request.consumer().config(request.settings(), codec, name, known, usual);
         // A replay begins among the oldest events, which retention would delete first.
         if (request.until().isPresent() && !body.hasNonNull("retention")) {
             given = new GroupChange.Builder().hold(true).build().applyTo(given);
@@ -250,8 +252,11 @@ record CreationApi(
     private String differs(GroupState known, StartPosition start, GroupConfig config) {
         GroupState wanted = GroupState.created(
                 known.id(), known.name(), known.streamId(), 0, known.startOffset(), config, start, 0);
-        ObjectNode now = RecordWriter.tree(GroupSetup.of(known, "", groups.numberingOf(known), groups.kindOf(known)));
-        ObjectNode asked = RecordWriter.tree(GroupSetup.of(wanted, "", Numbering.PLAIN, groups.kindOf(known)));
+        QueueNames queueNames = new QueueNames(groups::state);
+        ObjectNode now = RecordWriter.tree(
+                GroupSetup.of(known, "", groups.numberingOf(known), groups.kindOf(known), queueNames));
+        ObjectNode asked =
+                RecordWriter.tree(GroupSetup.of(wanted, "", Numbering.PLAIN, groups.kindOf(known), queueNames));
         Set<String> names = new TreeSet<>();
         now.fieldNames().forEachRemaining(names::add);
         asked.fieldNames().forEachRemaining(names::add);

@@ -2,6 +2,7 @@ package dev.penstock.broker.features.groups.api;
 
 import dev.penstock.base.net.Ignored;
 import dev.penstock.broker.features.groups.GroupService;
+import dev.penstock.broker.features.groups.QueueNames;
 import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
@@ -23,13 +24,14 @@ public final class GroupCache {
     private static final int MAX_REMEMBERED = 10_000;
 
     /**
-     * @param ordered its queue is a FIFO queue
+     * @param queueNames see {@link QueueNames}
      * @param receiveWaitMillis default wait of an SQS receive
      * @param queue settings of a queue that is sent to
      * @param keyColumns as in the group's configuration
      */
     public record CachedGroup(
             String name,
+            List<String> queueNames,
             boolean ordered,
             long visibilityMillis,
             long receiveWaitMillis,
@@ -53,8 +55,7 @@ public final class GroupCache {
         if (known != null && System.nanoTime() - known.untilNanos < 0) {
             return CompletableFuture.completedFuture(Optional.of(known.group));
         }
-        return readers.read(() -> groups.state(name)).thenApply(found -> {
-            Optional<CachedGroup> group = found.map(GroupCache::cached);
+        return readers.read(() -> groups.state(name).map(this::cached)).thenApply(group -> {
             if (group.isPresent()) {
                 remember(group.get());
             } else {
@@ -83,10 +84,11 @@ public final class GroupCache {
         remembered.remove(name);
     }
 
-    private static CachedGroup cached(GroupState group) {
+    private CachedGroup cached(GroupState group) {
         GroupConfig config = group.config();
         return new CachedGroup(
                 group.name(),
+                new QueueNames(groups::state).of(group),
                 config.ordering() == GroupConfig.Ordering.KEY,
                 config.visibilityMillis(),
                 config.receiveWaitMillis(),

@@ -65,7 +65,8 @@ public record GroupResources(Kind kind, GroupService groups, ConsumerResources c
                 kind == Kind.QUEUE
                         ? Setting.joined(ConsumerDefinition.IDENTITY, GroupSettings.ALL, OF_QUEUE, ofSqs)
                         : Setting.joined(
-                                ConsumerDefinition.IDENTITY, ConsumerDefinition.SELECTION, GroupSettings.ALL, ofSqs));
+                                ConsumerDefinition.IDENTITY, ConsumerDefinition.SELECTION, GroupSettings.ALL, ofSqs),
+                kind);
     }
 
     @Override

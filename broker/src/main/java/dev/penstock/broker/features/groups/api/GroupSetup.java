@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.kinds.GroupDelivery;
 import dev.penstock.broker.engine.settings.GroupEnd;
+import dev.penstock.broker.features.groups.QueueNames;
 import dev.penstock.broker.features.streams.api.FilterMembers;
 import dev.penstock.broker.features.streams.api.KeyColumnsMember;
 import dev.penstock.broker.features.streams.api.StartPositions;
@@ -16,7 +17,6 @@ import dev.penstock.broker.http.bind.SettingMembers;
 import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
-import dev.penstock.storage.model.GroupName;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.StartPosition;
@@ -65,12 +65,13 @@ record GroupSetup(
         }
     }
 
-    static GroupSetup of(GroupState group, String stream, Numbering numbering, ConsumerKind kind) {
+    static GroupSetup of(
+            GroupState group, String stream, Numbering numbering, ConsumerKind kind, QueueNames queueNames) {
         GroupConfig config = group.config();
         return new GroupSetup(
                 group.name(),
                 stream,
-                GroupName.queueOf(group.name(), config.ordering() == GroupConfig.Ordering.KEY),
+                queueNames.of(group).getFirst(),
                 group.requestedStart() instanceof StartPosition.AtOffset at
                         ? new StartPosition.AtOffset(numbering.shown(at.offset()))
                         : group.requestedStart(),

@@ -14,6 +14,7 @@ import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupConfig.Ordering;
+import dev.penstock.storage.model.GroupName;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.StartPosition;
 import java.util.Optional;
@@ -27,7 +28,8 @@ public record NewConsumer(
         @Doc("Where it begins when it is created.") @Default("latest") @As(StartPositions.class)
         StartPosition start,
 
-        @Doc("With `key`, a change of a row is delivered after the earlier ones were acknowledged.")
+        @Doc(
+                "With `key`, a change of a row is delivered after the earlier ones were acknowledged. That is the default, except for a queue, an archive and a stream of Prisma Pulse.")
         Optional<Ordering> ordering,
 
         @JsonUnwrapped KeyColumnsMember keyColumns,
@@ -54,17 +56,21 @@ public record NewConsumer(
         return backfill || exclusiveBackfill ? GroupBackfill.Wanted.FULL_SPEED : GroupBackfill.Wanted.NONE;
     }
 
-    /** @param known the group if it exists, so that a repeated request has the same result */
-    public GroupConfig config(SettingValues settings, SettingCodec codec, String name, Optional<GroupState> known) {
+    /** Returns the ordering of a new consumer of changes that names none. The suffix of a standard queue stands for {@code none}. */
+    public static Ordering usualOrdering(String name) {
+        return GroupName.hasSuffix(name) && !GroupName.isFifo(name) ? Ordering.NONE : Ordering.KEY;
+    }
+
+    /**
+     * @param known the group if it exists, so that a repeated request has the same result
+     * @param usual the ordering of a new consumer if the request names none
+     */
+    public GroupConfig config(
+            SettingValues settings, SettingCodec codec, String name, Optional<GroupState> known, Ordering usual) {
         GroupChange change = GroupMembers.change(settings, filter, codec, name, known);
         Optional<GroupConfig> before = known.map(GroupState::config);
-        // An earlier release created groups of the mode rows without an order, and the same request must still find
-        // them.
-        Ordering usual = change.mode().equals(Optional.of(GroupConfig.Mode.ROWS))
-                ? before.map(GroupConfig::ordering).orElse(Ordering.KEY)
-                : Ordering.NONE;
         return change.applyTo(new GroupConfig.Builder()
-                .ordering(ordering.orElse(usual))
+                .ordering(ordering.or(() -> before.map(GroupConfig::ordering)).orElse(usual))
                 .keyColumns(keyColumns.stored(
                         before.map(config -> config.keyColumns().keySet()).orElse(Set.of())))
                 .build());

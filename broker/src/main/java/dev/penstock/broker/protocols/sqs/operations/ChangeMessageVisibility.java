@@ -37,7 +37,10 @@ final class ChangeMessageVisibility implements RouteHandler {
                                         exchange,
                                         decided.logIndex(),
                                         ReceiptHandleErrors.ofChange(
-                                                decided.results().get(0), handle, seconds(input), queue.fifo())),
+                                                decided.results().get(0),
+                                                handle,
+                                                seconds(input),
+                                                queue.group().ordered())),
                                 exchange.executor()));
     }
 

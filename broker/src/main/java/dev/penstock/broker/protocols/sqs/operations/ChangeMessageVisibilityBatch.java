@@ -96,7 +96,7 @@ final class ChangeMessageVisibilityBatch implements RouteHandler {
                                 outcome,
                                 entry.handle(),
                                 entry.visibilitySeconds().orElse(0),
-                                queue.fifo())
+                                queue.group().ordered())
                         .ifPresent(failure -> failures.put(entry.id(), failure));
             }
         }

@@ -31,7 +31,7 @@ final class DeleteMessage implements RouteHandler {
                                         exchange,
                                         decided.logIndex(),
                                         ReceiptHandleErrors.ofDelete(
-                                                decided.results().get(0), handle, queue.fifo())),
+                                                decided.results().get(0), handle, queue)),
                                 exchange.executor()));
     }
 }

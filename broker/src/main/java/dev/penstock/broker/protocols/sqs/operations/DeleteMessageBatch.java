@@ -42,7 +42,7 @@ final class DeleteMessageBatch implements RouteHandler {
         for (int i = 0; i < entries.size(); i++) {
             BatchEntries.Entry entry = entries.get(i);
             results.add(new BatchResponse.Result(
-                    entry.id(), ReceiptHandleErrors.ofDelete(decided.results().get(i), entry.handle(), queue.fifo())));
+                    entry.id(), ReceiptHandleErrors.ofDelete(decided.results().get(i), entry.handle(), queue)));
         }
         return results;
     }

@@ -1,6 +1,8 @@
 package dev.penstock.broker.protocols.sqs.operations;
 
+import dev.penstock.broker.features.groups.GroupDescription;
 import dev.penstock.broker.features.groups.GroupService;
+import dev.penstock.broker.features.groups.QueueNames;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.ReaderPool;
@@ -38,9 +40,11 @@ final class ListQueues implements RouteHandler {
                 "MaxResults", 1, MAX_RESULTS, "Must be an integer value between 1 and 1000, if provided.");
         String after = input.text("NextToken").map(ListQueues::decode).orElse("");
         return readers.read(groups::list).thenApply(all -> {
+            QueueNames named =
+                    QueueNames.among(all.stream().map(GroupDescription::group).toList());
             List<String> names = all.stream()
                     .filter(described -> QueueAccess.mayList(exchange.identity(), described))
-                    .map(described -> Queues.nameOf(described.group()))
+                    .flatMap(described -> named.of(described.group()).stream())
                     .filter(name -> name.startsWith(prefix) && name.compareTo(after) > 0)
                     .sorted()
                     .toList();

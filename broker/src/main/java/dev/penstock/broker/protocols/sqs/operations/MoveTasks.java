@@ -96,7 +96,8 @@ final class MoveTasks {
         }
         return queues.find(RedrivePolicy.queueOf(arn.get())).thenApply(found -> {
             Queues.Queue queue = found.orElseThrow(() -> noSuchResource("DestinationArn"));
-            if (queue.fifo() != source.fifo() || queue.name().equals(source.name())) {
+            if (queue.fifo() != source.fifo()
+                    || queue.group().name().equals(source.group().name())) {
                 throw SqsFailure.invalidValue(
                         arn.get(), "DestinationArn", "Must be another queue of the same type as the source.");
             }

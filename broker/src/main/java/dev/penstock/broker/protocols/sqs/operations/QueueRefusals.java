@@ -2,6 +2,7 @@ package dev.penstock.broker.protocols.sqs.operations;
 
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
+import dev.penstock.broker.features.groups.QueueNames;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.auth.KeyCatchUp;
 import dev.penstock.broker.http.route.Exchange;
@@ -10,6 +11,7 @@ import dev.penstock.storage.model.GroupState;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /** Explains refusals whose real cause is the queue that a request names, as far as the key may list queues. Thread-safe. */
 public final class QueueRefusals {
@@ -59,11 +61,11 @@ public final class QueueRefusals {
         return search(
                 exchange,
                 failure,
-                (asked, groups) -> groups.stream()
-                                .anyMatch(group -> Queues.nameOf(group).equals(asked)
-                                        && group.config().queue().isEmpty())
-                        ? new HttpFailure(ErrorCode.FORBIDDEN, SendMessage.takesNoSend(asked))
-                        : WrongNames.suggesting(failure, asked, queues(groups)));
+                (asked, groups) ->
+                        queues(groups, group -> group.config().queue().isEmpty())
+                                        .contains(asked)
+                                ? new HttpFailure(ErrorCode.FORBIDDEN, SendMessage.takesNoSend(asked))
+                                : WrongNames.suggesting(failure, asked, queues(groups)));
     }
 
     private CompletableFuture<Throwable> search(
@@ -77,6 +79,14 @@ public final class QueueRefusals {
     }
 
     private static List<String> queues(List<GroupState> groups) {
-        return groups.stream().map(Queues::nameOf).toList();
+        return queues(groups, any -> true);
+    }
+
+    private static List<String> queues(List<GroupState> groups, Predicate<GroupState> wanted) {
+        QueueNames names = QueueNames.among(groups);
+        return groups.stream()
+                .filter(wanted)
+                .flatMap(group -> names.of(group).stream())
+                .toList();
     }
 }

@@ -6,6 +6,7 @@ import dev.penstock.broker.engine.delivery.ExtensionRule;
 import dev.penstock.broker.features.groups.GroupDescription;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.GroupService.Tags;
+import dev.penstock.broker.features.groups.QueueNames;
 import dev.penstock.broker.features.groups.api.GroupCache;
 import dev.penstock.broker.features.groups.api.RedriveAllowPolicy;
 import dev.penstock.broker.http.PublicAddress;
@@ -28,7 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Queues as views of groups, by the rules of {@link GroupName}. Thread-safe. */
+/** Queues as views of groups, by the rules of {@link QueueNames}. Thread-safe. */
 final class Queues {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,80}|[A-Za-z0-9_-]{1,75}\\.fifo");
@@ -45,10 +46,11 @@ final class Queues {
         this.settings = settings;
     }
 
-    /** @param name of the queue, with the suffix of an ordered one */
+    /** @param name by which the request has named the queue */
     record Queue(String name, GroupCache.CachedGroup group) {
+        /** Under its plain name an ordered group looks like a standard queue. */
         boolean fifo() {
-            return group.ordered();
+            return GroupName.isFifo(name);
         }
 
         ExtensionRule extensionRule() {
@@ -56,12 +58,8 @@ final class Queues {
         }
     }
 
-    static String nameOf(String group, boolean ordered) {
-        return GroupName.queueOf(group, ordered);
-    }
-
-    static String nameOf(GroupState group) {
-        return nameOf(group.name(), isOrdered(group));
+    static String nameOf(String group, boolean fifo) {
+        return GroupName.queueOf(group, fifo);
     }
 
     /** The queue that the request's QueueUrl names. */
@@ -103,9 +101,9 @@ final class Queues {
         if (!isName(queueName)) {
             return 0;
         }
-        for (String group : GroupName.ofQueue(queueName)) {
+        for (String group : QueueNames.candidates(queueName)) {
             Optional<GroupCache.CachedGroup> cached =
-                    groupCache.lastKnown(group).filter(one -> one.ordered() == GroupName.isFifo(queueName));
+                    groupCache.lastKnown(group).filter(one -> one.queueNames().contains(queueName));
             if (cached.isPresent()) {
                 return cached.get().receiveWaitMillis();
             }
@@ -142,7 +140,7 @@ final class Queues {
     }
 
     CompletableFuture<Optional<Queue>> find(String queueName) {
-        return find(queueName, isName(queueName) ? GroupName.ofQueue(queueName) : List.of());
+        return find(queueName, isName(queueName) ? QueueNames.candidates(queueName) : List.of());
     }
 
     private CompletableFuture<Optional<Queue>> find(String queueName, List<String> groupNames) {
@@ -150,7 +148,7 @@ final class Queues {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         return groupCache.find(groupNames.get(0)).thenCompose(found -> {
-            Optional<Queue> queue = found.filter(cached -> cached.ordered() == GroupName.isFifo(queueName))
+            Optional<Queue> queue = found.filter(cached -> cached.queueNames().contains(queueName))
                     .map(cached -> new Queue(queueName, cached));
             return queue.isPresent()
                     ? CompletableFuture.completedFuture(queue)
@@ -160,17 +158,18 @@ final class Queues {
 
     /** Blocks. */
     private Optional<GroupDescription> described(String queueName) {
-        return (isName(queueName) ? GroupName.ofQueue(queueName) : List.<String>of())
+        return (isName(queueName) ? QueueNames.candidates(queueName) : List.<String>of())
                 .stream()
                         .filter(name -> groups.state(name)
-                                .filter(group -> isOrdered(group) == GroupName.isFifo(queueName))
+                                .filter(group -> namesOf(group).contains(queueName))
                                 .isPresent())
                         .findFirst()
                         .map(groups::describe);
     }
 
-    private static boolean isOrdered(GroupState group) {
-        return group.config().ordering() == GroupConfig.Ordering.KEY;
+    /** Blocks. */
+    private List<String> namesOf(GroupState group) {
+        return new QueueNames(groups::state).of(group);
     }
 
     /**
@@ -187,7 +186,7 @@ final class Queues {
         return readers.read(() -> {
             GroupDescription target = described(name).orElseThrow(() -> RedrivePolicy.noSuchTarget(policy));
             GroupState group = target.group();
-            boolean same = isOrdered(group) == fifo && target.stream().equals(stream);
+            boolean same = GroupName.isFifo(name) == fifo && target.stream().equals(stream);
             if (!same || group.name().equals(ownGroup)) {
                 throw RedrivePolicy.otherType(policy);
             }
@@ -204,9 +203,9 @@ final class Queues {
                 .filter(shown)
                 .map(GroupDescription::group)
                 .filter(group ->
-                        group.config().deadLetterGroup().equals(queue.group().name())
-                                && isOrdered(group) == queue.fifo())
-                .map(group -> nameOf(group.name(), queue.fifo()))
+                        group.config().deadLetterGroup().equals(queue.group().name()))
+                .map(this::namesOf)
+                .map(names -> queue.fifo() ? names.getLast() : names.getFirst())
                 .sorted()
                 .toList());
     }

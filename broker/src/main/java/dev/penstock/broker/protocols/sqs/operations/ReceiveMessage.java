@@ -104,13 +104,15 @@ final class ReceiveMessage implements RouteHandler {
         long waitMillis = named.isPresent() ? exchange.leftOf(named.getAsLong()) : defaultWait(exchange, queue);
         // AWS refuses above the in-flight limit on standard queues, and just has no messages on FIFO queues.
         ReceiveRequest request = new ReceiveRequest(
-                queue.group().name(),
-                parameters.max(),
-                waitMillis,
-                parameters.visibilityMillis(),
-                ResponseMemory.MAX_EVENT_BYTES,
-                queue.fifo(),
-                attempt(input, queue.fifo()));
+                        queue.group().name(),
+                        parameters.max(),
+                        waitMillis,
+                        parameters.visibilityMillis(),
+                        ResponseMemory.MAX_EVENT_BYTES,
+                        queue.fifo(),
+                        attempt(input, queue.fifo()))
+                // A client of a standard queue may handle the messages of a response in parallel.
+                .withOnePerKey(!queue.fifo());
         CompletableFuture<ReceiveResult> received = exchange.cancelling(groups.receive(request));
         return responses.respond(
                 exchange, request, received, messages -> render(exchange, queue, parameters, messages));

@@ -45,7 +45,10 @@ class FormatsApiTest extends OnTestNode {
     }
 
     private String group(String name, String transform) throws IOException {
-        ok(call("POST", "/v1/groups", "{'name':'" + name + "','start':'earliest','transform':" + transform + "}"));
+        ok(call(
+                "POST",
+                "/v1/groups",
+                "{'name':'" + name + "','start':'earliest','ordering':'none','transform':" + transform + "}"));
         return name;
     }
 

@@ -97,7 +97,15 @@ class GroupsApiTest extends OnTestNode {
 
         assertThat(created.text())
                 .contains("\"stream\":\"main\"", "\"start\":\"latest\"", "\"visibility_timeout\":\"30s\"")
-                .contains("\"max_deliveries\":0", "\"ordering\":\"none\"", "\"mode\":\"changes\"", "\"filter\":{}");
+                .contains("\"max_deliveries\":0", "\"ordering\":\"key\"", "\"mode\":\"changes\"", "\"filter\":{}");
+    }
+
+    @Test
+    void shouldKeepAGroupWithoutAnOrderWhenItIsCreatedAgain() throws IOException {
+        RawClient.RawResponse again = post("/v1/groups", "{\"name\":\"orders\"}");
+
+        assertThat(again.status()).isEqualTo(200);
+        assertThat(again.text()).contains("\"ordering\":\"none\"");
     }
 
     @Test
@@ -374,7 +382,7 @@ class GroupsApiTest extends OnTestNode {
     void shouldChangeWhatIsNamedAndNothingElse() throws IOException {
         post("/v1/groups", "{\"name\":\"w\",\"visibility_timeout\":\"5s\",\"filter\":{\"actions\":[\"insert\"]}}");
 
-        RawClient.RawResponse changed = patch("{\"visibility_timeout\":\"1m\",\"ordering\":\"none\"}");
+        RawClient.RawResponse changed = patch("{\"visibility_timeout\":\"1m\",\"ordering\":\"key\"}");
 
         assertThat(changed.status()).isEqualTo(200);
         assertThat(changed.header("penstock-log-index")).matches("\\d+");
@@ -391,7 +399,7 @@ class GroupsApiTest extends OnTestNode {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "{\"ordering\":\"key\"} | cannot be changed",
+                "{\"ordering\":\"none\"} | cannot be changed",
                 "{\"ordering\":\"x\"} | for 'ordering'",
                 "{\"name\":\"v\"} | unknown member 'name'",
                 "{\"start\":\"earliest\"} | unknown member 'start'",

@@ -70,7 +70,7 @@ class RemovalsApiTest extends OnTestNode {
             action == `insert`                                           | insert1 insert2
             """)
     void shouldRemoveOnlyForAConditionOnTheRow(String where, String expected) throws IOException {
-        create("cache", where, "");
+        create("cache", where, ",'ordering':'none'");
         RowChanges changes = new RowChanges(node.stored);
         RowChanges.Table orders = changes.table("orders", Relation.Identity.DEFAULT);
         orders.insert(1, "paid", "").insert(2, "new", "").update(1, null, "").delete(row(2, null, null));

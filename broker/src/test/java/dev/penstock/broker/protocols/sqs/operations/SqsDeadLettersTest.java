@@ -119,7 +119,6 @@ class SqsDeadLettersTest extends OnTestNode {
                 "{\"deadLetterTargetArn\":\"a:nothing\",\"maxReceiveCount\":3} | Dead letter target does not exist.",
                 "{\"deadLetterTargetArn\":\"a:b c\",\"maxReceiveCount\":3} | Dead letter target does not exist.",
                 "{\"deadLetterTargetArn\":7,\"maxReceiveCount\":3} | Dead letter target does not exist.",
-                "{\"deadLetterTargetArn\":\"a:keyed\",\"maxReceiveCount\":3} | Dead letter target does not exist.",
                 "{\"deadLetterTargetArn\":\"a:keyed.fifo\",\"maxReceiveCount\":3} | same type of queue as the source",
                 "{\"deadLetterTargetArn\":\"a:orders\",\"maxReceiveCount\":3} | same type of queue as the source"
             })

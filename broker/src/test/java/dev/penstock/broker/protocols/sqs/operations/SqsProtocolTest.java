@@ -11,7 +11,6 @@ import dev.penstock.storage.model.GroupConfig;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -80,16 +79,7 @@ class SqsProtocolTest extends OnTestNode {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "nothing",
-                "orders.fifo",
-                "keyed",
-                "http://orders",
-                "a b",
-                "",
-                "http://orders/",
-                "http://h/?/orders",
-                "/"
+            strings = {"nothing", "orders.fifo", "http://orders", "a b", "", "http://orders/", "http://h/?/orders", "/"
             })
     void shouldKnowNoOtherQueue(String name) throws IOException {
         RawClient.RawResponse response = call("ReceiveMessage", "{\"QueueUrl\":\"" + name + "\"}");
@@ -108,8 +98,7 @@ class SqsProtocolTest extends OnTestNode {
                     "com.amazonaws.sqs#QueueDoesNotExist",
                     "AWS.SimpleQueueService.NonExistentQueue",
                     "The specified queue does not exist."
-                            + Map.of("orders.fifo", " Did you mean 'orders'?", "keyed", " Did you mean 'keyed.fifo'?")
-                                    .getOrDefault(name, ""));
+                            + (name.equals("orders.fifo") ? " Did you mean 'orders'?" : ""));
         }
     }
 
@@ -137,8 +126,9 @@ class SqsProtocolTest extends OnTestNode {
         node.groups.with("orders-2", GroupConfig.Ordering.NONE);
 
         assertThat(call("ListQueues", "{}").text())
-                .isEqualTo("{\"QueueUrls\":[\"http://node:7800/000000000000/keyed.fifo\","
-                        + "\"http://node:7800/000000000000/orders\",\"http://node:7800/000000000000/orders-2\"]}");
+                .isEqualTo(
+                        "{\"QueueUrls\":[\"http://node:7800/000000000000/keyed\",\"http://node:7800/000000000000/keyed.fifo\","
+                                + "\"http://node:7800/000000000000/orders\",\"http://node:7800/000000000000/orders-2\"]}");
         RawClient.RawResponse page = call("ListQueues", "{\"QueueNamePrefix\":\"orders\",\"MaxResults\":1}");
         assertThat(page.text())
                 .startsWith("{\"QueueUrls\":[\"http://node:7800/000000000000/orders\"],\"NextToken\":\"");

@@ -262,8 +262,9 @@ class SqsQueuesTest extends OnTestNode {
 
     /** Also beside a group over changes. */
     @ParameterizedTest
-    @CsvSource({"orders.fifo,orders,orders.fifo", "keyed,keyed.fifo,keyed.standard"})
+    @CsvSource({"orders.fifo,orders,orders.fifo", "jobs,jobs.fifo,jobs.standard"})
     void shouldHaveQueuesOfBothTypesUnderOneName(String name, String there, String group) throws IOException {
+        call("CreateQueue", "{\"QueueName\":\"" + there + "\"}");
         String created = "{\"QueueUrl\":\"http://node:7800/000000000000/" + name + "\"}";
         String queue = "{\"QueueUrl\":\"" + name + "\"";
 

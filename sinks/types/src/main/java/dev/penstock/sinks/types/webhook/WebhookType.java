@@ -39,11 +39,6 @@ public final class WebhookType implements SinkType {
     }
 
     @Override
-    public boolean isOrderedByDefault() {
-        return false;
-    }
-
-    @Override
     public Destination destination(SinkConfig config, SinkPorts ports) {
         Endpoint to = Endpoint.of(config);
         SinkLimits limits = new SinkLimits(

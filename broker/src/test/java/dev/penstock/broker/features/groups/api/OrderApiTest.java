@@ -1,0 +1,126 @@
+package dev.penstock.broker.features.groups.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.broker.engine.events.RowChanges;
+import dev.penstock.broker.http.Json;
+import dev.penstock.broker.http.OnTestNode;
+import dev.penstock.broker.http.RawClient;
+import dev.penstock.broker.http.TestNode;
+import dev.penstock.replicator.pgoutput.Relation;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The order of a group with the defaults, over the wire. */
+class OrderApiTest extends OnTestNode {
+
+    private RowChanges changes;
+    private RowChanges.Table orders;
+
+    @BeforeEach
+    void haveATable() {
+        changes = new RowChanges(node.stored);
+        orders = changes.table("orders", Relation.Identity.DEFAULT);
+    }
+
+    private JsonNode call(String method, String path, String body) throws IOException {
+        return ok(client.call(method, "/v1/groups" + path, TestNode.ADMIN, body.replace('\'', '"')));
+    }
+
+    private JsonNode sqs(String operation, String body) throws IOException {
+        return ok(client.sqs(operation, TestNode.ADMIN, body.replace('\'', '"')));
+    }
+
+    private static JsonNode ok(RawClient.RawResponse response) throws IOException {
+        assertThat(response.status()).as(response.text()).isBetween(200, 201);
+        return Json.trustedObject(response.body());
+    }
+
+    private List<JsonNode> receive(String queue) throws IOException {
+        return sqs("ReceiveMessage", "{'QueueUrl':'" + queue + "','MaxNumberOfMessages':10}")
+                .path("Messages")
+                .valueStream()
+                .toList();
+    }
+
+    private void delete(String queue, JsonNode message) throws IOException {
+        sqs("DeleteMessage", "{'QueueUrl':'" + queue + "','ReceiptHandle':" + message.get("ReceiptHandle") + "}");
+    }
+
+    private void fail(String queue, JsonNode message) throws IOException {
+        sqs(
+                "ChangeMessageVisibility",
+                "{'QueueUrl':'" + queue + "','VisibilityTimeout':0,'ReceiptHandle':" + message.get("ReceiptHandle")
+                        + "}");
+    }
+
+    private static String said(JsonNode message) {
+        JsonNode event = Json.trustedObject(message.get("Body").asText().getBytes(StandardCharsets.UTF_8));
+        return event.get("action").asText() + event.at("/record/id").asText();
+    }
+
+    /** Promise 7: Ordered groups deliver each key in order. */
+    @Test
+    void shouldHandOutOneMessageOfARowAtATimeUnderThePlainName() throws IOException {
+        call("POST", "", "{'name':'g'}");
+        orders.insert(1, "new", "").update(1, "paid", "").insert(2, "new", "").delete(RowChanges.row(1, null, null));
+        changes.commit();
+
+        List<JsonNode> first = receive("g");
+        assertThat(first).map(OrderApiTest::said).containsExactly("insert1", "insert2");
+        assertThat(receive("g")).isEmpty();
+        fail("g", first.getFirst());
+
+        for (String expected : List.of("insert1", "update1", "delete1")) {
+            List<JsonNode> next = receive("g");
+            assertThat(next).map(OrderApiTest::said).containsExactly(expected);
+            delete("g", next.getFirst());
+        }
+    }
+
+    @Test
+    void shouldSeparateTheRetriesOfARowThatWereReceivedTogether() throws IOException {
+        call("POST", "", "{'name':'g'}");
+        orders.insert(1, "new", "").update(1, "paid", "");
+        changes.commit();
+        List<JsonNode> together = receive("g.fifo");
+        assertThat(together).hasSize(2);
+        for (JsonNode message : together) {
+            fail("g.fifo", message);
+        }
+
+        List<JsonNode> first = receive("g");
+        assertThat(first).map(OrderApiTest::said).containsExactly("insert1");
+        delete("g", first.getFirst());
+        assertThat(receive("g")).map(OrderApiTest::said).containsExactly("update1");
+    }
+
+    @Test
+    void shouldBeTheStandardQueueThatAFrameworkAsksFor() throws IOException {
+        assertThat(call("POST", "", "{'name':'g'}").get("sqs_queue").asText()).isEqualTo("g");
+
+        assertThat(sqs("CreateQueue", "{'QueueName':'g'}").get("QueueUrl").asText())
+                .endsWith("/g");
+
+        assertThat(node.groups.service.list()).hasSize(1);
+        JsonNode attributes = sqs("GetQueueAttributes", "{'QueueUrl':'g','AttributeNames':['All']}");
+        assertThat(attributes.findPath("QueueArn").asText()).endsWith(":g");
+        assertThat(attributes.findValue("FifoQueue")).isNull();
+    }
+
+    @Test
+    void shouldLeaveThePlainNameToAnUnorderedGroupThatHasIt() throws IOException {
+        call("POST", "", "{'name':'g'}");
+        call("POST", "", "{'name':'g.standard','filter':{'actions':['update']}}");
+        orders.insert(1, "new", "").update(1, "paid", "");
+        changes.commit();
+
+        assertThat(receive("g")).map(OrderApiTest::said).containsExactly("update1");
+        assertThat(call("GET", "/g", "").get("sqs_queue").asText()).isEqualTo("g.fifo");
+        assertThat(sqs("ListQueues", "{}").get("QueueUrls")).hasSize(2);
+    }
+}
