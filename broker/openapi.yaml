@@ -8635,7 +8635,7 @@ components:
           type: string
         sqs_queue:
           type: string
-          description: The name of the group as an SQS queue.
+          description: The name of the group as an SQS queue. An ordered group of changes also answers to it without `.fifo`.
         start:
           $ref: "#/components/schemas/Start"
         start_offset:
@@ -9745,7 +9745,7 @@ components:
           type: string
         sqs_queue:
           type: string
-          description: The name of the group as an SQS queue.
+          description: The name of the group as an SQS queue. An ordered group of changes also answers to it without `.fifo`.
         start:
           $ref: "#/components/schemas/Start"
         start_offset:

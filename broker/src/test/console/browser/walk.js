@@ -50,8 +50,10 @@ async function consume(tab, url) {
     assert.equal(await tab.getByRole('radio').count(), 0);
     await assertAccessible(tab);
     await unfold(tab, 'More settings');
+    await tick(tab, /^Any order/);
+    await sees(tab, '--ordering none');
     await tick(tab, /^In order for each row/);
-    await sees(tab, 'penstock groups create billing --stream main --table public.invoices --where \'record.amount > 100\' --ordering key');
+    await sees(tab, 'penstock groups create billing --stream main --table public.invoices --where \'record.amount > 100\'');
     await assertAccessible(tab);
     await press(tab, 'Create the group');
 

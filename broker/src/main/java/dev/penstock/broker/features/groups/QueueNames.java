@@ -30,7 +30,7 @@ public record QueueNames(Function<String, Optional<GroupState>> groups) {
         return GroupName.isFifo(queue) ? own : List.of(own.getFirst(), own.getLast(), GroupName.queueOf(plain, true));
     }
 
-    /** Returns the names of the group, beginning with the one to recommend. */
+    /** Returns the names of the group, the plain one first. */
     public List<String> of(GroupState group) {
         String own = GroupName.queueOf(group.name(), isOrdered(group));
         String plain = GroupName.withoutSuffix(own);

@@ -20,7 +20,6 @@ import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.engine.settings.GroupEnd;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.GroupWriter;
-import dev.penstock.broker.features.groups.QueueNames;
 import dev.penstock.broker.features.sources.BackfillRecipients;
 import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.broker.features.sources.api.BackfillApi;
@@ -252,11 +251,8 @@ record CreationApi(
     private String differs(GroupState known, StartPosition start, GroupConfig config) {
         GroupState wanted = GroupState.created(
                 known.id(), known.name(), known.streamId(), 0, known.startOffset(), config, start, 0);
-        QueueNames queueNames = new QueueNames(groups::state);
-        ObjectNode now = RecordWriter.tree(
-                GroupSetup.of(known, "", groups.numberingOf(known), groups.kindOf(known), queueNames));
-        ObjectNode asked =
-                RecordWriter.tree(GroupSetup.of(wanted, "", Numbering.PLAIN, groups.kindOf(known), queueNames));
+        ObjectNode now = RecordWriter.tree(GroupSetup.of(known, "", groups.numberingOf(known), groups.kindOf(known)));
+        ObjectNode asked = RecordWriter.tree(GroupSetup.of(wanted, "", Numbering.PLAIN, groups.kindOf(known)));
         Set<String> names = new TreeSet<>();
         now.fieldNames().forEachRemaining(names::add);
         asked.fieldNames().forEachRemaining(names::add);

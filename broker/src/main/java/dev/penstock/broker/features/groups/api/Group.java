@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.engine.settings.GroupEnd;
 import dev.penstock.broker.features.groups.GroupDescription;
 import dev.penstock.broker.features.groups.GroupService;
-import dev.penstock.broker.features.groups.QueueNames;
 import dev.penstock.broker.features.sources.BackfillRecipients;
 import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.broker.features.sources.warnings.GroupNeeds;
@@ -88,8 +87,7 @@ record Group(
     static Group created(
             GroupState group, String stream, GroupService groups, BackfillService backfills, Optional<Begun> begun) {
         return new Group(
-                GroupSetup.of(
-                        group, stream, groups.numberingOf(group), groups.kindOf(group), new QueueNames(groups::state)),
+                GroupSetup.of(group, stream, groups.numberingOf(group), groups.kindOf(group)),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(Missing.of(backfills.missing(group, stream))),
@@ -102,8 +100,7 @@ record Group(
 
     static Group changed(GroupState group, String stream, GroupService groups, List<Warning> warnings) {
         return new Group(
-                GroupSetup.of(
-                        group, stream, groups.numberingOf(group), groups.kindOf(group), new QueueNames(groups::state)),
+                GroupSetup.of(group, stream, groups.numberingOf(group), groups.kindOf(group)),
                 Optional.of(State.of(group)),
                 Optional.empty(),
                 Optional.empty(),
@@ -111,20 +108,11 @@ record Group(
                 Optional.empty());
     }
 
-    static Group described(
-            GroupDescription described,
-            GroupService groups,
-            BackfillService backfills,
-            GroupProgress.Activity activity) {
+    static Group described(GroupDescription described, BackfillService backfills, GroupProgress.Activity activity) {
         GroupState group = described.group();
         GroupNeeds missing = backfills.missing(group, described.stream());
         return new Group(
-                GroupSetup.of(
-                        group,
-                        described.stream(),
-                        described.numbering(),
-                        described.kind(),
-                        new QueueNames(groups::state)),
+                GroupSetup.of(group, described.stream(), described.numbering(), described.kind()),
                 Optional.of(State.of(group)),
                 Optional.of(GroupProgress.of(described, missing, activity)),
                 Optional.of(Missing.of(missing)),

@@ -189,8 +189,7 @@ record GroupApi(
     }
 
     private Group described(GroupDescription group) {
-        return Group.described(
-                group, groups, backfills, GroupProgress.Activity.of(group, groups.activities(), sampler));
+        return Group.described(group, backfills, GroupProgress.Activity.of(group, groups.activities(), sampler));
     }
 
     private CompletableFuture<Reply<Group>> update(Exchange exchange, String name, Update request) {

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.kinds.GroupDelivery;
 import dev.penstock.broker.engine.settings.GroupEnd;
-import dev.penstock.broker.features.groups.QueueNames;
 import dev.penstock.broker.features.streams.api.FilterMembers;
 import dev.penstock.broker.features.streams.api.KeyColumnsMember;
 import dev.penstock.broker.features.streams.api.StartPositions;
@@ -17,6 +16,7 @@ import dev.penstock.broker.http.bind.SettingMembers;
 import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupName;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.Numbering;
 import dev.penstock.storage.model.StartPosition;
@@ -29,7 +29,11 @@ import java.util.Optional;
 record GroupSetup(
         @Safe String name,
         @Safe String stream,
-        @Safe @Doc("The name of the group as an SQS queue.") String sqsQueue,
+
+        @Safe
+        @Doc("The name of the group as an SQS queue. An ordered group of changes also answers to it without `.fifo`.")
+        String sqsQueue,
+
         @Safe @As(StartPositions.class) StartPosition start,
         @Safe @As(Codecs.Offset.class) long startOffset,
 
@@ -65,13 +69,12 @@ record GroupSetup(
         }
     }
 
-    static GroupSetup of(
-            GroupState group, String stream, Numbering numbering, ConsumerKind kind, QueueNames queueNames) {
+    static GroupSetup of(GroupState group, String stream, Numbering numbering, ConsumerKind kind) {
         GroupConfig config = group.config();
         return new GroupSetup(
                 group.name(),
                 stream,
-                queueNames.of(group).getFirst(),
+                GroupName.queueOf(group.name(), config.ordering() == GroupConfig.Ordering.KEY),
                 group.requestedStart() instanceof StartPosition.AtOffset at
                         ? new StartPosition.AtOffset(numbering.shown(at.offset()))
                         : group.requestedStart(),

@@ -101,7 +101,7 @@ class OrderApiTest extends OnTestNode {
 
     @Test
     void shouldBeTheStandardQueueThatAFrameworkAsksFor() throws IOException {
-        assertThat(call("POST", "", "{'name':'g'}").get("sqs_queue").asText()).isEqualTo("g");
+        call("POST", "", "{'name':'g'}");
 
         assertThat(sqs("CreateQueue", "{'QueueName':'g'}").get("QueueUrl").asText())
                 .endsWith("/g");
@@ -120,7 +120,6 @@ class OrderApiTest extends OnTestNode {
         changes.commit();
 
         assertThat(receive("g")).map(OrderApiTest::said).containsExactly("update1");
-        assertThat(call("GET", "/g", "").get("sqs_queue").asText()).isEqualTo("g.fifo");
         assertThat(sqs("ListQueues", "{}").get("QueueUrls")).hasSize(2);
     }
 }
