@@ -39,7 +39,6 @@ public final class LocalResources {
         ArrayNode resources = result.putArray("resources");
         ArrayNode leftOut = result.putArray("leftOut");
         ArrayNode notes = result.putArray("notes");
-        file.warnings().forEach(warning -> notes.add(warning.toString()));
         for (Kind kind : Kind.values()) {
             JsonNode list = file.document().path(kind.section());
             for (int i = 0; i < list.size(); i++) {

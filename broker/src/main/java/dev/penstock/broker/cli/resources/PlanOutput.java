@@ -18,7 +18,6 @@ record PlanOutput(Session session, ResourceFile file) {
     /** @param outcome what has become of the changes, such as {@code planned} */
     void print(ObjectNode response, String outcome) {
         ObjectNode plan = withoutReferencedValues(response);
-        file.warnings().forEach(warning -> Failures.print(session.err(), "warning: " + warning, ""));
         plan.path("warnings").forEach(warning -> Failures.print(session.err(), "warning: " + file.locate(warning), ""));
         if (session.isJson()) {
             session.out().println(plan);

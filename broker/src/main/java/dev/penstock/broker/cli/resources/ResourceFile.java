@@ -51,8 +51,6 @@ public final class ResourceFile {
     /** Each key has at most one problem, because a further one would follow from the first. */
     private final Set<String> reported = new HashSet<>();
 
-    private final List<ConfigProblem> warnings = new ArrayList<>();
-
     /** The keys whose variable or file is missing, even if it is optional. */
     private final Set<String> unresolved = new HashSet<>();
 
@@ -92,10 +90,6 @@ public final class ResourceFile {
     /** Returns the document for the HTTP API, which has the secrets. */
     public ObjectNode document() {
         return yaml.content();
-    }
-
-    List<ConfigProblem> warnings() {
-        return List.copyOf(warnings);
     }
 
     /** Returns, in words, a variable or file that the resource at this key refers to and that is missing. */
@@ -172,9 +166,7 @@ public final class ResourceFile {
             String name = setting.name();
             String key = resourceKey + "." + name;
             ValueSource source = ValueSource.of(setting);
-            if (source == ValueSource.LITERAL) {
-                warnOfVariables(resource.path(name), key);
-            } else if (resource.has(name)) {
+            if (resource.has(name)) {
                 resource.set(
                         name, TextVariables.replaced(resource.path(name), key, reference -> valueOf(reference, key)));
             }
@@ -193,14 +185,6 @@ public final class ResourceFile {
             } else if (source != ValueSource.LITERAL && resource.has(name)) {
                 resource.set(name, value(setting, resource.path(name), key));
             }
-        }
-    }
-
-    private void warnOfVariables(JsonNode literal, String key) {
-        if (!TextVariables.escaped(literal).equals(literal)) {
-            warnings.add(yaml.locate(
-                    key,
-                    "${...} stays as it is written, because only single values and headers can refer to variables"));
         }
     }
 

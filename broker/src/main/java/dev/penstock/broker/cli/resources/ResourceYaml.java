@@ -7,7 +7,6 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.broker.engine.resources.Kind;
-import dev.penstock.broker.features.resources.ValueSource;
 import dev.penstock.broker.features.resources.VariableNames;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -35,7 +34,7 @@ final class ResourceYaml {
                     String name = setting.name();
                     if (resource.has(name) && setting.isSecret()) {
                         refer((ObjectNode) resource, name, owner, variables);
-                    } else if (resource.has(name) && ValueSource.of(setting) != ValueSource.LITERAL) {
+                    } else if (resource.has(name)) {
                         ((ObjectNode) resource).set(name, TextVariables.escaped(resource.path(name)));
                     }
                 }

@@ -40,7 +40,9 @@ final class TextVariables {
     private static JsonNode rewritten(JsonNode node, String key, BiFunction<String, MatchResult, String> rewrite) {
         if (node instanceof ObjectNode object) {
             ObjectNode copy = object.objectNode();
-            object.forEachEntry((name, value) -> copy.set(name, rewritten(value, key + "." + name, rewrite)));
+            // The rules of a transform have their tables as names.
+            object.forEachEntry((name, value) ->
+                    copy.set(rewritten(name, key, rewrite), rewritten(value, key + "." + name, rewrite)));
             return copy;
         }
         if (node instanceof ArrayNode array) {
@@ -49,10 +51,10 @@ final class TextVariables {
                             .map(item -> rewritten(item, key, rewrite))
                             .toList());
         }
-        return node.isTextual()
-                ? TextNode.valueOf(REFERENCE
-                        .matcher(node.asText())
-                        .replaceAll(match -> Matcher.quoteReplacement(rewrite.apply(key, match))))
-                : node;
+        return node.isTextual() ? TextNode.valueOf(rewritten(node.asText(), key, rewrite)) : node;
+    }
+
+    private static String rewritten(String text, String key, BiFunction<String, MatchResult, String> rewrite) {
+        return REFERENCE.matcher(text).replaceAll(match -> Matcher.quoteReplacement(rewrite.apply(key, match)));
     }
 }

@@ -388,7 +388,11 @@ class ResourceCommandsTest {
     void shouldReplaceVariablesInsideTextsAndShowNoValue() throws IOException {
         String file = """
                 keys: [{id: app, scopes: [monitor], secret: '${APP}'}]
-                groups: [{name: g, tags: {a: '${APP}'}}]
+                groups:
+                  - name: g
+                    tags: {a: '$${APP}'}
+                    filter: {where: "record.region == '${REGION:-eu}'"}
+                    transform: {exclude: {'${SCHEMA:-shop}.users': [password]}}
                 webhooks:
                   - name: w
                     url: http://127.0.0.1:${PORT:-%d}/
@@ -403,7 +407,8 @@ class ResourceCommandsTest {
 
         CliRun same = cluster.with(file.replace("Bearer ${TOKEN}", "{env: WHOLE}"), "plan");
         assertThat(same.out()).contains("No changes.");
-        assertThat(same.err()).contains("warning", "groups[0].tags");
-        assertThat(cluster.apply(cluster.run("export").out())).contains("No changes.");
+        String exported = cluster.run("export").out();
+        assertThat(exported).contains("$${APP}", "eu", "shop.users").doesNotContain("REGION", "SCHEMA");
+        assertThat(cluster.apply(exported)).contains("No changes.");
     }
 }

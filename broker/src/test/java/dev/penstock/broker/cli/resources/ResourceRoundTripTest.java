@@ -65,7 +65,7 @@ class ResourceRoundTripTest {
             "Zo\u00eb \ud83d\ude00",
             "a\u0085b\u2028",
             "\ufeff",
-            "${X}",
+            "$${X}",
             "<<");
 
     /** Settings that are valid only together with others. */
