@@ -8,6 +8,8 @@ import dev.penstock.base.secrets.MasterKey;
 import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.broker.features.sources.SourceAdmission.Admitted;
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.doctor.Check;
+import dev.penstock.replicator.doctor.Finding;
 import dev.penstock.replicator.flow.NotAccepted;
 import dev.penstock.replicator.postgres.connection.ClusterPaused;
 import dev.penstock.replicator.postgres.slot.Removal.Kept;
@@ -181,7 +183,23 @@ public final class SourceService implements AutoCloseable {
 
     private Admitted prepare(NewSource source, AddedSource wanted, List<String> toPublish) {
         Admitted admitted = admission.check(source, wanted);
+        if (toPublish.isEmpty()
+                && !admitted.unpublished().isEmpty()
+                && sources.find(source.name()).isEmpty()) {
+            refuseUnpublished(wanted);
+        }
         return publish(wanted, admitted, toPublish, false).isEmpty() ? admitted : admitted.published();
+    }
+
+    /** A new source would never get the changes of such tables. Later tables of a pattern have an alert instead. */
+    private void refuseUnpublished(AddedSource wanted) {
+        List<String> failures = databases.examine(sources.configOf(wanted), false).findings().stream()
+                .filter(finding -> finding.check() == Check.PUBLICATION && finding.status() == Finding.Status.FAIL)
+                .map(Finding::sentence)
+                .toList();
+        if (!failures.isEmpty()) {
+            throw conflict(String.join("\n", failures));
+        }
     }
 
     private List<String> publish(AddedSource source, Admitted admitted, List<String> tables, boolean rollsBack) {

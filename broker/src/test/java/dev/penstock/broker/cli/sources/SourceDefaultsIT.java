@@ -1,6 +1,7 @@
 package dev.penstock.broker.cli.sources;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.penstock.broker.cli.CliRun;
@@ -101,6 +102,21 @@ class SourceDefaultsIT {
                 .filteredOn(finding -> finding.status().equals("fail"))
                 .isNotEmpty()
                 .allSatisfy(finding -> assertThat(added.err()).contains(finding.found()));
+    }
+
+    @Test
+    void shouldRefuseATableThatTheExistingPublicationLacks() throws SQLException {
+        String url = database(
+                "lacking",
+                "create table a(id int primary key); create table b(like a including all); create publication penstock for table a");
+        Sources.NewSource both =
+                new Sources.NewSource("lacking", url, null, null, null, null, List.of("public.a", "public.b"), null);
+
+        assertThatThrownBy(() -> cluster.client().sources().add(both))
+                .hasMessageContainingAll("lacks public.b", "ALTER PUBLICATION");
+
+        sql("lacking", "alter publication penstock add table b");
+        run("sources add lacking " + url + " --table public.*");
     }
 
     @Test
