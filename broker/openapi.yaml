@@ -5761,7 +5761,7 @@ paths:
       tags:
       - sinks
       summary: Create a sink.
-      description: It does not test the destination.
+      description: "A destination that would silently lose or change events is refused, but one that is away is not."
       security:
       - bearer:
         - admin
@@ -8707,7 +8707,10 @@ components:
             - unknown_names
             - missed_events
             - unordered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables."
+            - shared_target
+            - unordered_destination
+            - destination_rules
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules."
         filter:
           $ref: "#/components/schemas/Filter"
         ordering:
@@ -9817,7 +9820,10 @@ components:
             - unknown_names
             - missed_events
             - unordered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables."
+            - shared_target
+            - unordered_destination
+            - destination_rules
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules."
         filter:
           $ref: "#/components/schemas/Filter"
         ordering:
@@ -10077,7 +10083,10 @@ components:
             - unknown_names
             - missed_events
             - unordered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Null restores the default."
+            - shared_target
+            - unordered_destination
+            - destination_rules
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Null restores the default."
         ordering:
           type: string
           enum:
@@ -10674,7 +10683,10 @@ components:
             - unknown_names
             - missed_events
             - unordered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
+            - shared_target
+            - unordered_destination
+            - destination_rules
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
         type:
           type: string
           enum:
@@ -10830,7 +10842,10 @@ components:
             - unknown_names
             - missed_events
             - unordered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
+            - shared_target
+            - unordered_destination
+            - destination_rules
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
         until:
           $ref: "#/components/schemas/Start"
           description: "The group gets only the events before this position. Until it has finished them, its `retention` is `hold` by default."
@@ -11018,7 +11033,10 @@ components:
             - unknown_names
             - missed_events
             - unordered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
+            - shared_target
+            - unordered_destination
+            - destination_rules
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
         type:
           type: string
           enum:
@@ -11158,7 +11176,10 @@ components:
             - unknown_names
             - missed_events
             - unordered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
+            - shared_target
+            - unordered_destination
+            - destination_rules
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
         type:
           type: string
           enum:
@@ -11297,7 +11318,10 @@ components:
             - unknown_names
             - missed_events
             - unordered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
+            - shared_target
+            - unordered_destination
+            - destination_rules
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
         type:
           type: string
           enum:
@@ -11443,7 +11467,10 @@ components:
             - unknown_names
             - missed_events
             - unordered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
+            - shared_target
+            - unordered_destination
+            - destination_rules
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
         type:
           type: string
           enum:
@@ -11595,7 +11622,10 @@ components:
             - unknown_names
             - missed_events
             - unordered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
+            - shared_target
+            - unordered_destination
+            - destination_rules
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
         type:
           type: string
           enum:
@@ -11731,7 +11761,10 @@ components:
             - unknown_names
             - missed_events
             - unordered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
+            - shared_target
+            - unordered_destination
+            - destination_rules
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
         type:
           type: string
           enum:
@@ -11905,7 +11938,10 @@ components:
             - unknown_names
             - missed_events
             - unordered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
+            - shared_target
+            - unordered_destination
+            - destination_rules
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
         type:
           type: string
           enum:
@@ -12038,7 +12074,10 @@ components:
             - unknown_names
             - missed_events
             - unordered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
+            - shared_target
+            - unordered_destination
+            - destination_rules
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
         type:
           type: string
           enum:
@@ -12156,7 +12195,10 @@ components:
             - unknown_names
             - missed_events
             - unordered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
+            - shared_target
+            - unordered_destination
+            - destination_rules
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
         type:
           type: string
           enum:
@@ -12337,7 +12379,10 @@ components:
             - unknown_names
             - missed_events
             - unordered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
+            - shared_target
+            - unordered_destination
+            - destination_rules
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
         type:
           type: string
           enum:
@@ -12516,7 +12561,10 @@ components:
             - unknown_names
             - missed_events
             - unordered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
+            - shared_target
+            - unordered_destination
+            - destination_rules
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
       additionalProperties: false
       required:
       - name
@@ -12677,7 +12725,10 @@ components:
             - unknown_names
             - missed_events
             - unordered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Default: [], none."
+            - shared_target
+            - unordered_destination
+            - destination_rules
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
         type:
           type: string
           enum:
@@ -13226,6 +13277,9 @@ components:
           - unknown_names
           - missed_events
           - unordered_tables
+          - shared_target
+          - unordered_destination
+          - destination_rules
           description: The name with which `accept` allows it.
         cause:
           type: string
@@ -14197,7 +14251,10 @@ components:
             - unknown_names
             - missed_events
             - unordered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Null restores the default."
+            - shared_target
+            - unordered_destination
+            - destination_rules
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Null restores the default."
       additionalProperties: true
       description: It may also have the settings of the sink's type. Null restores the default of one.
     SinkGap:
@@ -16420,7 +16477,10 @@ components:
             - unknown_names
             - missed_events
             - unordered_tables
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables. Null restores the default."
+            - shared_target
+            - unordered_destination
+            - destination_rules
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Null restores the default."
       additionalProperties: false
     Webhooks:
       type: object

@@ -15,6 +15,10 @@ public record Hazard(Risk risk, String cause, String sql, String alternative, Li
         needsFullIdentity = List.copyOf(needsFullIdentity);
     }
 
+    public static Hazard of(Risk risk, String cause, String alternative) {
+        return new Hazard(risk, cause, "", alternative, List.of());
+    }
+
     /** Returns the cause with its cures, for people. */
     public String text() {
         return cause

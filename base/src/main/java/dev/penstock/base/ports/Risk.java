@@ -13,7 +13,13 @@ public enum Risk {
     /** Its filter or its mode leaves out events that it seems to select. */
     MISSED_EVENTS,
     /** Its key columns seem to give several tables one order. */
-    UNORDERED_TABLES;
+    UNORDERED_TABLES,
+    /** The rows of several tables replace each other in one table, index or cache. */
+    SHARED_TARGET,
+    /** The destination does not keep the order that the sink has. */
+    UNORDERED_DESTINATION,
+    /** Triggers or policies of the destination change what a copy gets. */
+    DESTINATION_RULES;
 
     public String word() {
         return name().toLowerCase(Locale.ROOT);

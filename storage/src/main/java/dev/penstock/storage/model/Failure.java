@@ -25,6 +25,8 @@ public record Failure(Code code, String sentence, String whole) implements Seria
         WRITES_LOST,
         /** Another cluster has written a target of a sink. */
         OTHER_CLUSTER,
+        /** A destination may drop what it has confirmed. */
+        DROPS_MESSAGES,
         ENDPOINT_GONE,
         /** A search index cannot change the types of its fields. */
         FIELD_TYPES,

@@ -1,10 +1,12 @@
 package dev.penstock.broker.features.destinations;
 
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
+import dev.penstock.sinks.types.spi.Inspector;
 import dev.penstock.storage.model.Failure;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -14,7 +16,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Keeps the secrets of a sink out of its reasons and exceptions, which are logged, stored and shown. */
-final class RedactingSink implements Sink {
+final class RedactingSink implements Inspector {
 
     /** Stands for another exception, whose causes and stack may not be logged. */
     private static final class Redacted extends RuntimeException implements Failure.Carrier {
@@ -73,6 +75,12 @@ final class RedactingSink implements Sink {
     @Override
     public List<String> warnings() {
         return sink.warnings().stream().map(secrets::hideIn).toList();
+    }
+
+    /** These have only names from the destination's catalog. */
+    @Override
+    public List<Hazard> hazards() {
+        return Inspector.hazardsOf(sink);
     }
 
     @Override

@@ -16,6 +16,7 @@ import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.GroupWriter;
 import dev.penstock.sinks.types.settings.MigrationField;
 import dev.penstock.sinks.types.settings.SinkFields;
+import dev.penstock.sinks.types.settings.SinkSettings;
 import dev.penstock.sinks.types.spi.CopySettings;
 import dev.penstock.sinks.types.spi.Destination;
 import dev.penstock.sinks.types.spi.SinkConfig;
@@ -128,9 +129,38 @@ public final class SinkService {
         }
     }
 
-    /** Refuses settings that do not fit together or cannot be stored, without contacting the destination. */
+    /** Refuses settings that do not fit together, cannot be stored or give a wrong result, without contacting the destination. */
     public void check(Wanted sink) {
         StoredForm.Write unused = creation(sink, sink.values);
+        SinkAdmission.checkSettings(
+                sink.type,
+                config(sink, sink.values),
+                find(sink.name)
+                        .filter(known -> known.type().equals(sink.type.name()))
+                        .map(this::config));
+    }
+
+    /** Refuses a new sink as {@link #check} does, and also if its destination would silently lose or change what it gets. */
+    public CompletableFuture<Void> admit(Wanted sink, Supplier<CompletableFuture<Published>> publication) {
+        check(sink);
+        SinkConfig config = config(sink, sink.values);
+        if (!sink.type.needsInspection(config)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        Destination destination = destinations.of(
+                sink.type,
+                config(
+                        sink,
+                        sink.values.with(
+                                SinkSettings.TIMEOUT,
+                                Math.min(config.timeoutMillis(), SinkAdmission.INSPECTION_MILLIS))));
+        return publication
+                .get()
+                .thenCompose(published -> tester.test(
+                        destination,
+                        SampleEvents.of(sink.stream, sink.group, published),
+                        SinkAdmission.INSPECTION_MILLIS))
+                .thenAccept(tested -> SinkAdmission.checkDestination(tested, sink.group));
     }
 
     /** Creates a sink, or returns the one that has the same settings. A webhook is created only once, because of its secret. */
@@ -181,6 +211,17 @@ public final class SinkService {
                 sink.name, destinations.cluster(), sink.stream, sink.group, SinkDestinations.merged(Map.of(), values));
     }
 
+    private SinkConfig config(StoredSink sink) {
+        return config(
+                sink,
+                sink.group().config(),
+                destinations.open(sink, SettingValues.NONE).values());
+    }
+
+    private SinkConfig config(StoredSink sink, GroupConfig group, SettingValues values) {
+        return new SinkConfig(sink.name(), destinations.cluster(), sink.stream(), group, values);
+    }
+
     private Refused explained(String name, Throwable failure) {
         Refused refused = CommandExecutor.refusalOf(failure);
         Optional<GroupState> known = groups.state(name);
@@ -226,9 +267,10 @@ public final class SinkService {
     /** Returns all values after a change. It is not checked while a secret is unreadable, so that those can be replaced one by one. */
     private SettingValues checked(StoredSink sink, GroupChange group, SettingValues given) {
         SinkDestinations.Opened opened = destinations.open(sink, given);
+        GroupConfig after = group.applyTo(sink.group().config());
         if (opened.unreadable().isEmpty()) {
-            Destination unused =
-                    destinations.of(sink, group.applyTo(sink.group().config()), opened);
+            Destination unused = destinations.of(sink, after, opened);
+            SinkAdmission.checkSettings(opened.type(), config(sink, after, opened.values()), Optional.of(config(sink)));
         }
         return opened.values();
     }
@@ -361,7 +403,8 @@ public final class SinkService {
                                 tested.outcome(),
                                 tested.millis(),
                                 Stream.concat(more.stream(), tested.warnings().stream())
-                                        .toList()))
+                                        .toList(),
+                                tested.hazards()))
                 : CompletableFuture.completedFuture(tested);
     }
 

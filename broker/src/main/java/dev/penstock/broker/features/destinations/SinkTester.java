@@ -1,12 +1,14 @@
 package dev.penstock.broker.features.destinations;
 
 import dev.penstock.base.ports.ErrorCode;
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.text.DurationText;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.types.spi.Destination;
+import dev.penstock.sinks.types.spi.Inspector;
 import dev.penstock.storage.model.Failure;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -29,34 +31,45 @@ public final class SinkTester {
     static final int MAX_TESTS = 16;
 
     /** The result of a test, with the address of the destination. */
-    public record Tested(String address, Outcome outcome, long millis, List<String> warnings) {}
+    public record Tested(String address, Outcome outcome, long millis, List<String> warnings, List<Hazard> hazards) {}
+
+    /** What a sink reports beside its outcome. A test that is late may still add to it. */
+    private record Findings(List<String> warnings, List<Hazard> hazards) {
+        void addFrom(Sink sink) {
+            warnings.addAll(sink.warnings());
+            hazards.addAll(Inspector.hazardsOf(sink));
+        }
+    }
 
     private final Semaphore room = new Semaphore(MAX_TESTS);
 
     /** @param maxMillis the limit for a sink that does not block, which keeps its own timeout by itself */
     CompletableFuture<Tested> test(Destination destination, List<SinkEvent> samples, long maxMillis) {
         long began = System.nanoTime();
-        List<String> warnings = new CopyOnWriteArrayList<>();
+        Findings found = new Findings(new CopyOnWriteArrayList<>(), new CopyOnWriteArrayList<>());
         CompletableFuture<Outcome> checked = destination.limits().blocks()
-                ? onThread(destination, samples, warnings)
-                : check(destination, samples, warnings)
+                ? onThread(destination, samples, found)
+                : check(destination, samples, found)
                         .completeOnTimeout(late(maxMillis), maxMillis, TimeUnit.MILLISECONDS);
         return checked.thenApply(outcome -> new Tested(
-                destination.address(), outcome, (System.nanoTime() - began) / 1_000_000, List.copyOf(warnings)));
+                destination.address(),
+                outcome,
+                (System.nanoTime() - began) / 1_000_000,
+                List.copyOf(found.warnings),
+                List.copyOf(found.hazards)));
     }
 
     private static Outcome late(long limitMillis) {
         return Outcome.unavailable("the destination did not respond within " + DurationText.ofMillis(limitMillis));
     }
 
-    private static CompletableFuture<Outcome> check(
-            Destination destination, List<SinkEvent> samples, List<String> warnings) {
+    private static CompletableFuture<Outcome> check(Destination destination, List<SinkEvent> samples, Findings found) {
         Sink sink = destination.sinks().get();
         try {
             return sink.check(samples)
                     .exceptionally(failure -> Outcome.unavailable(String.valueOf(failure.getCause())))
                     .whenComplete((outcome, failure) -> {
-                        warnings.addAll(sink.warnings());
+                        found.addFrom(sink);
                         close(sink);
                     });
         } catch (Exception e) {
@@ -67,8 +80,7 @@ public final class SinkTester {
         }
     }
 
-    private CompletableFuture<Outcome> onThread(
-            Destination destination, List<SinkEvent> samples, List<String> warnings) {
+    private CompletableFuture<Outcome> onThread(Destination destination, List<SinkEvent> samples, Findings found) {
         if (!room.tryAcquire()) {
             return CompletableFuture.failedFuture(new Refused(
                     ErrorCode.OVERLOADED, MAX_TESTS + " tests of sinks are waiting for their destinations; try again"));
@@ -76,7 +88,7 @@ public final class SinkTester {
         long limitMillis = Math.min(MAX_MILLIS, destination.limits().timeoutMillis());
         Outcome late = late(limitMillis);
         CompletableFuture<Outcome> checked = new CompletableFuture<>();
-        Thread thread = new Thread(() -> checkAndWait(destination, samples, warnings, checked), "penstock-sink-test");
+        Thread thread = new Thread(() -> checkAndWait(destination, samples, found, checked), "penstock-sink-test");
         thread.setDaemon(true);
         thread.start();
         return checked.completeOnTimeout(late, limitMillis, TimeUnit.MILLISECONDS)
@@ -88,15 +100,12 @@ public final class SinkTester {
     }
 
     private void checkAndWait(
-            Destination destination,
-            List<SinkEvent> samples,
-            List<String> warnings,
-            CompletableFuture<Outcome> checked) {
+            Destination destination, List<SinkEvent> samples, Findings found, CompletableFuture<Outcome> checked) {
         try {
             Sink sink = destination.sinks().get();
             try {
                 Outcome outcome = sink.check(samples).get();
-                warnings.addAll(sink.warnings());
+                found.addFrom(sink);
                 checked.complete(outcome);
             } catch (ExecutionException e) {
                 checked.complete(Outcome.unavailable(String.valueOf(e.getCause())));

@@ -135,8 +135,15 @@ class QuotedRowsIT {
             case "elasticsearch", "opensearch", "meilisearch", "typesense" ->
                 addQuoted(type, Protocol.JSON, "'endpoint':'http://%s','api_key':'made-up'");
             case "sqs" ->
-                addQuoted(type, Protocol.JSON, aws + "'region':'eu-north-1','queue_url':'http://%1$s/123456789012/q'");
-            case "sns" -> addQuoted(type, Protocol.XML, aws + "'topic_arn':'arn:aws:sns:eu-north-1:123456789012:t'");
+                addQuoted(
+                        type,
+                        Protocol.JSON,
+                        aws + "'region':'eu-north-1','queue_url':'http://%1$s/123456789012/q','ordering':'none'");
+            case "sns" ->
+                addQuoted(
+                        type,
+                        Protocol.XML,
+                        aws + "'topic_arn':'arn:aws:sns:eu-north-1:123456789012:t','ordering':'none'");
             case "archive" -> addQuoted(type, Protocol.XML, aws + "'target':'s3://lake'");
             case "redis" -> addQuoted(type, Protocol.REDIS, "'endpoint':'redis://%s'");
             case "rabbitmq" -> addQuoted(type, Protocol.AMQP, "'endpoint':'amqp://guest:guest@%s','queue':'q'");
@@ -161,7 +168,7 @@ class QuotedRowsIT {
                         "create trigger refuse before insert on copies.notes for each row execute function refuse()");
         String login = "'password':'" + TestCluster.PASSWORD + "','database':'" + cluster.sourceUrl();
         addSink("copy", "postgres", login + "_missing'");
-        addSink("refused", "postgres", login + "','target_schema':'copies'");
+        addSink("refused", "postgres", login + "','target_schema':'copies','accept':['destination_rules']");
     }
 
     private void addQuoted(String type, Protocol protocol, String settings) throws Exception {

@@ -141,7 +141,11 @@ class HarmlessMirrorsIT {
         schema(
                 "net",
                 "create table t (id int primary key, v text); alter table t replica identity full; insert into t values (1), (20)");
-        call("POST", "/v1/sinks", mirror(",'background_pause':'1s','target_table':'record.id < 10 ? `low` : `t`'"));
+        call(
+                "POST",
+                "/v1/sinks",
+                mirror(
+                        ",'background_pause':'1s','accept':['shared_target'],'target_table':'record.id < 10 ? `low` : `t`'"));
         cluster.client().waitFor(name, TIMEOUT);
         sql(SOURCE, "delete from t where id = 1");
         cluster.client().waitFor(name, TIMEOUT);
@@ -191,7 +195,7 @@ class HarmlessMirrorsIT {
         schema(
                 "shared",
                 "create table a (id int primary key); create table b (like a including all); insert into a values (1); insert into b values (2)");
-        call("POST", "/v1/sinks", mirror(",'background_rate':0,'target_table':'`t`'"));
+        call("POST", "/v1/sinks", mirror(",'background_rate':0,'accept':['shared_target'],'target_table':'`t`'"));
         cluster.client().waitFor(name, TIMEOUT);
 
         sql(COPY, "drop table t");
@@ -204,7 +208,11 @@ class HarmlessMirrorsIT {
     @Test
     void shouldTellALostTargetOfRowsFromANewOne() throws Exception {
         schema("spread", "create table t (id int primary key); insert into t values (1), (2)");
-        call("POST", "/v1/sinks", mirror(",'background_rate':0,'target_table':'record.id > 10 ? `high` : `low`'"));
+        call(
+                "POST",
+                "/v1/sinks",
+                mirror(
+                        ",'background_rate':0,'accept':['shared_target'],'target_table':'record.id > 10 ? `high` : `low`'"));
         cluster.client().waitFor(name, TIMEOUT);
         // Only a repair would bring this row back.
         sql(COPY, "delete from low where id = 1");

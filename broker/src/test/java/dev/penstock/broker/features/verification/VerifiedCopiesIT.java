@@ -187,7 +187,7 @@ class VerifiedCopiesIT {
                 SOURCE,
                 "insert into a select g, 's', g < 4 from generate_series(1, 6) g; insert into b values (10, 's', true)");
         String members =
-                ",'create_tables':true,'transform':{'mask':{'routed.*':['secret']}},'target_table':'record.id < 2 ? `low` : `high`'";
+                ",'create_tables':true,'transform':{'mask':{'routed.*':['secret']}},'accept':['shared_target'],'target_table':'record.id < 2 ? `low` : `high`'";
         sinkAfterExistingRows(members + ",'filter':{'tables':['routed.*'],'where':'record.shown == true'}");
         assertThat(named(verify())).hasSize(4);
         assertThat(verify("--repair").path("repaired").asInt()).isEqualTo(4);

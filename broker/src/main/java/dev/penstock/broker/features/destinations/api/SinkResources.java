@@ -132,6 +132,10 @@ public record SinkResources(Kind kind, SinkService sinks, DefaultStream defaultS
     public void write(Change change, Run run) {
         Resource sink = change.resource();
         if (change.creates()) {
+            String stream = sink.text("stream");
+            consumers.sources().await(stream, false, run);
+            sinks.admit(wanted(sink), () -> consumers.backfills().filterCheck().fresh(stream))
+                    .join();
             consumers.create(change, consumers.config(sink), run, start -> sinks.create(wanted(sink), start));
             return;
         }

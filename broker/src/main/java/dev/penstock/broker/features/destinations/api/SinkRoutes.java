@@ -6,12 +6,14 @@ import static dev.penstock.base.ports.ErrorCode.MASTER_KEY;
 import static dev.penstock.base.ports.ErrorCode.UNKNOWN_STREAM;
 import static dev.penstock.base.ports.ErrorCode.UPGRADE_UNFINISHED;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.kinds.GroupDelivery;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.SourceView;
 import dev.penstock.broker.features.destinations.SinkService;
 import dev.penstock.broker.features.destinations.SinkTester;
 import dev.penstock.broker.features.destinations.api.Results.TestResult;
+import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.bind.As;
 import dev.penstock.broker.http.bind.Codecs;
 import dev.penstock.broker.http.bind.Default;
@@ -87,15 +89,18 @@ public final class SinkRoutes {
                         .handle(call -> api.readers().read(() -> list(call.parameters())))
                         .onLeader(Repeat.SAFE),
                 API.post("/v1/sinks", Access.admin())
-                        .named("createSink", "Create a sink. It does not test the destination.")
+                        .named(
+                                "createSink",
+                                "Create a sink. A destination that would silently lose or change events is refused, but one that is away is not.")
                         .body(SinkBodies.NewSink.class)
                         .returns(
                                 201, at.type(), "The new sink. Only this response has the signing secret of a webhook.")
                         .returns(200, at.type(), "A sink with the same settings exists, and is no webhook.")
                         .fails(UNKNOWN_STREAM, GROUP_EXISTS, GROUP_LIMIT, UPGRADE_UNFINISHED, MASTER_KEY)
-                        .handleRaw(call -> api.create(at, call.body().json()))
+                        .handleRaw(this::create)
                         .around(handler -> api.fresh().before(handler, api.groups()::state))
-                        .onLeader(Repeat.SAFE),
+                        .onLeader(Repeat.SAFE)
+                        .waiting(exchange -> SinkTester.MAX_MILLIS),
                 API.post("/v1/sinks/test", Access.admin())
                         .named(
                                 "testDestination",
@@ -168,6 +173,19 @@ public final class SinkRoutes {
     private Reply<SinkAttempts> attempts(Call<Results.AttemptQuery, None> call) {
         return Reply.ok(new SinkAttempts(
                 api.attempts(at, call).map(Results.SinkAttempt::of).toList()));
+    }
+
+    /** A repeated request finds its sink, whatever has become of the destination. */
+    private CompletableFuture<Response> create(Call<None, SinkBodies.NewSink> call) {
+        ObjectNode body = call.body().json();
+        if (api.groups().state(body.path("name").asText()).isPresent()) {
+            return api.create(at, body);
+        }
+        SinkService.Wanted sink =
+                api.requests().creation(body, Optional.empty()).sink();
+        return service.admit(sink, () -> api.backfills().filterCheck().fresh(sink.stream()))
+                .thenComposeAsync(
+                        admitted -> api.create(at, body), call.exchange().executor());
     }
 
     private CompletableFuture<Reply<TestResult>> testUnsaved(Call<None, SinkBodies.NewSink> call) {

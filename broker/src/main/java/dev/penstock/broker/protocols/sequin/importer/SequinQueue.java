@@ -30,6 +30,10 @@ record SequinQueue(Section destination, ObjectNode members, String database, Con
         copy("region", "region");
         // The name of the queue or topic says the same.
         destination.flag("is_fifo", false);
+        if (!members.path(target).asText().endsWith(".fifo")) {
+            members.put("ordering", "none");
+            destination.note(target, "only a FIFO queue or topic keeps the changes of a row in order");
+        }
         if (destination.flag("use_emulator", false)) {
             copy("emulator_base_url", "endpoint");
         }

@@ -36,9 +36,16 @@ final class SequinSelection {
 
     /** Returns false if the resource would deliver what Sequin's sink does not. */
     boolean convert() {
-        members.put("ordering", sink.flag("message_grouping", true) ? "key" : "none");
+        boolean isGrouped = sink.flag("message_grouping", true);
+        // A destination that keeps no order has said so.
+        if (!members.has("ordering")) {
+            members.put("ordering", isGrouped ? "key" : "none");
+        }
         sink.sections("tables").forEach(table -> keyColumns(table, table.required("name")));
         keyColumns(sink, sink.text("table").orElse("*.*"));
+        if (isGrouped && members.path("ordering").asText().equals("none")) {
+            members.remove("key_columns");
+        }
         ObjectNode filter = members.putObject("filter");
         tables().forEach(table -> filter.withArrayProperty("tables").add(table));
         // Sequin always delivers the rows of a backfill, and never a truncate or a logical message.

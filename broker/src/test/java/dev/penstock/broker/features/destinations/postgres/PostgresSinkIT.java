@@ -246,6 +246,32 @@ class PostgresSinkIT {
         }
     }
 
+    @Test
+    void shouldRefuseADestinationThatWouldChangeOrMergeRows() throws Exception {
+        cluster.postgres().execute("""
+                create table stamped (id int primary key, at timestamptz);
+                create schema branch; create table branch.stamped (like stamped including all)""");
+        publish("stamped, branch.stamped");
+        query("reports", """
+                create table stamped (id int primary key, at timestamptz);
+                create function stamp() returns trigger language plpgsql as $$ begin new.at = now(); return new; end $$;
+                create trigger stamp before insert on stamped for each row execute function stamp(); select 1""");
+        ObjectNode one = sink("stamped", url("reports"), "'filter':{'tables':['public.stamped']}");
+        ObjectNode two = sink(
+                "stamped",
+                url("reports"),
+                "'create_tables':true,'target_schema':'one','filter':{'tables':['*.stamped']}");
+
+        assertThat(post("/v1/sinks", one, 400)).contains("destination_rules", "on public.stamped", "skip_triggers");
+        assertThat(post("/v1/sinks", two, 400)).contains("shared_target", "one.stamped");
+        assertThat(post("/v1/resources/apply", "{\"resources\":{\"sinks\":[" + one + "]}}", 400))
+                .contains("destination_rules");
+
+        post("/v1/sinks", one.deepCopy().put("name", "skipping").put("skip_triggers", true), 201);
+        one.putArray("accept").add("destination_rules");
+        post("/v1/sinks", one, 201);
+    }
+
     private static void awaitSameRows(String sink, String... tables) throws SQLException {
         for (String table : tables) {
             awaitRows(sink, table, rows("postgres", table));

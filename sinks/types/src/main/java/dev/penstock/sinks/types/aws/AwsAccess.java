@@ -3,6 +3,8 @@ package dev.penstock.sinks.types.aws;
 import dev.penstock.base.aws.AwsIdentity;
 import dev.penstock.base.aws.AwsKeys;
 import dev.penstock.base.httpclient.EndpointAddress;
+import dev.penstock.base.ports.Hazard;
+import dev.penstock.base.ports.Risk;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.Setting.Role;
 import dev.penstock.base.settings.SettingValues;
@@ -17,6 +19,7 @@ import dev.penstock.sinks.types.spi.Destination;
 import dev.penstock.sinks.types.spi.SinkConfig;
 import dev.penstock.sinks.types.spi.SinkPorts;
 import dev.penstock.storage.model.Feature;
+import dev.penstock.storage.model.GroupConfig;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
@@ -87,6 +90,20 @@ public record AwsAccess(
                 own,
                 ports,
                 QueueOptions.of(config));
+    }
+
+    /** A row that is only inserted has no changes to reorder. */
+    public static List<Hazard> hazards(SinkConfig config, String target, String noun) {
+        List<String> actions = config.group().filter().actions();
+        boolean changesRows = actions.isEmpty() || actions.contains("update") || actions.contains("delete");
+        if (target.endsWith(".fifo") || config.group().ordering() != GroupConfig.Ordering.KEY || !changesRows) {
+            return List.of();
+        }
+        return List.of(Hazard.of(
+                Risk.UNORDERED_DESTINATION,
+                "a standard " + noun
+                        + " keeps no order, so its consumers can get an old state of a row after a newer one",
+                "Use a FIFO " + noun + ", or create the sink with the ordering none if its consumers need no order"));
     }
 
     /** Empty if the node's credentials are to be used. */

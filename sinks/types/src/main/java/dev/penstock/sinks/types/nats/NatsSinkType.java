@@ -91,6 +91,11 @@ public final class NatsSinkType implements SinkType {
     }
 
     @Override
+    public boolean needsInspection(SinkConfig config) {
+        return !QueueOptions.of(config).allowsLoss();
+    }
+
+    @Override
     public Destination destination(SinkConfig config, SinkPorts ports) {
         Servers servers = SERVERS.read(config, ports);
         ValueType.require(servers.path().isEmpty(), "a URL without a path", "endpoint");

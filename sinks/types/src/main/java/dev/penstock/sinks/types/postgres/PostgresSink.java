@@ -1,8 +1,8 @@
 package dev.penstock.sinks.types.postgres;
 
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Outcome.Fault;
-import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.types.postgres.connection.MigrationLock;
@@ -14,6 +14,7 @@ import dev.penstock.sinks.types.postgres.rows.Deadline;
 import dev.penstock.sinks.types.postgres.rows.RefusedRow;
 import dev.penstock.sinks.types.postgres.source.Source;
 import dev.penstock.sinks.types.postgres.tables.Warnings;
+import dev.penstock.sinks.types.spi.Inspector;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps copies of tables in a Postgres, or appends events to an audit table there, exactly once. Its calls block, and it
  * takes one batch at a time.
  */
-public final class PostgresSink implements Sink {
+public final class PostgresSink implements Inspector {
 
     /** With thousands of tables a test looks at the first ones, and does not time out. */
     private static final long MAX_TRIAL_MILLIS = 30_000;
@@ -36,6 +37,7 @@ public final class PostgresSink implements Sink {
     private final LongSupplier clockMillis;
     private long term;
     private List<String> warnings = List.of();
+    private List<Hazard> hazards = List.of();
     private @Nullable Open open;
 
     /** @param clockMillis a monotonic clock */
@@ -65,6 +67,7 @@ public final class PostgresSink implements Sink {
             TableTrial trial = new TableTrial(open.session, settings, source);
             outcome = trial.run(samples, () -> clockMillis.getAsLong() < endMillis);
             warnings = trial.warnings();
+            hazards = trial.hazards();
         }
         close();
         return CompletableFuture.completedFuture(outcome);
@@ -73,6 +76,11 @@ public final class PostgresSink implements Sink {
     @Override
     public List<String> warnings() {
         return warnings;
+    }
+
+    @Override
+    public List<Hazard> hazards() {
+        return hazards;
     }
 
     private Outcome connect(boolean commits) {

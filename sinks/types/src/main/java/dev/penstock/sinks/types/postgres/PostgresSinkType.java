@@ -2,6 +2,7 @@ package dev.penstock.sinks.types.postgres;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.Setting.Role;
 import dev.penstock.base.settings.ValueType;
@@ -19,6 +20,7 @@ import dev.penstock.sinks.types.spi.CopySettings;
 import dev.penstock.sinks.types.spi.CopyTraits;
 import dev.penstock.sinks.types.spi.Destination;
 import dev.penstock.sinks.types.spi.EventTexts;
+import dev.penstock.sinks.types.spi.SharedTargets;
 import dev.penstock.sinks.types.spi.SinkConfig;
 import dev.penstock.sinks.types.spi.SinkPorts;
 import dev.penstock.sinks.types.spi.SinkType;
@@ -207,8 +209,18 @@ public final class PostgresSinkType implements SinkType {
     }
 
     @Override
+    public List<Hazard> hazards(SinkConfig config) {
+        return isCopy(config) ? SharedTargets.of(config, TARGET_TABLE, Optional.empty()) : List.of();
+    }
+
+    @Override
+    public boolean needsInspection(SinkConfig config) {
+        return isCopy(config);
+    }
+
+    @Override
     public Destination destination(SinkConfig config, SinkPorts ports) {
-        Mode mode = config.get(WRITE_MODE).equals("audit") ? Mode.AUDIT : Mode.COPY;
+        Mode mode = isCopy(config) ? Mode.COPY : Mode.AUDIT;
         Transform transform = GroupSettings.transformOf(config.group());
         checkGroup(config.group(), mode, transform);
         if (mode == Mode.AUDIT && config.get(CopySettings.MIRROR)) {
@@ -243,6 +255,10 @@ public final class PostgresSinkType implements SinkType {
                 ? destination
                 : destination.withCopy(() -> new PostgresCopy(
                         settings, new PostgresSinkSource(ports.sources(), ports.state(), config.stream())));
+    }
+
+    private static boolean isCopy(SinkConfig config) {
+        return config.get(WRITE_MODE).equals("copy");
     }
 
     private static void checkGroup(GroupConfig group, Mode mode, Transform transform) {

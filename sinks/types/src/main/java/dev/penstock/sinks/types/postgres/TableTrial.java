@@ -1,5 +1,7 @@
 package dev.penstock.sinks.types.postgres;
 
+import dev.penstock.base.ports.Hazard;
+import dev.penstock.base.ports.Risk;
 import dev.penstock.replicator.postgres.rows.SourceTableReader;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.Outcome;
@@ -60,6 +62,7 @@ final class TableTrial {
     private final Warnings found;
     private final List<String> stricter = new ArrayList<>();
     private final List<String> withPolicies = new ArrayList<>();
+    private List<String> merged = List.of();
     private boolean maySkipTriggers = true;
 
     TableTrial(Session session, PostgresSettings settings, Source source) {
@@ -84,10 +87,43 @@ final class TableTrial {
         return all;
     }
 
+    List<Hazard> hazards() {
+        List<Hazard> all = new ArrayList<>();
+        if (!settings.has(PostgresSettings.Option.SKIP_TRIGGERS)
+                && !found.triggers().isEmpty()) {
+            all.add(new Hazard(
+                    Risk.DESTINATION_RULES,
+                    "the destination's triggers would fire for the rows that the sink writes, so the copy can differ from its source: "
+                            + found.triggers(),
+                    maySkipTriggers ? "" : Warnings.grant(settings),
+                    "Set skip_triggers",
+                    List.of()));
+        }
+        if (!withPolicies.isEmpty()) {
+            all.add(new Hazard(
+                    Risk.DESTINATION_RULES,
+                    "the destination's row-level security can hide rows from the sink, which then misses their deletes: "
+                            + Warnings.listed(withPolicies),
+                    "ALTER ROLE " + TableName.quoted(settings.server().user()) + " BYPASSRLS",
+                    "",
+                    List.of()));
+        }
+        if (!merged.isEmpty()) {
+            all.add(Hazard.of(
+                    Risk.SHARED_TARGET,
+                    "tables of several schemas get one copy, where rows with the same key replace each other: "
+                            + Warnings.listed(merged),
+                    "Select one of them, or use metadata.schema in target_table"));
+        }
+        return all;
+    }
+
     /** Returns the first failure. */
     Outcome run(List<SinkEvent> samples, BooleanSupplier hasTime) {
+        Map<Ends, Set<Action>> routes = routes(samples);
+        merged = merged(routes.keySet());
         try {
-            for (Map.Entry<Ends, Set<Action>> route : routes(samples).entrySet()) {
+            for (Map.Entry<Ends, Set<Action>> route : routes.entrySet()) {
                 if (!hasTime.getAsBoolean()) {
                     break;
                 }
@@ -106,6 +142,16 @@ final class TableTrial {
         } catch (SQLException e) {
             return SqlFailures.of(e);
         }
+    }
+
+    /** Returns the targets of tables that differ only in their schemas. */
+    private static List<String> merged(Set<Ends> routes) {
+        Set<List<Object>> seen = new HashSet<>();
+        return routes.stream()
+                .filter(route -> !seen.add(List.of(route.from.table(), route.to)))
+                .map(route -> route.to.text())
+                .distinct()
+                .toList();
     }
 
     private Map<Ends, Set<Action>> routes(List<SinkEvent> samples) {

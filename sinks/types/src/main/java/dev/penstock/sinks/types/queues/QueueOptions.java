@@ -6,6 +6,7 @@ import dev.penstock.base.settings.ValueType;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.types.settings.SinkLimits;
 import dev.penstock.sinks.types.spi.SinkConfig;
+import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.Feature;
 import java.util.concurrent.TimeUnit;
 
@@ -44,7 +45,9 @@ public record QueueOptions(boolean allowsLoss, int waitMillis) {
     /** Takes the cause of a loss with its fix, and throws it as a {@link SinkFailure} unless the user has accepted losses. */
     public void refuseLoss(String finding) {
         if (!allowsLoss) {
-            throw new SinkFailure(Outcome.needsRepair(finding + ", or accept this with the setting allow_loss"));
+            throw new SinkFailure(
+                    Outcome.needsRepair(Failure.foreign(finding + ", or accept this with the setting allow_loss")
+                            .coded(Failure.Code.DROPS_MESSAGES)));
         }
     }
 }

@@ -90,6 +90,11 @@ public final class RabbitSinkType implements SinkType {
     }
 
     @Override
+    public boolean needsInspection(SinkConfig config) {
+        return config.find(QUEUE).isPresent() && !QueueOptions.of(config).allowsLoss();
+    }
+
+    @Override
     public Destination destination(SinkConfig config, SinkPorts ports) {
         Servers servers = SERVERS.read(config, ports);
         ValueType.require(RabbitSettings.isShort(servers.path()), "a virtual host of at most 255 bytes", "endpoint");

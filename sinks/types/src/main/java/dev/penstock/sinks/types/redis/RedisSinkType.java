@@ -1,6 +1,7 @@
 package dev.penstock.sinks.types.redis;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.Setting.Role;
 import dev.penstock.base.settings.ValueType;
@@ -14,6 +15,7 @@ import dev.penstock.sinks.types.queues.Servers;
 import dev.penstock.sinks.types.spi.CopySettings;
 import dev.penstock.sinks.types.spi.CopyTraits;
 import dev.penstock.sinks.types.spi.Destination;
+import dev.penstock.sinks.types.spi.SharedTargets;
 import dev.penstock.sinks.types.spi.SinkConfig;
 import dev.penstock.sinks.types.spi.SinkPorts;
 import dev.penstock.sinks.types.spi.SinkType;
@@ -157,6 +159,16 @@ public final class RedisSinkType implements SinkType {
     public void normalize(ObjectNode request) {
         SERVERS.normalize(request);
         Routing.normalize(request, KEY);
+    }
+
+    @Override
+    public List<Hazard> hazards(SinkConfig config) {
+        return config.get(STRUCTURE).equals(CACHE) ? SharedTargets.of(config, KEY, Optional.empty()) : List.of();
+    }
+
+    @Override
+    public boolean needsInspection(SinkConfig config) {
+        return !config.get(STRUCTURE).equals(CACHE) && !QueueOptions.of(config).allowsLoss();
     }
 
     @Override

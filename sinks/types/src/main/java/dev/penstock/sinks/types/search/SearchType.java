@@ -4,6 +4,7 @@ import static dev.penstock.base.settings.ValueType.require;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.httpclient.EndpointAddress;
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.Setting.Role;
 import dev.penstock.base.settings.ValueType;
@@ -24,6 +25,7 @@ import dev.penstock.sinks.types.spi.CopyTraits;
 import dev.penstock.sinks.types.spi.Destination;
 import dev.penstock.sinks.types.spi.EventTexts;
 import dev.penstock.sinks.types.spi.IamLogin;
+import dev.penstock.sinks.types.spi.SharedTargets;
 import dev.penstock.sinks.types.spi.SinkConfig;
 import dev.penstock.sinks.types.spi.SinkPorts;
 import dev.penstock.sinks.types.spi.SinkType;
@@ -157,6 +159,11 @@ public record SearchType(String name, String product, SearchEngine engine) imple
                 request.put(INDEX.name(), "'" + index + "'");
             }
         }
+    }
+
+    @Override
+    public List<Hazard> hazards(SinkConfig config) {
+        return SharedTargets.of(config, INDEX, config.find(ID));
     }
 
     @Override

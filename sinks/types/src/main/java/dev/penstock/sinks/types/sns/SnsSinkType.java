@@ -1,6 +1,7 @@
 package dev.penstock.sinks.types.sns;
 
 import dev.penstock.base.httpclient.EndpointAddress;
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.Setting.Role;
 import dev.penstock.base.settings.ValueType;
@@ -49,6 +50,11 @@ public final class SnsSinkType implements SinkType {
     @Override
     public boolean keepsEveryEvent(TaggedFields settings) {
         return true;
+    }
+
+    @Override
+    public List<Hazard> hazards(SinkConfig config) {
+        return AwsAccess.hazards(config, config.get(TOPIC_ARN), "topic");
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.penstock.sinks.types.spi;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.kinds.ConsumerKind;
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.expressions.ValueExpression;
 import dev.penstock.expressions.settings.KindSettings;
@@ -64,6 +65,19 @@ public interface SinkType {
      * @throws IllegalArgumentException with a message for the user if the settings do not fit together
      */
     Destination destination(SinkConfig config, SinkPorts ports);
+
+    /** Returns the ways in which these settings give a wrong result, whatever the destination has. It does no IO. */
+    default List<Hazard> hazards(SinkConfig config) {
+        return List.of();
+    }
+
+    /**
+     * Returns whether only a test can tell if the destination would lose or change what it gets. The destination of such a sink is tested
+     * before the sink is created.
+     */
+    default boolean needsInspection(SinkConfig config) {
+        return false;
+    }
 
     /**
      * Returns whether the destination ignores an event if it has seen a higher offset. Such a sink waits for an operator after a

@@ -2,6 +2,7 @@ package dev.penstock.sinks.types.sqs;
 
 import dev.penstock.base.aws.AwsHosts;
 import dev.penstock.base.httpclient.EndpointAddress;
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.Setting.Role;
 import dev.penstock.base.settings.ValueType;
@@ -45,6 +46,11 @@ public final class SqsSinkType implements SinkType {
     @Override
     public boolean keepsEveryEvent(TaggedFields settings) {
         return true;
+    }
+
+    @Override
+    public List<Hazard> hazards(SinkConfig config) {
+        return AwsAccess.hazards(config, config.get(QUEUE_URL).toString(), "queue");
     }
 
     @Override

@@ -34,10 +34,15 @@ public final class Warnings {
         return !table.equals(tables.put(table.name().text(), table));
     }
 
+    /** Names the triggers that fire when the sink writes. The text is empty if there are none. */
+    public String triggers() {
+        return named(table -> table.constraints().triggers().stream()
+                .map(name -> TableName.quoted(name) + " on " + table.name().text()));
+    }
+
     /** Returns those that are shown for as long as the sink writes to these tables. */
     public List<String> standing() {
-        String triggers = named(table -> table.constraints().triggers().stream()
-                .map(name -> TableName.quoted(name) + " on " + table.name().text()));
+        String triggers = triggers();
         List<String> all = new ArrayList<>();
         if (!triggers.isEmpty()) {
             all.add(
