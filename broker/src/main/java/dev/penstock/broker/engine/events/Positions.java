@@ -52,8 +52,27 @@ public final class Positions {
         return new Positions(new BatchCache(0), Clock.systemUTC());
     }
 
-    /** Returns the offset of the first event at the position. That of an offset may lie beyond the end, where a reader can wait. */
+    /** Returns the offset at which a reader begins. That of an offset may lie beyond the end, where a reader can wait. */
     public long first(MachineView view, StreamState stream, StartPosition position) {
+        return withGap(view, stream, position, located(view, stream, position));
+    }
+
+    /** A reader that may begin within a gap gets its event, because nothing else would tell it that changes are missing. */
+    private long withGap(MachineView view, StreamState stream, StartPosition start, long offset) {
+        return offset > stream.earliest() && mayLieInGap(view, stream, start, offset) ? offset - 1 : offset;
+    }
+
+    /** The event of a gap marks its beginning, and changes were lost until somebody accepted it. */
+    private boolean mayLieInGap(MachineView view, StreamState stream, StartPosition start, long offset) {
+        boolean mayBeEarlier = start instanceof StartPosition.AtLsn at
+                ? lookup.epochOf(view, stream, at.lsn())
+                        == lookup.before(view, stream, offset).epoch()
+                : start instanceof StartPosition.AtTime;
+        return mayBeEarlier && followsGap(view, stream, offset);
+    }
+
+    /** Returns the offset of the first event at the position. */
+    private long located(MachineView view, StreamState stream, StartPosition position) {
         if (position instanceof StartPosition.AtOffset at) {
             return ofOffset(view, stream, at.offset());
         }
@@ -98,9 +117,9 @@ public final class Positions {
                         .orElse(0L));
     }
 
-    /** Does the same as {@link #first}, but refuses an offset beyond the end. */
+    /** Returns the offset of the first event at the position, before which a range ends. It refuses an offset beyond the end. */
     public long inside(MachineView view, StreamState stream, StartPosition position) {
-        long offset = first(view, stream, position);
+        long offset = located(view, stream, position);
         if (offset > stream.end()) {
             throw refused(
                     ErrorCode.OFFSET_OUT_OF_RANGE,
@@ -114,7 +133,7 @@ public final class Positions {
 
     /** Returns the position as a command needs it. Apply resolves the earliest and the latest one itself. */
     public StartPosition resolved(MachineView view, StreamState stream, StartPosition position) {
-        long offset = inside(view, stream, position);
+        long offset = withGap(view, stream, position, inside(view, stream, position));
         if (position instanceof StartPosition.AtTime at) {
             return new StartPosition.AtTime(at.micros(), offset);
         }
@@ -156,12 +175,8 @@ public final class Positions {
                                     .collect(Collectors.joining(", "))
                             + (gaps.size() > MAX_NAMED_GAPS ? " and further ones" : ""));
         }
-        // The event of a gap marks its beginning, and changes were lost until somebody accepted it.
-        boolean mayBeInGap = start instanceof StartPosition.AtLsn at
-                ? lookup.epochOf(view, stream, at.lsn())
-                        == lookup.before(view, stream, from).epoch()
-                : start instanceof StartPosition.AtTime;
-        if (mayBeInGap && followsGap(view, stream, from)) {
+        // Retention has deleted the event of this gap.
+        if (from == stream.earliest() && mayLieInGap(view, stream, start, from)) {
             warnings.add("the position may lie within the gap before offset " + shown(stream, from)
                     + ", whose changes Postgres could not supply");
         }

@@ -141,6 +141,24 @@ class PositionsTest {
             return events.stream().takeWhile(isWanted.negate()).count();
         }
 
+        /** Returns the offset of the gap's event instead, if one lies just before the event and is still stored. */
+        long orGapBefore(long offset, MachineView view) {
+            boolean followsGap = offset > view.stream(1).orElseThrow().earliest() && events.get((int) offset - 1).isGap;
+            return followsGap ? offset - 1 : offset;
+        }
+
+        long startAtTime(long asked, MachineView view) {
+            return orGapBefore(firstWith(one -> one.micros >= asked), view);
+        }
+
+        long startAtLsn(long asked, MachineView view) {
+            SourcePosition from = SourcePosition.firstOf(epochOf(asked), new Lsn(asked));
+            long offset = firstWith(one -> !from.isAfter(one.position));
+            boolean isOfEarlierEpoch =
+                    offset > 0 && events.get((int) offset - 1).position.epoch() == from.epoch();
+            return isOfEarlierEpoch ? orGapBefore(offset, view) : offset;
+        }
+
         int epochOf(long asked) {
             int found = Math.max(1, last.epoch());
             while (found > 1 && asked < beginning(found)) {
@@ -205,19 +223,18 @@ class PositionsTest {
                 long micros = past.random.nextLong(900, past.micros + 20);
                 assertThat(past.resolve(view, time(micros)))
                         .as("time %d", micros)
-                        .isEqualTo(wholeOrTrimmed(view, past.firstWith(one -> one.micros >= micros)));
+                        .isEqualTo(wholeOrTrimmed(view, past.startAtTime(micros, view)));
 
                 long lsn = past.random.nextLong(0xe00, past.lsn + 200);
-                SourcePosition from = SourcePosition.firstOf(past.epochOf(lsn), new Lsn(lsn));
                 assertThat(past.resolve(view, lsn(lsn)))
                         .as("LSN %d", lsn)
-                        .isEqualTo(wholeOrTrimmed(view, past.firstWith(one -> !from.isAfter(one.position))));
+                        .isEqualTo(wholeOrTrimmed(view, past.startAtLsn(lsn, view)));
 
                 long offset = past.random.nextLong(stream.end() + 1);
                 assertThat(past.resolve(view, new StartPosition.AtOffset(stream.shown(offset))))
                         .isEqualTo(wholeOrTrimmed(view, offset));
             }
-            assertThat(past.resolve(view, time(NOW + 1_000_000))).isEqualTo(stream.end());
+            assertThat(past.resolve(view, time(NOW + 1_000_000))).isEqualTo(past.orGapBefore(stream.end(), view));
             assertThat(List.of(time(NOW + 6_000_000), new StartPosition.AtOffset(stream.shown(stream.end()) + 1)))
                     .allMatch(beyond -> past.resolve(view, beyond) == ErrorCode.OFFSET_OUT_OF_RANGE);
         });
@@ -230,12 +247,11 @@ class PositionsTest {
             for (int i = 0; i < 20; i++) {
                 long micros = past.random.nextLong(900, past.micros + 20);
                 assertThat(past.resolve(view, time(micros)))
-                        .isIn(
-                                wholeOrTrimmed(view, past.firstWith(one -> one.micros >= micros)),
-                                ErrorCode.OFFSET_TRIMMED);
+                        .isIn(wholeOrTrimmed(view, past.startAtTime(micros, view)), ErrorCode.OFFSET_TRIMMED);
             }
             if (stream.earliest() < stream.end()) {
-                assertThat(past.resolve(view, time(past.micros + 1_000_001))).isEqualTo(stream.end());
+                assertThat(past.resolve(view, time(past.micros + 1_000_001)))
+                        .isEqualTo(past.orGapBefore(stream.end(), view));
             }
         });
     }
@@ -275,13 +291,14 @@ class PositionsTest {
                     .isEqualTo(gaps);
             if (from < stream.end()) {
                 assertThat(past.positions.warnings(view, stream, time(0), from, from))
-                        .hasSize(from > 0 && past.events.get((int) from - 1).isGap ? 1 : 0);
+                        .hasSize(
+                                from > 0 && from == stream.earliest() && past.events.get((int) from - 1).isGap ? 1 : 0);
             }
         });
     }
 
     @Test
-    void shouldNameTheGapInWhichAnLsnLies() {
+    void shouldBeginWithTheGapInWhichAnLsnLiesAndEndAfterIt() {
         Past past = new Past(1, Feature.TRIMMED_TIMES.level());
         past.append();
         do {
@@ -293,11 +310,9 @@ class PositionsTest {
         try (MachineView view = past.log.openView()) {
             StreamState stream = view.stream(1).orElseThrow();
             assertThat(List.of(lsn(past.begun - 1), lsn(past.begun)))
-                    .allMatch(asked -> past.resolve(view, asked).equals(gap + 1))
-                    .map(asked -> past.positions
-                            .warnings(view, stream, asked, gap + 1, stream.end())
-                            .size())
-                    .containsExactly(1, 0);
+                    .allMatch(asked -> past.positions.inside(view, stream, asked) == gap + 1)
+                    .map(asked -> past.positions.first(view, stream, asked))
+                    .containsExactly(gap, gap + 1);
         }
     }
 
