@@ -90,7 +90,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Group"
         "400":
-          $ref: "#/components/responses/Problem.INVALID_REQUEST.OFFSET_OUT_OF_RANGE"
+          $ref: "#/components/responses/Problem.INVALID_REQUEST.RISK_NOT_ACCEPTED.OFFSET_OUT_OF_RANGE"
         "401":
           $ref: "#/components/responses/Problem.UNAUTHENTICATED"
         "403":
@@ -289,7 +289,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Group"
         "400":
-          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+          $ref: "#/components/responses/Problem.INVALID_REQUEST.RISK_NOT_ACCEPTED"
         "401":
           $ref: "#/components/responses/Problem.UNAUTHENTICATED"
         "403":
@@ -1406,6 +1406,12 @@ paths:
         schema:
           type: string
         required: false
+      - name: accept
+        in: query
+        description: "The risks to run on purpose, with commas between them. They are otherwise refused, unless the request continues after an offset."
+        schema:
+          type: string
+        required: false
       - name: at
         in: query
         description: "Begins with the event at this offset, LSN, or time with its zone. `earliest` is the oldest event, and `latest` the end of the stream."
@@ -1475,7 +1481,7 @@ paths:
               schema:
                 type: string
         "400":
-          $ref: "#/components/responses/Problem.INVALID_REQUEST.OFFSET_OUT_OF_RANGE"
+          $ref: "#/components/responses/Problem.INVALID_REQUEST.RISK_NOT_ACCEPTED.OFFSET_OUT_OF_RANGE"
         "401":
           $ref: "#/components/responses/Problem.UNAUTHENTICATED"
         "403":
@@ -1593,7 +1599,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/IssuedToken"
         "400":
-          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+          $ref: "#/components/responses/Problem.INVALID_REQUEST.RISK_NOT_ACCEPTED"
         "401":
           $ref: "#/components/responses/Problem.UNAUTHENTICATED"
         "403":
@@ -3864,7 +3870,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/ExcludedColumns"
         "400":
-          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+          $ref: "#/components/responses/Problem.INVALID_REQUEST.RISK_NOT_ACCEPTED"
         "401":
           $ref: "#/components/responses/Problem.UNAUTHENTICATED"
         "403":
@@ -5122,7 +5128,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Webhook"
         "400":
-          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+          $ref: "#/components/responses/Problem.INVALID_REQUEST.RISK_NOT_ACCEPTED"
         "401":
           $ref: "#/components/responses/Problem.UNAUTHENTICATED"
         "403":
@@ -5270,7 +5276,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Webhook"
         "400":
-          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+          $ref: "#/components/responses/Problem.INVALID_REQUEST.RISK_NOT_ACCEPTED"
         "401":
           $ref: "#/components/responses/Problem.UNAUTHENTICATED"
         "403":
@@ -5791,7 +5797,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Sink"
         "400":
-          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+          $ref: "#/components/responses/Problem.INVALID_REQUEST.RISK_NOT_ACCEPTED"
         "401":
           $ref: "#/components/responses/Problem.UNAUTHENTICATED"
         "403":
@@ -5939,7 +5945,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Sink"
         "400":
-          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+          $ref: "#/components/responses/Problem.INVALID_REQUEST.RISK_NOT_ACCEPTED"
         "401":
           $ref: "#/components/responses/Problem.UNAUTHENTICATED"
         "403":
@@ -6950,8 +6956,8 @@ components:
       schema:
         type: string
   responses:
-    Problem.INVALID_REQUEST.OFFSET_OUT_OF_RANGE:
-      description: The request is not valid (`INVALID_REQUEST`). The offset is outside the stream (`OFFSET_OUT_OF_RANGE`).
+    Problem.INVALID_REQUEST.RISK_NOT_ACCEPTED.OFFSET_OUT_OF_RANGE:
+      description: The request is not valid (`INVALID_REQUEST`). The reader would get a wrong result (`RISK_NOT_ACCEPTED`). The offset is outside the stream (`OFFSET_OUT_OF_RANGE`).
       content:
         application/problem+json:
           schema:
@@ -7020,6 +7026,12 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
+    Problem.INVALID_REQUEST.RISK_NOT_ACCEPTED:
+      description: The request is not valid (`INVALID_REQUEST`). The reader would get a wrong result (`RISK_NOT_ACCEPTED`).
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
     Problem.GROUP_CHANGED.UPGRADE_UNFINISHED:
       description: The group was changed meanwhile (`GROUP_CHANGED`). The cluster's upgrade is not finished (`UPGRADE_UNFINISHED`).
       content:
@@ -7028,6 +7040,12 @@ components:
             $ref: "#/components/schemas/Problem"
     Problem.GROUP_CHANGED:
       description: The group was changed meanwhile (`GROUP_CHANGED`).
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+    Problem.INVALID_REQUEST.OFFSET_OUT_OF_RANGE:
+      description: The request is not valid (`INVALID_REQUEST`). The offset is outside the stream (`OFFSET_OUT_OF_RANGE`).
       content:
         application/problem+json:
           schema:
@@ -8317,6 +8335,20 @@ components:
         transform:
           $ref: "#/components/schemas/Transform"
           description: What the token shows of each event.
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - unknown_names
+            - missed_events
+            - unordered_tables
+            - shared_target
+            - unordered_destination
+            - destination_rules
+          description: "The risks to run on purpose, which are otherwise refused."
       additionalProperties: false
     Database:
       type: object
@@ -13429,6 +13461,11 @@ components:
           description: "The place in the document, such as `groups[0].filter`."
         message:
           type: string
+        risks:
+          type: array
+          items:
+            $ref: "#/components/schemas/RefusedRisk"
+          description: The risks that the resource does not accept.
       required:
       - key
       - message
@@ -14080,6 +14117,20 @@ components:
         dead_letters:
           type: integer
           format: int64
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - unknown_names
+            - missed_events
+            - unordered_tables
+            - shared_target
+            - unordered_destination
+            - destination_rules
+          description: The risks that it runs on purpose.
         warnings:
           type: array
           items:
@@ -16219,6 +16270,20 @@ components:
         dead_letters:
           type: integer
           format: int64
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - unknown_names
+            - missed_events
+            - unordered_tables
+            - shared_target
+            - unordered_destination
+            - destination_rules
+          description: The risks that it runs on purpose.
         warnings:
           type: array
           items:

@@ -148,6 +148,7 @@ class PenstockClient:
         actions: Sequence[str] = (),
         where: str | None = None,
         transform: Mapping[str, Any] | None = None,
+        accept: Sequence[str] = (),
         stop: Flag | None = None,
         on_retry: OnRetry = _log_retry,
     ) -> Generator[Event, None, None]:
@@ -160,6 +161,7 @@ class PenstockClient:
             actions: Such as `insert`.
             where: An expression such as `record.amount > 100`.
             transform: What to get of each event.
+            accept: The risks to run on purpose, such as `missing_old_values`.
             stop: Ends the loop when it is set.
             on_retry: Learns of each fault that passes. By default that is logged.
 
@@ -168,7 +170,7 @@ class PenstockClient:
         """
         _check(stream, on_retry)
         is_over = _any_set(stop)
-        selection = selection_of(tables, actions, where, transform)
+        selection = selection_of(tables, actions, where, transform, accept)
         with closing(self._transport(on_retry)) as transport:
             for page in pages(transport, stream, start_of(at, after), selection, is_over):
                 for event in page:
@@ -186,6 +188,7 @@ class PenstockClient:
         actions: Sequence[str] = (),
         where: str | None = None,
         transform: Mapping[str, Any] | None = None,
+        accept: Sequence[str] = (),
         stop: Flag | None = None,
         on_retry: OnRetry = _log_retry,
     ) -> AsyncGenerator[Event, None]:
@@ -193,7 +196,7 @@ class PenstockClient:
         _check(stream, on_retry)
         cancelled = threading.Event()
         is_over = _any_set(stop, cancelled)
-        selection = selection_of(tables, actions, where, transform)
+        selection = selection_of(tables, actions, where, transform, accept)
         with closing(self._transport(on_retry)) as transport:
             source = pages(transport, stream, start_of(at, after), selection, is_over)
             while page := await in_thread("stream", lambda: next(source, None), cancelled):

@@ -25,13 +25,18 @@ def start_of(at: str | int | None, after: str | int | None) -> dict[str, str]:
 
 
 def selection_of(
-    tables: Sequence[str], actions: Sequence[str], where: str | None, transform: Mapping[str, Any] | None
+    tables: Sequence[str],
+    actions: Sequence[str],
+    where: str | None,
+    transform: Mapping[str, Any] | None,
+    accept: Sequence[str],
 ) -> dict[str, str]:
     selection = {
         "tables": tables if isinstance(tables, str) else ",".join(tables),
         "actions": actions if isinstance(actions, str) else ",".join(actions),
         "where": where,
         "transform": json.dumps(dict(transform)) if transform else None,
+        "accept": accept if isinstance(accept, str) else ",".join(accept),
     }
     return {name: value for name, value in selection.items() if value}
 

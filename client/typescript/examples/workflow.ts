@@ -1,5 +1,5 @@
 // Starts a workflow for each order that is paid, through a workflow engine's HTTP API. Create the group first:
-//   ./penstock groups create workflows --table public.orders --where "record.status == 'paid'"
+//   ./penstock groups create workflows --table public.orders --action insert,update --where "record.status == 'paid'"
 // Environment: PENSTOCK_URL, PENSTOCK_TOKEN; WORKFLOW_URL, below which the engine starts a workflow under the id in the path
 import {PenstockClient} from 'penstock-client';
 

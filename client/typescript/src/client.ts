@@ -3,7 +3,7 @@ import {consume, messages, type ConsumeOptions, type ReceiveOptions} from './con
 import type {Action, AnyAction, ChangeEvent, EventOf, Row, TablePattern} from './events.js';
 import {ExactlyOnce, type ExactlyOnceOptions, type SqlConnection, type SqlPool} from './exactly-once.js';
 import {follow, type FollowOptions} from './follow.js';
-import {GroupRequests, type Duration, type Filter, type Group, type GroupSettings} from './groups.js';
+import {GroupRequests, type Duration, type Filter, type Group, type GroupSettings, type Risk} from './groups.js';
 import type {Message} from './leases.js';
 import {Nodes} from './nodes.js';
 import {createQueue, send, type SendOptions} from './queues.js';
@@ -197,7 +197,10 @@ export class PenstockClient<T extends object = Record<string, Row>> {
     }
 
     /** A token with which a browser can follow a stream, as far as the filter selects it and the transform shows it. */
-    createStreamToken(stream: string, options: {expires_in?: Duration; filter?: Filter; transform?: Transform} = {}): Promise<StreamToken> {
+    createStreamToken(
+        stream: string,
+        options: {expires_in?: Duration; filter?: Filter; transform?: Transform; accept?: readonly Risk[]} = {},
+    ): Promise<StreamToken> {
         return this.#json({method: 'POST', path: `/v1/streams/${encodeURIComponent(stream)}/tokens`, body: options});
     }
 

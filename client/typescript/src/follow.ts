@@ -1,4 +1,5 @@
 import {Connection} from './connection.js';
+import type {Risk} from './groups.js';
 import {isAfter, startOf, type Position, type Start} from './position.js';
 import type {ServerSentEvent} from './sse.js';
 import type {Transform} from './transforms.js';
@@ -15,6 +16,8 @@ export interface FollowOptions extends Start {
     where?: string | undefined;
     /** What to get of each event. Where it fails, an item comes for which `isTransformError` is true. */
     transform?: Transform | undefined;
+    /** The risks to run on purpose. */
+    accept?: readonly Risk[] | undefined;
     /** Ends the loop. */
     signal?: AbortSignal | undefined;
     onRetry?: OnRetry | undefined;
@@ -72,9 +75,15 @@ function decoded<E>(sent: ServerSentEvent): Received<E> {
     return {events: sent.type === 'data' ? (JSON.parse(sent.data) as E[]) : [], next: sent.id};
 }
 
-function pathOf(stream: string, position: Position, {tables, actions, where, transform}: FollowOptions): string {
+function pathOf(stream: string, position: Position, {tables, actions, where, transform, accept}: FollowOptions): string {
     const query = new URLSearchParams({live: 'sse', offset: position});
-    const asked = {tables: tables?.join(','), actions: actions?.join(','), where, transform: transform && JSON.stringify(transform)};
+    const asked = {
+        tables: tables?.join(','),
+        actions: actions?.join(','),
+        where,
+        transform: transform && JSON.stringify(transform),
+        accept: accept?.join(','),
+    };
     for (const [name, value] of Object.entries(asked)) {
         if (value !== undefined && value !== '') {
             query.set(name, value);

@@ -21,6 +21,9 @@ export interface Filter {
     where?: string;
 }
 
+/** A way to get a wrong result, which the node refuses unless `accept` names it. */
+export type Risk = 'missing_old_values' | 'missing_large_values' | 'unknown_names' | 'missed_events' | 'unordered_tables';
+
 /** Settings of a consumer group; the HTTP API explains them. */
 export interface GroupSettings {
     name: string;
@@ -32,6 +35,8 @@ export interface GroupSettings {
     transform?: Transform;
     /** Delivers a delete for a row that leaves the filter or is deleted. */
     remove_unmatched?: boolean;
+    /** The risks to run on purpose. */
+    accept?: readonly Risk[];
     visibility_timeout?: Duration;
     delay?: Duration;
     max_deliveries?: number;

@@ -4,7 +4,7 @@ export type {ConsumeOptions, ReceiveOptions} from './consume.js';
 export {PenstockError} from './errors.js';
 export type {Action, AnyAction, ChangeEvent, EventOf, Metadata, Records, Row, TableChange} from './events.js';
 export type {ExactlyOnce, ExactlyOnceOptions, SqlConnection, SqlPool, TransactionHandler} from './exactly-once.js';
-export type {Duration, Filter, Group, GroupSettings} from './groups.js';
+export type {Duration, Filter, Group, GroupSettings, Risk} from './groups.js';
 export type {ConsumerState} from './health.js';
 export type {Message} from './leases.js';
 export {bodyOf, type SendOptions} from './queues.js';

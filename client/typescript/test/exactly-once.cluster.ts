@@ -9,7 +9,8 @@ const client = new PenstockClient();
 
 /** Creates a group with one message, whose first delivery has failed. */
 async function given(name: string, maxDeliveries = 0) {
-    await client.createGroup({name, max_deliveries: maxDeliveries, filter: {tables: ['public.orders'], where: `record.note == '${name}'`}});
+    const filter = {tables: ['public.orders'], where: `record.note == '${name}'`};
+    await client.createGroup({name, max_deliveries: maxDeliveries, filter, accept: ['missing_old_values']});
     await pool.query('insert into orders (note) values ($1)', [name]);
     for await (const message of client.messages(name)) {
         return {message, once: await client.exactlyOnce(name, pool, {keepMillis: 3_600_000})};

@@ -5,7 +5,8 @@ import {assertAccessible, confirm, press, pressAndConfirm, sees, tick, type, vis
 
 /** A group that has three rows of its own. @param {Target} demo @param {string} name @param {object} [settings] */
 async function groupWithRows(demo, name, settings) {
-    await api(demo, 'POST', 'groups', {name, filter: {where: `record.status == '${name}'`}, visibility_timeout: '1h', ...settings});
+    await api(demo, 'POST', 'groups', {name, filter: {where: `record.status == '${name}'`}, visibility_timeout: '1h',
+        accept: ['missing_old_values'], ...settings});
     await sql(demo.postgres, `insert into orders (status, note) values ('${name}', 'one'), ('${name}', 'two'), ('${name}', 'three')`);
 }
 

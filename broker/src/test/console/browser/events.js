@@ -28,7 +28,8 @@ export const events = {
     },
 
     async 'should say why a consumer did not get a row'(tab, demo) {
-        await api(demo, 'POST', 'groups', {name: 'large-orders', filter: {tables: ['public.orders'], where: 'record.amount > 100'}});
+        await api(demo, 'POST', 'groups', {name: 'large-orders', filter: {tables: ['public.orders'], where: 'record.amount > 100'},
+        accept: ['missing_old_values']});
         await sql(demo.postgres, 'insert into orders (id, status, amount) values (42, \'new\', 19.90)',
             `do $$ begin perform pg_logical_emit_message(true, 'penstock:context', '{"user":"ann"}');
                 update orders set status = 'paid' where id = 42; end $$`);

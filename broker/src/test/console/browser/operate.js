@@ -5,7 +5,7 @@ import {assertAccessible, confirm, connectTo, press, pressAndConfirm, sees, tick
 
 /** @param {Tab} tab @param {Target} node */
 async function edit(tab, node) {
-    await api(node, 'POST', 'groups', {name: 'edited', filter: {where: 'record.amount > 1'}});
+    await api(node, 'POST', 'groups', {name: 'edited', filter: {where: 'record.amount > 1'}, accept: ['missing_old_values']});
     await visit(tab, '#/consumers/edited');
     await press(tab, 'Edit the settings');
     await type(tab, 'Visibility timeout', '2m');

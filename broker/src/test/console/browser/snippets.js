@@ -53,7 +53,8 @@ export const snippets = {
             for (const [format, printed] of Object.entries(PRINTED)) {
                 const name = `${language}-${format}`;
                 const transform = format === 'body' ? {body: '"It is " + record.status'} : {format};
-                const group = await api(demo, 'POST', 'groups', {name, filter: {where: 'record.status == "pasted"'}, transform});
+                const group = await api(demo, 'POST', 'groups', {name, filter: {where: 'record.status == "pasted"'}, transform,
+                    accept: ['missing_old_values']});
                 all.push({name, printed, start: project.paste(language, consumerSnippets({base, group, token})[language] ?? '')});
             }
             const name = `${language}-queue`;

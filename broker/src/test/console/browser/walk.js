@@ -56,6 +56,11 @@ async function consume(tab, url) {
     await sees(tab, 'penstock groups create billing --stream main --table public.invoices --where \'record.amount > 100\'');
     await assertAccessible(tab);
     await press(tab, 'Create the group');
+    await sees(tab, 'Nothing was saved, because the consumer would get wrong results.');
+    await assertAccessible(tab);
+    await tick(tab, /^Accept the risk missing_old_values/);
+    await sees(tab, '--accept missing_old_values');
+    await press(tab, 'Create the group');
 
     await generateKey(tab);
     await sql(url, 'update invoices set amount = 700 where id = 1');

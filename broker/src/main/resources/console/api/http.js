@@ -5,11 +5,12 @@ import {base, session, signOut} from './session.js';
 const READ_TIMEOUT_MILLIS = 15_000;
 
 export class ApiError extends Error {
-    /** @param {number} status 0 if no node answered @param {string} code @param {string} detail */
-    constructor(status, code, detail) {
+    /** @param {number} status 0 if no node answered @param {string} code @param {string} detail @param {Api.RefusedRisk[]} [risks] */
+    constructor(status, code, detail, risks = []) {
         super(detail);
         this.status = status;
         this.code = code;
+        this.risks = risks;
     }
 
     /** Whether it ends by itself, as with an election or a restart. */
@@ -26,7 +27,7 @@ async function problemOf(response) {
     const problem = await response.json().catch(() => undefined);
     const [code, detail] = problem?.__type ? [problem.__type, problem.message] : [problem?.code, problem?.detail];
     return typeof detail === 'string'
-        ? new ApiError(response.status, code, detail)
+        ? new ApiError(response.status, code, detail, problem.risks)
         : new ApiError(response.status, 'PROXY', `a proxy answered with the status ${response.status}, and no node did`);
 }
 

@@ -82,6 +82,7 @@ declare namespace Api {
     type Position = Exclude<Form<'Start'>, string | {offset: unknown} | {after: unknown}>;
     type NewConsumer = Omit<Form<'NewGroup'>, 'start' | 'transform'> & Settings & {stream: string; start?: string};
     type GroupPage = Required<Schema<'GroupList'>>;
+    type RefusedRisk = Schema<'RefusedRisk'>;
     type Warned = Pick<Group, 'warnings' | 'needs_full_identity'>;
     /** A row in any list of a group's messages. */
     type Message = Pick<DeadLetter, 'offset' | 'table'> & Partial<Omit<Schema<'Unsettled'> & Schema<'ParkedKey'>, 'state' | 'event'>>

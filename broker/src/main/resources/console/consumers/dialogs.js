@@ -12,6 +12,7 @@ import {component, h} from '../ui/h.js';
 import {loaded, notice} from '../ui/layout.js';
 import {preferences} from '../ui/preferences.js';
 import {filterFields, FilterTrial, tidy} from './filter.js';
+import {useRisks} from './risks.js';
 import {TransformFields, TransformTrial} from './transform.js';
 
 /** The button works only once the preview of that very position is shown. @type {Component<{group: Api.Group}>} */
@@ -122,8 +123,9 @@ export const Settings = component(({group}) => {
         ...changedLimits(fields, before),
         ...(isReshaped && {transform: transform ?? null}),
     };
-    const action = Object.keys(change).length > 0 ? actions.updateGroup(group, change) : undefined;
-    return actionForm({action, label: 'Save', done: () => `The settings of ${group.name} are saved.`},
+    const {accepting, failure} = useRisks(group.stream, group.accept ?? []);
+    const action = Object.keys(change).length > 0 ? accepting(actions.updateGroup(group, change)) : undefined;
+    return actionForm({action, failure, label: 'Save', done: () => `The settings of ${group.name} are saved.`},
         can(group, 'dead_letters') && fieldRow(
             can(group, 'receive') && Field({label: 'Visibility timeout', value: fields.timeout, onInput: (timeout) => set({timeout})}),
             maxDeliveriesField(fields.most, (most) => set({most}))),

@@ -76,6 +76,7 @@ export function settingsCard(group, actions) {
             h('span.hint', h('a', {href: events}, 'See the events that it selects'))]],
         group.transform ? ['Transform', isolated(transformText(group.transform))] : undefined,
         can(group, 'rows') && ['Gets', group.mode === 'rows' ? 'the newest version of each row, and no deletes' : 'every change'],
+        group.accept?.length ? ['Accepted risks', group.accept.join(', ')] : false,
         group.remove_unmatched !== undefined && ['Rows that stop matching', group.remove_unmatched ? 'are deleted' : 'stay'],
         ['Order', group.ordering === 'key' ? `in order for each ${group.queue ? 'message group' : 'row'}` : 'any order'],
         group.delivery === 'pull' && ['Visibility timeout', duration(group.visibility_timeout)],

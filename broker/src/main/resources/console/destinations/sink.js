@@ -3,6 +3,7 @@ import {useState} from 'preact/hooks';
 import * as actions from '../api/actions.js';
 import {useQuery} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
+import {useRisks} from '../consumers/risks.js';
 import {duration, offset, sentence} from '../logic/format.js';
 import {changesOf, textOf, titleOf} from '../logic/sinks.js';
 import {actionForm, confirmButton, dialogButton} from '../ui/action.js';
@@ -82,13 +83,14 @@ const skipTriggersOf = (name) => confirmButton({label: 'Set skip_triggers', abou
 });
 
 /** @type {Component<{sink: Api.Sink}>} */
-const Edit = component(({sink: {name, type, settings}}) => {
+const Edit = component(({sink: {name, type, settings, stream, accept}}) => {
+    const {accepting, failure} = useRisks(stream, accept);
     const [fields, setFields] = useState(/** @type {Fields} */ ({}));
     return loaded(useQuery(queries.sinkTypes()), (all) => {
         const definitions = definitionsOf(all, type);
         const changes = changesOf(definitions, fields, settings);
-        const action = Object.keys(changes).length > 0 ? actions.updateSink(name, changes, definitions) : undefined;
-        return actionForm({action, label: 'Save', done: () => 'The destination is saved.'},
+        const action = Object.keys(changes).length > 0 ? accepting(actions.updateSink(name, changes, definitions)) : undefined;
+        return actionForm({action, failure, label: 'Save', done: () => 'The destination is saved.'},
             sinkFields(definitions, fields, setFields, settings));
     });
 });

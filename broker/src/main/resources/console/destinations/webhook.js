@@ -3,6 +3,7 @@ import {useState} from 'preact/hooks';
 import * as actions from '../api/actions.js';
 import {useForm, useQuery} from '../api/hooks.js';
 import * as queries from '../api/queries.js';
+import {useRisks} from '../consumers/risks.js';
 import {endpointFieldsOf, endpointOf, settingsOf} from '../logic/endpoint.js';
 import {counted, duration, sentence, shortened} from '../logic/format.js';
 import {actionForm, dialogButton} from '../ui/action.js';
@@ -59,11 +60,13 @@ export const testRequest = (action) => ConnectionTest({action, label: 'Send a te
 /** @type {Component<{webhook: Api.Webhook}>} */
 const Edit = component(({webhook}) => {
     const [fields, set] = useForm(endpointFieldsOf(webhook));
+    const {accepting, failure} = useRisks(webhook.stream, webhook.accept);
     return loaded(useQuery(queries.sinkTypes()), (all) => {
         const definitions = definitionsOf(all, 'webhook');
         const changes = endpointOf(definitions, fields, webhook);
-        const action = Object.keys(changes).length > 0 ? actions.updateWebhook(webhook.name, changes, definitions) : undefined;
-        return actionForm({action, label: 'Save', done: () => 'The endpoint is saved.'}, endpointFields(definitions, fields, set, webhook));
+        const action = Object.keys(changes).length > 0 ? accepting(actions.updateWebhook(webhook.name, changes, definitions)) : undefined;
+        return actionForm({action, failure, label: 'Save', done: () => 'The endpoint is saved.'},
+            endpointFields(definitions, fields, set, webhook));
     });
 });
 

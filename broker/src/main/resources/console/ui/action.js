@@ -40,10 +40,15 @@ const TaskButton = component(({task, ...props}) => {
  */
 export const actionButton = (props, action, done) => TaskButton({...props, task: async () => announce(action, done(await send(action)))});
 
-/** @type {Component<{action: Api.Action<unknown> | undefined, label: string, look?: Button['look'], task: import('./runner.js').Task}>} */
-const TaskForm = component(({action, label, look = 'primary', task, children}) => {
+/** @typedef {(error: import('../api/http.js').ApiError | undefined) => Child} FailureView */
+
+/**
+ * @type {Component<{action: Api.Action<unknown> | undefined, label: string, look?: Button['look'], task: import('./runner.js').Task,
+ *     failure?: FailureView}>}
+ */
+const TaskForm = component(({action, label, look = 'primary', task, failure = problem, children}) => {
     const {busy, error, run} = useRunner();
-    return form(() => run(task), children, action && equivalent(action), problem(error),
+    return form(() => run(task), children, action && equivalent(action), failure(error),
         h('footer.actions', button({label: 'Cancel', onClick: closeDialog}),
             button({label, look, busy, refusal: action ? undefined : 'Complete the fields first.'})));
 });
@@ -57,10 +62,11 @@ const TaskForm = component(({action, label, look = 'primary', task, children}) =
  * @param {Button['look']} [props.look]
  * @param {(result: T) => string | Promise<string>} props.done returns what to announce
  * @param {(result: T) => void} [props.next] runs after the dialog is closed
+ * @param {FailureView} [props.failure] shows a refusal
  * @param {...Child} fields
  */
-export const actionForm = ({action, label, look, done, next}, ...fields) => TaskForm({
-    action, label, look,
+export const actionForm = ({action, label, look, done, next, failure}, ...fields) => TaskForm({
+    action, label, look, failure,
     async task(isShown) {
         if (action) {
             const result = await send(action);

@@ -1,6 +1,7 @@
 // What the forms for a consumer group and for a destination have in common.
 import {send} from '../api/http.js';
 import {filterFields, FilterTrial, tidy} from '../consumers/filter.js';
+import {useRisks} from '../consumers/risks.js';
 import {TransformFields, TransformTrial} from '../consumers/transform.js';
 import {useTables} from '../events/parts.js';
 import {href} from '../logic/address.js';
@@ -11,7 +12,7 @@ import {adminButton, announce} from '../ui/action.js';
 import {equivalent} from '../ui/code.js';
 import {checkbox, Choice, Field, fieldRow, form, NAME_PATTERN} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
-import {card, problem} from '../ui/layout.js';
+import {card} from '../ui/layout.js';
 import {useRunner} from '../ui/runner.js';
 import {issued} from './steps.js';
 
@@ -26,8 +27,9 @@ export const DEFAULTS = {
 export const firstFields = (table) => (table ? {...DEFAULTS, filter: {tables: [table]}, start: 'rows'} : DEFAULTS);
 
 /** Existing rows have the action read, so a filter that asks for them has to let it pass. @param {Fields} fields */
-function filterOf({filter, start}) {
-    const given = tidy(filter);
+function filterOf({filter, start, mode}) {
+    // The choice of this mode has said that there are no deletes, which the node wants to hear too.
+    const given = mode === 'rows' ? {actions: ['insert', 'update', 'read'], ...tidy(filter)} : tidy(filter);
     return start === 'rows' && given.actions ? {...given, actions: [...new Set([...given.actions, 'read'])]} : given;
 }
 
@@ -90,7 +92,9 @@ export const OldValues = component(({stream, fields, set}) => {
  *     action: Api.Action<{secret?: string}>, label: string, refusal?: string, next?: string}>}
  */
 export const GroupForm = component((props) => {
-    const {stream, choice, fields, set, more, getsEvents, action, label, refusal, next = 'try', children} = props;
+    const {stream, choice, fields, set, more, getsEvents, label, refusal, next = 'try', children} = props;
+    const {accepting, failure} = useRisks(stream);
+    const action = accepting(props.action);
     const published = useTables(stream) ?? [];
     const lacking = lackingOldValues(selectedTables(published, fields.filter.tables));
     const {busy, error, run} = useRunner();
@@ -111,6 +115,6 @@ export const GroupForm = component((props) => {
                 settings: fields.mode === 'rows' ? {mode: 'rows'} : {},
                 more: {needs_full_identity: fields.wantsOldValues ? lacking : []}})))),
         children,
-        card({}, equivalent(action), problem(error),
+        card({}, equivalent(action), failure(error),
             h('div.actions', adminButton({label, look: 'primary', icon: 'arrow', busy, refusal})))));
 });

@@ -50,6 +50,7 @@ public final class EventStream implements Iterable<Event>, AutoCloseable {
                 + parameter("tables", String.join(",", options.tables()))
                 + parameter("actions", String.join(",", options.actions()))
                 + parameter("where", options.where())
+                + parameter("accept", String.join(",", options.accept()))
                 + parameter(
                         "transform",
                         options.transform().isNone() ? "" : options.transform().toString());

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
  * @param where filter expression such as {@code record.amount > 100}; empty = all
  * @param onRetry called for each temporary fault, such as a node that stops
  * @param transform what the reader gets of each event
+ * @param accept the risks to run on purpose, such as {@code missing_old_values}
  */
 public record FollowOptions(
         String from,
@@ -20,11 +21,24 @@ public record FollowOptions(
         List<String> actions,
         String where,
         Consumer<PenstockException> onRetry,
-        Transform transform) {
+        Transform transform,
+        List<String> accept) {
 
     public FollowOptions {
         tables = List.copyOf(tables);
         actions = List.copyOf(actions);
+        accept = List.copyOf(accept);
+    }
+
+    /** Accepts no risk. */
+    public FollowOptions(
+            String from,
+            List<String> tables,
+            List<String> actions,
+            String where,
+            Consumer<PenstockException> onRetry,
+            Transform transform) {
+        this(from, tables, actions, where, onRetry, transform, List.of());
     }
 
     /** Begins with the event at this offset, or at {@code earliest} or {@code latest}. */
@@ -54,22 +68,26 @@ public record FollowOptions(
     }
 
     public FollowOptions tables(String... patterns) {
-        return new FollowOptions(from, List.of(patterns), actions, where, onRetry, transform);
+        return new FollowOptions(from, List.of(patterns), actions, where, onRetry, transform, accept);
     }
 
     public FollowOptions actions(String... names) {
-        return new FollowOptions(from, tables, List.of(names), where, onRetry, transform);
+        return new FollowOptions(from, tables, List.of(names), where, onRetry, transform, accept);
     }
 
     public FollowOptions where(String expression) {
-        return new FollowOptions(from, tables, actions, expression, onRetry, transform);
+        return new FollowOptions(from, tables, actions, expression, onRetry, transform, accept);
     }
 
     public FollowOptions onRetry(Consumer<PenstockException> observer) {
-        return new FollowOptions(from, tables, actions, where, observer, transform);
+        return new FollowOptions(from, tables, actions, where, observer, transform, accept);
     }
 
     public FollowOptions transform(Transform given) {
-        return new FollowOptions(from, tables, actions, where, onRetry, given);
+        return new FollowOptions(from, tables, actions, where, onRetry, given, accept);
+    }
+
+    public FollowOptions accepting(String... risks) {
+        return new FollowOptions(from, tables, actions, where, onRetry, transform, List.of(risks));
     }
 }

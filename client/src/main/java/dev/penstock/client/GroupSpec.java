@@ -139,6 +139,11 @@ public final class GroupSpec {
         return with("transform", transform);
     }
 
+    /** Runs these risks on purpose, such as {@code missing_old_values}. The node refuses those that are not named. */
+    public GroupSpec accepting(String... risks) {
+        return with("accept", List.of(risks));
+    }
+
     /** Makes it the group of the stream of this name in Prisma Pulse's client. It must select exactly one table. */
     public GroupSpec forPulse() {
         return with("delivery", "pulse");

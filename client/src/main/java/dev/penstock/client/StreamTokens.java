@@ -35,13 +35,16 @@ public final class StreamTokens {
     /**
      * Makes a token that shows the events which the filter selects, as the transform leaves them.
      *
-     * @param filter tables, actions and filter expression; other settings are ignored
+     * @param filter tables, actions, filter expression and accepted risks; other settings are ignored
      * @param life at most a day
      */
     public Issued create(String stream, GroupSpec filter, Transform transform, Duration life) {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("expires_in", Json.duration(life));
         body.put("filter", filter.filter());
+        if (filter.toJson().get("accept") instanceof List<?> risks) {
+            body.put("accept", risks);
+        }
         if (!transform.isNone()) {
             body.put("transform", transform);
         }

@@ -5,6 +5,7 @@ import dev.penstock.expressions.Computed.Operand;
 import dev.penstock.expressions.Parser.Part;
 import dev.penstock.expressions.lineage.ColumnNames;
 import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.TableName;
 import java.util.Collection;
 import java.util.Collections;
@@ -188,6 +189,11 @@ public final class ValueExpression {
                 + DidYouMean.nearest(column, known, name -> name)
                         .map(name -> ", did you mean '" + name + "'?")
                         .orElse("");
+    }
+
+    /** Returns those of delete, truncate and message that its value tells from a new or changed row. */
+    public Set<Action> shownActions() {
+        return ShownActions.of(whole.expression());
     }
 
     /** Whether the expression compares {@code action} with this word. */

@@ -1,6 +1,7 @@
 package dev.penstock.base.alerts;
 
 import dev.penstock.base.kinds.GroupDelivery;
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.status.BackupStatus;
 import dev.penstock.base.status.DocumentStatus;
 import dev.penstock.storage.model.BackfillWait;
@@ -95,10 +96,10 @@ public record StateSurvey(
     /**
      * What a group reads and Postgres sends only with REPLICA IDENTITY FULL.
      *
-     * @param oldValues those of its missing names that are old values
+     * @param hazards the risks that it runs without having accepted them
      * @param largeValue the cause of the last failure of its filter
      */
-    public record Unsent(List<String> oldValues, Optional<UnsentValue> largeValue) {
+    public record Unsent(List<Hazard> hazards, Optional<UnsentValue> largeValue) {
         public static final Unsent NONE = new Unsent(List.of(), Optional.empty());
     }
 
@@ -140,6 +141,7 @@ public record StateSurvey(
                     || deadLetters > 0
                     || !missing.isEmpty()
                     || !withheld.isEmpty()
+                    || !unsent.hazards().isEmpty()
                     || filterFails()
                     || waits
                     || stall.isPresent()

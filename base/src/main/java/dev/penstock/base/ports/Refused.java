@@ -54,8 +54,12 @@ public final class Refused extends RuntimeException {
     /** Refuses a request that runs these risks and does not accept them. */
     public static Refused of(List<Hazard> hazards) {
         String risks = hazards.stream().map(one -> one.risk().word()).distinct().collect(Collectors.joining(","));
-        String detail = hazards.stream().map(one -> one.text() + "\n").collect(Collectors.joining())
-                + "To go on all the same, add " + risks + " to 'accept' (--accept " + risks + ").";
+        return of(hazards, "To go on all the same, add " + risks + " to 'accept' (--accept " + risks + ").");
+    }
+
+    /** @param last the line after those of the hazards */
+    public static Refused of(List<Hazard> hazards, String last) {
+        String detail = hazards.stream().map(one -> one.text() + "\n").collect(Collectors.joining()) + last;
         return new Refused(ErrorCode.RISK_NOT_ACCEPTED, Failure.of(detail), -1, -1, -1, Optional.empty(), hazards);
     }
 

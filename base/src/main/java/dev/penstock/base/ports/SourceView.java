@@ -25,6 +25,11 @@ public interface SourceView {
         return CompletableFuture.completedFuture(null);
     }
 
+    /** Returns whether {@link #published} is about to be known, because the source is new or this node has just begun to lead. */
+    default boolean isOpening(String source) {
+        return false;
+    }
+
     /** The reason why a running backfill waits; empty if it makes progress. */
     default Optional<BackfillWait> backfillWait(String source, long backfill) {
         return Optional.empty();
@@ -38,6 +43,7 @@ public interface SourceView {
      *     their parents
      * @param facts why other tables, columns and actions are not published
      * @param documents the derived tables, which are among the others only {@linkplain #seenBy for a reader that names them}
+     * @param wholeRows whether the source reads the large values that an update has left unchanged
      */
     record Published(
             boolean known,
@@ -45,7 +51,8 @@ public interface SourceView {
             Map<String, List<String>> oldValues,
             Map<String, String> children,
             PublicationFacts facts,
-            List<DocumentDefinition> documents) {
+            List<DocumentDefinition> documents,
+            boolean wholeRows) {
 
         public static final Published UNKNOWN = new Published(false, Map.of(), Map.of(), Map.of());
 
@@ -60,7 +67,7 @@ public interface SourceView {
                 Map<String, List<String>> columns,
                 Map<String, List<String>> oldValues,
                 Map<String, String> children) {
-            this(known, columns, oldValues, children, PublicationFacts.UNKNOWN, List.of());
+            this(known, columns, oldValues, children, PublicationFacts.UNKNOWN, List.of(), false);
         }
 
         /** Adds the derived tables that the filter names. Their columns are not known if those of their root are not. */
@@ -78,7 +85,7 @@ public interface SourceView {
                         facts.tables().get(derived.root().table().text());
                 allColumns.put(derived.table().text(), root == null ? List.of() : members(derived.root(), root.key()));
             }
-            return new Published(known, allColumns, oldValues, children, facts, documents);
+            return new Published(known, allColumns, oldValues, children, facts, documents, wholeRows);
         }
 
         private List<String> members(DocumentTree root, List<String> key) {

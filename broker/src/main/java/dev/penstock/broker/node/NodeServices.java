@@ -160,6 +160,7 @@ final class NodeServices {
                 ? Optional.of(open.add("tests", new TestService(groups, waits, new CommandExecutor(submitter, ports))))
                 : Optional.empty();
         backfills = new BackfillService(submitter, ports, ports, readers, SinkTypes::expressions);
+        groups.admitBy(backfills.filterCheck().admission());
 
         Optional<MasterKey> masterKey = NodeSettings.masterKey(config);
         keyRing = new KeyRing(ports, masterKey, System::nanoTime);

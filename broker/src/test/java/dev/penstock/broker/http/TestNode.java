@@ -280,6 +280,7 @@ public final class TestNode implements AutoCloseable {
                         Map.of("audit.log", List.of("id")),
                         Map.of()),
                 SinkTypes::expressions);
+        service.admitBy(backfills.filterCheck().admission());
         StreamTokens tokens = new StreamTokens(CLUSTER_SECRET.getBytes(StandardCharsets.UTF_8), clock);
         LeaderWarnings warnings = new LeaderWarnings(
                 backfills.filterCheck(),

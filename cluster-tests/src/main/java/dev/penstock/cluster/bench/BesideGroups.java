@@ -73,6 +73,7 @@ public final class BesideGroups {
                         .inAnyOrder()
                         .on(ClusterRig.STREAM)
                         .from(StartAt.earliest())
+                        .accepting("missing_old_values")
                         .matching("record.status == 'never " + i + "'"));
     }
 

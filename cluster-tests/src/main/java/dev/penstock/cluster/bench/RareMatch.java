@@ -49,6 +49,7 @@ final class RareMatch {
                 .inAnyOrder()
                 .on(ClusterRig.STREAM)
                 .ofTables(List.of("public." + Backlog.TABLE))
+                .accepting("missing_old_values")
                 .matching("record.status == '" + RARE + "'"));
         Thread consumer = new Thread(this::receive, "rare-consumer");
         consumer.setDaemon(true);

@@ -160,6 +160,7 @@ class ClientsClusterIT {
                 .on(cluster.stream())
                 .visibleAfter(LEASE)
                 .ofTables(List.of("public.orders"))
+                .accepting("missing_old_values")
                 .matching("record.note like 'round %'");
         return queue.isOrdered() ? spec.inOrder() : spec.inAnyOrder();
     }

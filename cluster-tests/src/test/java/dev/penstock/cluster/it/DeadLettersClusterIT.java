@@ -42,6 +42,7 @@ class DeadLettersClusterIT {
                 .visibleAfter(Duration.ofSeconds(5))
                 .atMostDelivered(2)
                 .ofTables(List.of("public.orders"))
+                .accepting("missing_old_values")
                 .matching("record.note like 'poison %'"));
         cluster.postgres()
                 .execute("insert into orders (status, note) select 'new', 'poison ' || i from generate_series(1, "

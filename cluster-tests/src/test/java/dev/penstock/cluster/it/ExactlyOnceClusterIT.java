@@ -192,7 +192,10 @@ class ExactlyOnceClusterIT {
 
     /** The group gets the orders that have its name as their note. */
     private static GroupSpec ofOrders(String name) {
-        return GroupSpec.named(name).ofTables(List.of("public.orders")).matching("record.note == '" + name + "'");
+        return GroupSpec.named(name)
+                .ofTables(List.of("public.orders"))
+                .accepting("missing_old_values")
+                .matching("record.note == '" + name + "'");
     }
 
     private Message firstOf(GroupSpec group, String name) throws SQLException {

@@ -130,6 +130,7 @@ class ExamplesClusterIT {
         return GroupSpec.named(name)
                 .ofTables(List.of("public.orders"))
                 .ofActions(List.of("insert"))
+                .accepting("missing_old_values")
                 .matching("record.note == '" + name + "'");
     }
 

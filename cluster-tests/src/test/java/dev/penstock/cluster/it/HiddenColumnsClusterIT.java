@@ -157,7 +157,8 @@ class HiddenColumnsClusterIT {
         String token = client.streamTokens()
                 .create(
                         TestCluster.STREAM,
-                        group().matching("record.name == null || record.name != 'root'"),
+                        group().accepting("missing_old_values")
+                                .matching("record.name == null || record.name != 'root'"),
                         hiding(),
                         Duration.ofHours(1))
                 .token();

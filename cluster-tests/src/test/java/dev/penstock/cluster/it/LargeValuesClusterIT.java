@@ -95,6 +95,7 @@ class LargeValuesClusterIT {
         client.createGroup(GroupSpec.named("filtered")
                 .on(STREAM)
                 .ofTables(List.of("public.videos"))
+                .accepting("missing_old_values", "missing_large_values")
                 .matching("record.body == 'none'"));
         source.execute("insert into owners values (1, 0), (2, 0)");
     }

@@ -160,7 +160,7 @@ class LargestEventsClusterIT {
         String queue = "http://localhost/000000000000/{group}";
         start(() -> receiveAll(
                 "sqs",
-                "\"ordering\":\"key\",\"key_columns\":{\"public.orders\":[\"id\",\"doc\",\"note\"]}",
+                "\"accept\":[\"missing_old_values\"],\"ordering\":\"key\",\"key_columns\":{\"public.orders\":[\"id\",\"doc\",\"note\"]}",
                 new Call("POST", "/", "{\"QueueUrl\":\"" + queue + ".fifo\",\"AttributeNames\":[\"All\"]}"),
                 "Content-Type",
                 "application/x-amz-json-1.0",

@@ -95,8 +95,10 @@ class OrderClusterIT {
         cluster.addSource();
         KeyOrderWatch watch = new KeyOrderWatch();
         try (WebhookReceiver receiver = new WebhookReceiver(watch)) {
-            GroupSpec group =
-                    cluster.group("hook").ofTables(List.of("public.orders")).matching("record.note like 'round %'");
+            GroupSpec group = cluster.group("hook")
+                    .ofTables(List.of("public.orders"))
+                    .accepting("missing_old_values")
+                    .matching("record.note like 'round %'");
             Webhooks.Settings endpoint = new Webhooks.Settings(
                     receiver.url(), null, null, Duration.ofSeconds(1), null, null, Map.of(), null, null);
             String secret = cluster.client().webhooks().create(group, endpoint).secret();
@@ -163,6 +165,7 @@ class OrderClusterIT {
                         .inOrder()
                         .visibleAfter(Duration.ofSeconds(5))
                         .ofTables(List.of("public.orders"))
+                        .accepting("missing_old_values")
                         .matching("record.note like 'round %'"));
     }
 

@@ -155,8 +155,10 @@ class TypeScriptExamplesClusterIT {
 
     @EachVersion("client/typescript/examples/workflow.ts")
     void shouldStartAWorkflowForEachPaidOrder(Path source) throws Exception {
-        client.createGroup(
-                GroupSpec.named("workflows").ofTables(List.of("public.orders")).matching("record.status == 'paid'"));
+        client.createGroup(GroupSpec.named("workflows")
+                .ofTables(List.of("public.orders"))
+                .accepting("missing_old_values")
+                .matching("record.status == 'paid'"));
         long offset = Rows.insert(cluster, 2);
         postgres.execute("update orders set status = 'paid' where id = (select max(id) from orders)");
         cluster.awaitLogEnd(offset + 3);

@@ -20,11 +20,6 @@ public enum Format implements MessageShape {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Returns whether those who read this format expect the old values of all columns. */
-    public boolean promisesOldValues() {
-        return this == DEBEZIUM || this == DEBEZIUM_SCHEMA || this == DEBEZIUM_LEGACY || this == SEQUIN;
-    }
-
     public static Optional<Format> named(String word) {
         return Arrays.stream(values()).filter(one -> one.word().equals(word)).findFirst();
     }

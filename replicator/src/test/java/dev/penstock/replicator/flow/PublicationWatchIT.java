@@ -119,10 +119,20 @@ class PublicationWatchIT extends PostgresTestBase {
         assertThat(coverage.publication().tables())
                 .hasEntrySatisfying(
                         "x.s", small -> assertThat(small.toastable()).isEmpty())
-                .containsEntry(
+                .hasEntrySatisfying(
                         "x.t",
-                        new PublicationFacts.Table(
-                                List.of("id"), List.of(), List.of("g"), false, "", false, List.of("note")));
+                        table -> assertThat(table)
+                                .usingRecursiveComparison()
+                                .ignoringFields("types")
+                                .isEqualTo(new PublicationFacts.Table(
+                                        List.of("id"),
+                                        List.of(),
+                                        List.of("g"),
+                                        false,
+                                        "",
+                                        false,
+                                        List.of("note"),
+                                        Map.of())));
         assertThat(coverage.refusedWrites()).isEmpty();
     }
 }

@@ -58,12 +58,20 @@ public record GroupChange(
                 config.settings().changedBy(settings));
     }
 
+    public GroupChange withFilter(EventFilter replaced) {
+        return with(Optional.of(replaced), settings);
+    }
+
     public GroupChange withSettings(TaggedFields replaced) {
+        return with(filter, replaced);
+    }
+
+    private GroupChange with(Optional<EventFilter> newFilter, TaggedFields newSettings) {
         return new GroupChange(
                 visibilityMillis,
                 maxDeliveries,
                 mode,
-                filter,
+                newFilter,
                 delayMillis,
                 receiveWaitMillis,
                 paused,
@@ -72,7 +80,7 @@ public record GroupChange(
                 tags,
                 removedTags,
                 queue,
-                replaced);
+                newSettings);
     }
 
     public SortedMap<String, String> applyTo(Map<String, String> before) {

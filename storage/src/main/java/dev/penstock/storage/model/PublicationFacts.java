@@ -56,6 +56,7 @@ public record PublicationFacts(
      * @param generated generated columns that are not published
      * @param rowFilter the publication's condition in SQL; empty if there is none
      * @param toastable published columns whose large values Postgres stores out of line
+     * @param types of the published columns
      */
     public record Table(
             List<String> key,
@@ -64,12 +65,14 @@ public record PublicationFacts(
             boolean hasColumnList,
             String rowFilter,
             boolean partitioned,
-            List<String> toastable) {
+            List<String> toastable,
+            Map<String, ColumnType> types) {
         public Table {
             key = List.copyOf(key);
             unlisted = List.copyOf(unlisted);
             generated = List.copyOf(generated);
             toastable = List.copyOf(toastable);
+            types = Map.copyOf(types);
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -28,6 +29,9 @@ public final class AppliedResources {
 
     private List<Resource> wanted = List.of();
     private boolean isComplete = true;
+
+    /** The tables whose REPLICA IDENTITY FULL would cure refusals of the last attempt. */
+    private final Set<String> lackingIdentity = new TreeSet<>();
 
     public AppliedResources(PenstockClient client, Consumer<String> say) {
         this.client = client;
@@ -50,6 +54,10 @@ public final class AppliedResources {
         return isComplete;
     }
 
+    List<String> lackingIdentity() {
+        return isComplete ? List.of() : List.copyOf(lackingIdentity);
+    }
+
     /** Applies all resources, or fails with their problems. */
     public void require() throws DevException {
         List<String> refused = isComplete ? List.of() : apply();
@@ -67,6 +75,7 @@ public final class AppliedResources {
 
     private List<String> apply() {
         List<String> refused = new ArrayList<>();
+        lackingIdentity.clear();
         List<Resource> accepted = new ArrayList<>(wanted);
         try {
             ObjectNode plan = client.resources().plan(document(accepted), false);
@@ -74,6 +83,8 @@ public final class AppliedResources {
             while (!plan.path("problems").isEmpty()) {
                 JsonNode found = plan.path("problems");
                 found.forEach(problem -> refused.add(located(problem, accepted)));
+                found.findValues("needs_full_identity")
+                        .forEach(tables -> tables.forEach(table -> lackingIdentity.add(table.asText())));
                 if (!accepted.removeAll(found.valueStream()
                         .flatMap(problem -> subject(problem, accepted).stream())
                         .toList())) {

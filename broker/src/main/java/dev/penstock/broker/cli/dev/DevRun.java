@@ -18,6 +18,7 @@ import dev.penstock.local.process.ManagedProcess;
 import dev.penstock.local.process.NodeSpec;
 import dev.penstock.local.process.Readiness;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -50,6 +51,7 @@ public final class DevRun {
             PenstockClient client,
             AppliedResources resources,
             Optional<FileFollower> file,
+            IdentityOffer offer,
             Workspace.Step announce) {}
 
     public DevRun(DevOptions options, PrintStream out, PrintStream err) {
@@ -115,7 +117,10 @@ public final class DevRun {
         screen.text(banner(ports.url(), state, postgres, declared.stream(), capture.tables()));
         Optional<FileFollower> follower =
                 file.map(watched -> new FileFollower(watched, capture, resources, screen::error));
-        return new Running(cluster.process(NODE), client, resources, follower, announce);
+        // The end of the input ends a throw-away node, so another thread reads it.
+        InputStream answers = options.isThrowaway() ? InputStream.nullInputStream() : System.in;
+        IdentityOffer offer = new IdentityOffer(client, declared.stream(), answers, screen::error);
+        return new Running(cluster.process(NODE), client, resources, follower, offer, announce);
     }
 
     private DevDatabase openDatabase(DatabaseLogin postgres, DemoState state) throws IOException {
@@ -145,6 +150,7 @@ public final class DevRun {
             }
             if (running.file().isPresent()) {
                 running.file().get().step();
+                running.offer().step(running.resources().lackingIdentity());
             }
             if (!isAnnounced && running.resources().isComplete()) {
                 running.announce().run();

@@ -57,7 +57,10 @@ public final class GroupsCommand extends ParentCommand {
     @Command(
             name = "create",
             description = "Creates a group. Does nothing if it exists with the same settings.",
-            footer = {"", "Example: penstock groups create big --table public.orders --where 'record.amount > 100'"})
+            footer = {
+                "",
+                "Example: penstock groups create big --table public.orders --action insert --where 'record.amount > 100'"
+            })
     static final class Create extends ClientCommand implements Runnable {
 
         @Parameters(paramLabel = "GROUP", description = "Name of the group: letters, digits, hyphens, underscores.")

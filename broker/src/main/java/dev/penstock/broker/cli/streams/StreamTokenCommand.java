@@ -2,10 +2,13 @@ package dev.penstock.broker.cli.streams;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.penstock.broker.cli.common.ClientCommand;
+import dev.penstock.broker.cli.common.SettingOptions;
 import dev.penstock.client.GroupSpec;
 import dev.penstock.client.StreamTokens;
 import dev.penstock.client.Transform;
+import dev.penstock.expressions.settings.AcceptedRisks;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,9 +41,12 @@ final class StreamTokenCommand extends ClientCommand implements Runnable {
     @Mixin
     private final TransformOptions.Whole transform = new TransformOptions.Whole();
 
+    @Mixin
+    private final SettingOptions accept = SettingOptions.withoutDefaults(List.of(AcceptedRisks.SETTING));
+
     @Override
     public void run() {
-        GroupSpec filter = events.narrow(GroupSpec.named("token"));
+        GroupSpec filter = events.narrow(GroupSpec.named("token").with(accept.update()));
         StreamTokens.Issued issued = session.client()
                 .streamTokens()
                 .create(

@@ -1,5 +1,6 @@
 package dev.penstock.broker.cli.streams;
 
+import dev.penstock.base.ports.Risk;
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
@@ -23,6 +24,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -147,7 +149,9 @@ public final class TailCommand extends ClientCommand implements Runnable {
                 events.actions(),
                 where,
                 TailCommand::failUnlessReconnecting,
-                transform);
+                transform,
+                // Its reader is a person, who has got the warnings.
+                Stream.of(Risk.values()).map(Risk::word).toList());
         try (EventStream live = client.follow(stream, options)) {
             Iterator<Event> selected = live.iterator();
             while (wantsMore() && selected.hasNext()) {

@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.resources;
 
+import dev.penstock.base.ports.Refused;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,6 +11,9 @@ public interface Checks {
 
     /** Records the refusal that the check throws, and goes on. */
     void attempt(String member, Runnable check);
+
+    /** Records a refusal with its hazards. */
+    void refuse(String member, Refused refusal);
 
     void warn(List<String> warnings);
 

@@ -10,8 +10,10 @@ import dev.penstock.base.alerts.UnsentValue;
 import dev.penstock.base.alerts.UnusedQueue;
 import dev.penstock.base.alerts.WithheldColumn;
 import dev.penstock.base.alerts.Words;
+import dev.penstock.base.ports.Hazard;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /** The alert rules for every group, whoever receives its messages. Pure. */
 public final class GroupRules {
@@ -29,6 +31,10 @@ public final class GroupRules {
                         GroupRules::lost),
                 new GroupRule(
                         AlertCode.NAMES_UNPUBLISHED, group -> !group.missing().isEmpty(), GroupRules::missing),
+                new GroupRule(
+                        AlertCode.RISK_NOT_ACCEPTED,
+                        group -> !group.unsent().hazards().isEmpty(),
+                        GroupRules::atRisk),
                 new GroupRule(
                         AlertCode.VALUES_WITHHELD, group -> !group.withheld().isEmpty(), GroupRules::withheld),
                 new GroupRule(AlertCode.FILTER_FAILING, Group::filterFails, GroupRules::filter),
@@ -51,27 +57,34 @@ public final class GroupRules {
     }
 
     private static Finding missing(Group group) {
-        List<String> unpublished = group.missing().stream()
-                .filter(name -> !group.unsent().oldValues().contains(name))
-                .toList();
-        if (unpublished.isEmpty()) {
-            return new Finding(
-                    AlertCode.NAMES_UNPUBLISHED,
-                    group.subject(),
-                    "The " + Words.called(group) + " reads old values that Postgres does not send: "
-                            + Words.names(group.missing()) + ".",
-                    "Run `penstock sources replica-identity --table TABLE " + group.stream()
-                            + "` for the tables that `penstock groups show " + group.name()
-                            + "` names. Earlier events never get their old values, so look in the tables for what the group has missed.");
-        }
         return new Finding(
                 AlertCode.NAMES_UNPUBLISHED,
                 group.subject(),
                 "The " + Words.called(group) + " names tables or columns that source " + group.stream()
-                        + " does not publish: " + Words.names(unpublished) + ".",
+                        + " does not publish: " + Words.names(group.missing()) + ".",
                 "Correct the group or the publication; `penstock groups show " + group.name() + "` has the details."
                         + " After you correct the group, a seek brings back the events that it has passed."
                         + " What was not published is not in the stream, and needs a backfill.");
+    }
+
+    /** The causes quote expressions, which not every reader of alerts may see. */
+    private static Finding atRisk(Group group) {
+        List<Hazard> hazards = group.unsent().hazards();
+        String risks = hazards.stream().map(one -> one.risk().word()).distinct().collect(Collectors.joining(","));
+        String cure = hazards.stream()
+                .flatMap(one -> one.needsFullIdentity().stream())
+                .findFirst()
+                .map(table -> ", and `penstock sources replica-identity --table " + Words.tableArgument(table) + " "
+                        + group.stream() + "` helps")
+                .orElse("");
+        return new Finding(
+                AlertCode.RISK_NOT_ACCEPTED,
+                group.subject(),
+                "The " + Words.called(group) + " can get wrong results, for which a new one would be refused: " + risks
+                        + ".",
+                "The command `penstock groups show " + group.name() + "` has the causes" + cure
+                        + ". If this is intended, run `penstock groups update " + group.name() + " --accept " + risks
+                        + "`.");
     }
 
     private static Finding withheld(Group group) {

@@ -27,6 +27,7 @@ import dev.penstock.broker.features.deadletters.DiscardService;
 import dev.penstock.broker.features.groups.inspect.EventTrace;
 import dev.penstock.broker.features.groups.inspect.GroupInspection;
 import dev.penstock.broker.features.sources.ExclusiveBackfills;
+import dev.penstock.broker.features.sources.ReaderAdmission;
 import dev.penstock.storage.command.GroupCommand;
 import dev.penstock.storage.command.Reply;
 import dev.penstock.storage.machine.MachineView;
@@ -212,6 +213,11 @@ public final class GroupService implements AutoCloseable {
     /** Registers a check that throws {@link Refused} for a change, unless that is given as a function of the group. */
     public void beforeChange(BiConsumer<GroupState, GroupChange> check) {
         writer.checks.add(check);
+    }
+
+    /** Lets it decide each later creation and change of a consumer, whichever protocol asks for it. */
+    public void admitBy(ReaderAdmission admission) {
+        writer.admission = Optional.of(admission);
     }
 
     /** Accepts all that the group has lost to retention until now. */

@@ -15,6 +15,7 @@ import dev.penstock.broker.engine.events.Positions;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.settings.GroupEnd;
 import dev.penstock.broker.engine.settings.RemovalField;
+import dev.penstock.broker.features.sources.ReaderAdmission;
 import dev.penstock.expressions.Where;
 import dev.penstock.expressions.settings.KindSettings;
 import dev.penstock.sinks.types.settings.SinkFields;
@@ -65,6 +66,9 @@ public final class GroupWriter {
     private final GroupLimits.Count sinkCount;
     private final RetryService retries;
     final List<BiConsumer<GroupState, GroupChange>> checks = new CopyOnWriteArrayList<>();
+
+    /** Empty where groups are served without sources. */
+    volatile Optional<ReaderAdmission> admission = Optional.empty();
 
     GroupWriter(
             GroupCommandExecutor commands,
@@ -122,14 +126,18 @@ public final class GroupWriter {
             }
             // A repeated request must find the same group, whatever the cluster has recorded in it since.
             GroupConfig recorded = view.group(name)
-                    .map(known -> RemovalField.of(known.config()).addedTo(config))
+                    .map(group -> RemovalField.of(group.config()).addedTo(config))
                     .orElse(config);
+            Optional<GroupConfig> known = view.group(name).map(GroupState::config);
+            GroupConfig admitted = admission
+                    .map(one -> one.ofCreation(stream, known, recorded))
+                    .orElse(recorded);
             StartPosition stored = start instanceof StartPosition.AtOffset at
                     ? new StartPosition.AtOffset(of.stored(at.offset()))
                     : start;
             // It also finds the group if retention has deleted its start since.
             return new GroupCommand.CreateGroup(
-                    name, of.id(), view.group(name).isEmpty() ? positions.resolved(view, of, start) : stored, recorded);
+                    name, of.id(), view.group(name).isEmpty() ? positions.resolved(view, of, start) : stored, admitted);
         }
     }
 
@@ -181,10 +189,11 @@ public final class GroupWriter {
         });
     }
 
-    private Command command(GroupState group, GroupChange change, Function<GroupState, GroupParts> parts) {
-        GroupConfig after = change.applyTo(group.config());
+    private Command command(GroupState group, GroupChange given, Function<GroupState, GroupParts> parts) {
+        GroupConfig after = given.applyTo(group.config());
         KindSettings.checkChange(kindOf(group), group.name(), group.config(), after);
         requireReadable(after);
+        GroupChange change = admitted(group, given, after);
         TaggedFields settings =
                 resumes(change) ? change.settings().followedBy(SinkFields.resuming(group.config())) : change.settings();
         // A setting that keeps its value needs no feature level.
@@ -192,11 +201,22 @@ public final class GroupWriter {
                 .differingFrom(group.config().settings()));
         GroupCommand.UpdateGroup update =
                 new GroupCommand.UpdateGroup(group.id(), group.generation(), group.planVersion(), effective);
-        GroupParts given = parts.apply(group);
+        GroupParts changed = parts.apply(group);
         return new GroupCommand.UpdateGroupWithParts(
                         update,
-                        resumes(change) && given.webhook().isEmpty() ? withResumedEndpoint(group, given) : given)
+                        resumes(change) && changed.webhook().isEmpty() ? withResumedEndpoint(group, changed) : changed)
                 .simplest();
+    }
+
+    private GroupChange admitted(GroupState group, GroupChange change, GroupConfig after) {
+        try (MachineView view = state.openView()) {
+            String stream = view.stream(group.streamId()).orElseThrow().name();
+            return admission
+                    .map(one -> one.ofChange(stream, group.config(), after))
+                    .filter(filter -> !filter.equals(after.filter()))
+                    .map(change::withFilter)
+                    .orElse(change);
+        }
     }
 
     /** Records a replaced expression, so that the rows which only it has selected can be removed. */

@@ -184,7 +184,7 @@ public final class StateSurveyor {
                             waiting.contains(group.id()),
                             Optional.ofNullable(stalls.get(group.id())),
                             Optional.ofNullable(sinks.get(group.name())),
-                            new StateSurvey.Unsent(needs.oldValues(), unsent),
+                            new StateSurvey.Unsent(needs.hazards(), unsent),
                             Optional.ofNullable(unused.get(group.id())));
                 })
                 .filter(StateSurvey.Group::hasSomethingToReport)

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.resources;
 
+import dev.penstock.base.ports.Refused;
 import dev.penstock.base.text.DidYouMean;
 import dev.penstock.broker.engine.resources.Change;
 import dev.penstock.broker.engine.resources.Checks;
@@ -125,6 +126,12 @@ final class PlanChecks {
         @Override
         public void attempt(String member, Runnable check) {
             Refusals.of(check).ifPresent(why -> problems.add(resource.problem(member, why)));
+        }
+
+        @Override
+        public void refuse(String member, Refused refusal) {
+            Problem problem = resource.problem(member, String.valueOf(refusal.getMessage()));
+            problems.add(new Problem(problem.key(), problem.message(), refusal.hazards()));
         }
 
         @Override

@@ -1,6 +1,8 @@
 package dev.penstock.broker.features.sources;
 
 import dev.penstock.base.ports.AppliedState;
+import dev.penstock.base.ports.Hazard;
+import dev.penstock.base.ports.Risk;
 import dev.penstock.base.ports.SourceView;
 import dev.penstock.base.ports.SourceView.Published;
 import dev.penstock.broker.engine.planning.CompiledFilters;
@@ -10,6 +12,7 @@ import dev.penstock.broker.features.sources.warnings.GroupNeeds;
 import dev.penstock.broker.features.sources.warnings.TransformNames;
 import dev.penstock.broker.features.sources.warnings.Warning;
 import dev.penstock.expressions.ValueExpression;
+import dev.penstock.expressions.settings.AcceptedRisks;
 import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.expressions.transforms.Transform;
 import dev.penstock.storage.model.EventFilter;
@@ -17,6 +20,7 @@ import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.TableName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Checks filters and transforms against what their source publishes, which only the leader knows. Thread-safe. */
@@ -31,6 +36,11 @@ public final class FilterCheck {
 
     /** Postgres does not list the publication while one of its tables is locked. */
     private static final long REFRESH_TIMEOUT_MILLIS = 2_000;
+
+    /** A request waits this long for a source that is connecting. After that its reader is checked only for the alerts. */
+    private static final long OPENING_MILLIS = 5_000;
+
+    private static final long POLL_MILLIS = 50;
 
     private final SourceView sources;
     private final CompiledFilters filters;
@@ -61,7 +71,21 @@ public final class FilterCheck {
      * not be kept busy, at the latest after a timeout.
      */
     public CompletableFuture<Void> refresh(String source) {
-        return sources.refreshPublished(source).completeOnTimeout(null, REFRESH_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+        return opened(source, OPENING_MILLIS / POLL_MILLIS)
+                .thenCompose(open -> sources.refreshPublished(source)
+                        .completeOnTimeout(null, REFRESH_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS));
+    }
+
+    private CompletableFuture<Boolean> opened(String source, long polls) {
+        return polls > 0 && sources.isOpening(source)
+                ? new CompletableFuture<Long>()
+                        .completeOnTimeout(polls - 1, POLL_MILLIS, TimeUnit.MILLISECONDS)
+                        .thenCompose(left -> opened(source, left))
+                : CompletableFuture.completedFuture(true);
+    }
+
+    public ReaderAdmission admission() {
+        return new ReaderAdmission(this, sinkExpressions);
     }
 
     public List<Warning> warnings(GroupState group, String source) {
@@ -81,7 +105,42 @@ public final class FilterCheck {
                         (filter, published) -> GroupNeeds.missing(group, today(filter, source), published)
                                 .and(neverHidden(group.config(), filter, source)))
                 .orElse(GroupNeeds.MET)
-                .and(migrations.gone(group));
+                .and(migrations.gone(group))
+                .and(new GroupNeeds(List.of(), List.of(), unaccepted(group, source)));
+    }
+
+    /** Names have an alert of their own, which also covers the tables that a group waits for. */
+    private List<Hazard> unaccepted(GroupState group, String source) {
+        List<Warning> warnings = ofNames(group, source);
+        return warnings.isEmpty()
+                ? List.of()
+                : Warning.refused(warnings, AcceptedRisks.of(group.config()), List.of()).stream()
+                        .filter(hazard -> hazard.risk() != Risk.UNKNOWN_NAMES)
+                        .toList();
+    }
+
+    /** Returns the refusal of leaving these columns out of the publication, for each consumer that reads one. */
+    public List<Hazard> ofExclusion(String source, TableName table, List<String> columns, Predicate<String> consumers) {
+        Published published = sources.published(source);
+        return columns.stream()
+                .filter(column -> !published.known()
+                        || published
+                                .columns()
+                                .getOrDefault(table.text(), List.of())
+                                .contains(column))
+                .flatMap(column -> migrations.readersOf(source, table, column).stream()
+                        .filter(group -> consumers.test(group.name())
+                                && !AcceptedRisks.of(group.config()).contains(Risk.UNKNOWN_NAMES))
+                        .map(group -> new Hazard(
+                                Risk.UNKNOWN_NAMES,
+                                "the consumer " + group.name() + " reads " + table.text() + "." + column
+                                        + ", and would stop working without it",
+                                "",
+                                "Change it first, or let it accept the risk with `penstock groups update "
+                                        + group.name() + " --accept unknown_names`",
+                                List.of())))
+                .limit(FilterWarnings.MAX_WARNINGS)
+                .toList();
     }
 
     /** Returns the columns that the group is to hide, and of which nobody knows what they are called today. */
@@ -159,10 +218,13 @@ public final class FilterCheck {
             String source) {
         Published published = sources.published(source);
         TransformNames names = names(transform, config.filter(), filter, source);
-        return Stream.concat(
-                        FilterWarnings.of(config, today(filter, source), transform, expressions, published).stream(),
-                        names.warnings().stream().map(Warning::new))
-                .toList();
+        GroupFilter today = today(filter, source);
+        List<Warning> all = new ArrayList<>(FilterWarnings.of(config, today, transform, expressions, published));
+        names.warnings().forEach(text -> all.add(new Warning(text)));
+        expressions.forEach((setting, expression) -> names.unknownColumn(expression)
+                .ifPresent(unknown ->
+                        all.add(Warning.of(Risk.UNKNOWN_NAMES, "in " + setting + ", " + unknown.getMessage()))));
+        return List.copyOf(all);
     }
 
     /** Returns whether the table is known to exist, and its changes are published under no name. */

@@ -8,6 +8,7 @@ import dev.penstock.broker.engine.planning.CompiledFilters;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.features.sources.warnings.GoneNames;
 import dev.penstock.broker.features.sources.warnings.GroupNeeds;
+import dev.penstock.broker.features.sources.warnings.ReadColumns;
 import dev.penstock.broker.features.sources.warnings.Withholdings;
 import dev.penstock.expressions.ValueExpression;
 import dev.penstock.expressions.formats.MessageShape;
@@ -20,7 +21,9 @@ import dev.penstock.expressions.transforms.Transform;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TableFilter;
+import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
 import dev.penstock.storage.model.TaggedFields;
 import java.util.ArrayList;
@@ -92,6 +95,30 @@ public final class MigrationCheck {
         }
     }
 
+    /** Returns the consumers of a source whose filter, key columns or other expressions read this column. */
+    public List<GroupState> readersOf(String source, TableName table, String column) {
+        try (MachineView view = state.openView()) {
+            int streamId = view.stream(source).map(StreamState::id).orElse(-1);
+            return view.groups().stream()
+                    .filter(group -> group.streamId() == streamId && !namesNoColumns(group.config()))
+                    .filter(group -> filters.of(group)
+                            .map(filter -> filter.today(view.tables(streamId)))
+                            .filter(today -> new ReadColumns(group.config(), today, expressionsOf(group.config()))
+                                    .has(table, column))
+                            .isPresent())
+                    .toList();
+        }
+    }
+
+    private List<ValueExpression> expressionsOf(GroupConfig config) {
+        List<ValueExpression> expressions =
+                new ArrayList<>(sinkExpressions.apply(config).values());
+        if (GroupSettings.transformOf(config).shape() instanceof MessageShape.Body body) {
+            expressions.add(body.expression());
+        }
+        return expressions;
+    }
+
     /** A client of Prisma Pulse gets only the events that have the name of its model's table. */
     boolean followsTables(GroupState group) {
         if (!group.followsTables() || group.config().filter().tables().isEmpty()) {
@@ -126,11 +153,7 @@ public final class MigrationCheck {
             return known;
         }
         Transform transform = GroupSettings.transformOf(config);
-        List<ValueExpression> expressions =
-                new ArrayList<>(sinkExpressions.apply(config).values());
-        if (transform.shape() instanceof MessageShape.Body body) {
-            expressions.add(body.expression());
-        }
+        List<ValueExpression> expressions = expressionsOf(config);
         StreamRules rules = streamRules.of(view, group, transform.columns());
         Optional<GroupFilter> today = filters.of(group).map(filter -> filter.today(view.tables(group.streamId())));
         GroupNeeds gone = today.map(filter -> new GoneNames(config, filter, expressions, rules).find())

@@ -95,6 +95,9 @@ public final class SourceReaders implements SourceView {
 
     @Override
     public Published published(String source) {
+        boolean wholeRows = reading(source)
+                .filter(one -> one.source().config().readsWholeRows())
+                .isPresent();
         return replicator(source)
                 .map(one -> one.status().coverage())
                 .map(coverage -> new Published(
@@ -103,8 +106,21 @@ public final class SourceReaders implements SourceView {
                         coverage.oldValues(),
                         coverage.children(),
                         coverage.publication(),
-                        sources.documents(source)))
+                        sources.documents(source),
+                        wholeRows))
                 .orElse(Published.UNKNOWN);
+    }
+
+    @Override
+    public boolean isOpening(String source) {
+        return reading(source)
+                .map(one -> switch (one.status().state()) {
+                    case IDLE, CONNECTING -> true;
+                    case STREAMING -> !one.status().coverage().known();
+                    case RETRYING, STOPPED, PAUSED -> false;
+                })
+                .orElseGet(() ->
+                        sources.toRead().stream().anyMatch(one -> one.name().equals(source)));
     }
 
     @Override

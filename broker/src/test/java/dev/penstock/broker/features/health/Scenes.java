@@ -15,6 +15,8 @@ import dev.penstock.base.alerts.StateSurvey.Unsent;
 import dev.penstock.base.alerts.UnusedQueue;
 import dev.penstock.base.alerts.WithheldColumn;
 import dev.penstock.base.kinds.GroupDelivery;
+import dev.penstock.base.ports.Hazard;
+import dev.penstock.base.ports.Risk;
 import dev.penstock.base.status.BackupStatus;
 import dev.penstock.base.status.DiskSpeed;
 import dev.penstock.base.status.DocumentStatus;
@@ -143,6 +145,7 @@ public final class Scenes {
             case MESSAGES_LOST -> well.groups(List.of(lost("g", NOW_MILLIS)));
             case DEAD_LETTERS -> group(3, List.of(), 0, false, Optional.empty());
             case NAMES_UNPUBLISHED -> group(0, List.of("public.itmes"), 0, false, Optional.empty());
+            case RISK_NOT_ACCEPTED -> atRisk();
             case VALUES_WITHHELD ->
                 withheld(new WithheldColumn(
                         "public.users", "hash", "it may be the hidden column pw", Optional.of("hash"), false));
@@ -263,6 +266,25 @@ public final class Scenes {
                 Optional.empty(),
                 Unsent.NONE,
                 Optional.empty());
+    }
+
+    private static Scene atRisk() {
+        Hazard hazard = new Hazard(Risk.MISSING_OLD_VALUES, "a delete lacks it", "", "", List.of("public.items"));
+        return new Scene()
+                .groups(List.of(new Group(
+                        "g",
+                        "shop",
+                        0,
+                        0,
+                        0,
+                        List.of(),
+                        List.of(),
+                        0,
+                        false,
+                        Optional.empty(),
+                        Optional.empty(),
+                        new StateSurvey.Unsent(List.of(hazard), Optional.empty()),
+                        Optional.empty())));
     }
 
     private static Scene group(

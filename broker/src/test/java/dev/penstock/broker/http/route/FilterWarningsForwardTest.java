@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 class FilterWarningsForwardTest {
 
     private static final String MISSPELT = "'filter':{'tables':['audit.log'],'where':'record.lien == 1'}";
+    private static final String ACCEPTED = MISSPELT + ",'accept':['unknown_names']";
     private static final String GOOD =
             "'filter':{'tables':['audit.log'],'actions':['insert'],'where':'record.line == 1'}";
     private static final String WARNING = "did you mean line?";
@@ -47,7 +48,7 @@ class FilterWarningsForwardTest {
 
     @Test
     void shouldWarnOfAGroupUntilItsFilterIsCorrected() throws IOException {
-        assertThat(warnings("POST", "/v1/groups", "{'name':'g'," + MISSPELT + "}"))
+        assertThat(warnings("POST", "/v1/groups", "{'name':'g'," + ACCEPTED + "}"))
                 .contains(WARNING);
         assertThat(warnings("GET", "/v1/groups/g", "")).contains(WARNING);
         assertThat(warnings("GET", "/v1/groups", "")).contains(WARNING);
@@ -59,7 +60,7 @@ class FilterWarningsForwardTest {
 
     @Test
     void shouldWarnOfAWebhook() throws IOException {
-        String webhook = "{'name':'w','url':'http://127.0.0.1:" + leader.uri().getPort() + "/hook'," + MISSPELT + "}";
+        String webhook = "{'name':'w','url':'http://127.0.0.1:" + leader.uri().getPort() + "/hook'," + ACCEPTED + "}";
 
         assertThat(warnings("POST", "/v1/webhooks", webhook)).contains(WARNING);
         assertThat(warnings("PATCH", "/v1/webhooks/w", "{'batch_size':2}")).contains(WARNING);
@@ -69,7 +70,7 @@ class FilterWarningsForwardTest {
 
     @Test
     void shouldWarnOfATokenAndStillIssueItWithoutALeader() throws IOException {
-        assertThat(warnings("POST", "/v1/streams/main/tokens", "{" + MISSPELT + "}"))
+        assertThat(warnings("POST", "/v1/streams/main/tokens", "{" + ACCEPTED + "}"))
                 .contains(WARNING);
         assertThat(warnings("POST", "/v1/streams/main/tokens", "{" + GOOD + "}"))
                 .isEmpty();

@@ -7,6 +7,7 @@ import dev.penstock.replicator.feed.CatalogView;
 import dev.penstock.replicator.feed.TableShape;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.postgres.catalog.PgTableShapes;
+import dev.penstock.storage.model.ColumnType;
 import dev.penstock.storage.model.PublicationFacts;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a view of the catalog says about the tables of a publication, by their names. */
@@ -44,16 +46,17 @@ public final class PublishedTables {
         return byTable(table -> Integer.toUnsignedLong(table.oid()));
     }
 
-    /** Columns whose old values some update or delete has, by table; no entry if that is true of all columns. */
+    /** Columns whose old values some update or delete has, by table; no entry if every partition sends those of all columns. */
     Map<String, List<String>> oldValues() {
         Map<String, List<String>> columns = new TreeMap<>();
         // The identity of a partitioned table counts only while it has no partitions.
         byTable(table -> view.leaves(table).isEmpty() ? List.of(table) : view.leaves(table))
                 .forEach((name, leaves) -> {
-                    if (leaves.stream().noneMatch(leaf -> leaf.identity() == Relation.Identity.FULL)) {
+                    if (leaves.stream().anyMatch(leaf -> leaf.identity() != Relation.Identity.FULL)) {
                         columns.put(
                                 name,
                                 leaves.stream()
+                                        .filter(leaf -> leaf.identity() != Relation.Identity.FULL)
                                         .flatMap(leaf -> leaf.identityIndex().stream())
                                         .distinct()
                                         .toList());
@@ -77,7 +80,13 @@ public final class PublishedTables {
                 table.hasColumnList(),
                 rowFilters.getOrDefault(table.oid(), ""),
                 table.key().partitioned(),
-                table.columns(one -> one.presence() == TableShape.Presence.PUBLISHED && one.toastable()));
+                table.columns(one -> one.presence() == TableShape.Presence.PUBLISHED && one.toastable()),
+                types(table));
+    }
+
+    private Map<String, ColumnType> types(TableShape table) {
+        return table.publishedAttributes().stream()
+                .collect(Collectors.toMap(TableShape.Attribute::name, view::typeOrText));
     }
 
     /** A sentence for each table whose updates or deletes Postgres refuses. */

@@ -1,7 +1,9 @@
 package dev.penstock.broker.features.destinations.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.base.ports.Risk;
 import dev.penstock.broker.engine.delivery.HeldEvent;
 import dev.penstock.broker.features.destinations.SinkDestinations;
 import dev.penstock.broker.features.destinations.SinkStatus;
@@ -18,6 +20,7 @@ import dev.penstock.broker.http.bind.Safe;
 import dev.penstock.broker.http.bind.TransformCodec;
 import dev.penstock.broker.http.bind.Words;
 import dev.penstock.broker.http.view.Withheld;
+import dev.penstock.expressions.settings.AcceptedRisks;
 import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.expressions.transforms.Transform;
 import dev.penstock.sinks.types.spi.StoredSink;
@@ -74,6 +77,10 @@ record Described(
             long delayed,
 
             @Safe long deadLetters,
+
+            @Safe @Doc("The risks that it runs on purpose.") @JsonInclude(JsonInclude.Include.NON_EMPTY)
+            List<Risk> accept,
+
             @JsonUnwrapped Warnings warnings,
             @JsonUnwrapped Made made) {}
 
@@ -196,6 +203,7 @@ record Described(
                 group.leased(),
                 group.delayed() + held,
                 group.deadLetters(),
+                AcceptedRisks.of(group.config()).stream().sorted().toList(),
                 Warnings.of(warnings),
                 made);
     }

@@ -9,8 +9,8 @@ import static dev.penstock.base.ports.ErrorCode.UPGRADE_UNFINISHED;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.DefaultStream;
+import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.settings.SettingValues;
-import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.sinks.Attempt;
 import dev.penstock.broker.features.deadletters.api.Redriven;
 import dev.penstock.broker.features.destinations.CopyRecords;
@@ -30,7 +30,6 @@ import dev.penstock.broker.features.groups.api.GroupMembers;
 import dev.penstock.broker.features.groups.api.RetryNow;
 import dev.penstock.broker.features.sources.BackfillRecipients;
 import dev.penstock.broker.features.sources.BackfillService;
-import dev.penstock.broker.features.sources.warnings.TransformNames;
 import dev.penstock.broker.features.sources.warnings.Warning;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.auth.Identity;
@@ -48,16 +47,12 @@ import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.broker.http.route.Reply;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
-import dev.penstock.expressions.ValueExpression;
-import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.sinks.SourceTables;
-import dev.penstock.sinks.types.SinkTypes;
 import dev.penstock.sinks.types.settings.SinkSettings;
 import dev.penstock.sinks.types.spi.CopySettings;
 import dev.penstock.sinks.types.spi.StoredSink;
 import dev.penstock.sinks.types.webhook.SigningSecret;
 import dev.penstock.storage.machine.MachineView;
-import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupState;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -195,14 +190,14 @@ public record SinkApi(
                         "Change the settings or the filter of a %s. A disabled one stays so until it is resumed.")
                 .body(body)
                 .returns(200, at.type, "Its settings and state.")
-                .fails(GROUP_CHANGED, UPGRADE_UNFINISHED, MASTER_KEY)
+                .fails(GROUP_CHANGED, UPGRADE_UNFINISHED, MASTER_KEY, ErrorCode.RISK_NOT_ACCEPTED)
                 .handleRaw(call -> update(at, at.sink(call), members.apply(call.body())))
                 .around(handler -> fresh().beforeChange(at.noun, groups, readers, handler))
                 .onLeader(Repeat.SAFE);
     }
 
     FreshPublication fresh() {
-        return new FreshPublication(backfills.filterCheck(), defaultStream);
+        return new FreshPublication(backfills.filterCheck(), defaultStream, true);
     }
 
     SinkRequests requests() {
@@ -351,7 +346,6 @@ public record SinkApi(
     private Described describe(StoredSink stored, GroupDescription group, Made made, List<Warning> ofRequest) {
         StoredSink sink = new StoredSink(group.group(), stored.stream(), stored.row());
         List<Warning> warnings = new ArrayList<>(backfills.filterCheck().warnings(sink.group(), sink.stream()));
-        warnings.addAll(unknownColumns(sink));
         try (MachineView view = service.destinations().ports().state().openView()) {
             CopyRecords.trouble(view, sink.group(), service.copies().wallClock().millis())
                     .map(Warning::new)
@@ -375,20 +369,5 @@ public record SinkApi(
                 warnings,
                 made,
                 copy);
-    }
-
-    private List<Warning> unknownColumns(StoredSink sink) {
-        GroupConfig config = sink.group().config();
-        Map<String, ValueExpression> expressions = SinkTypes.expressions(config);
-        Optional<GroupFilter> filter = expressions.isEmpty() ? Optional.empty() : GroupFilter.ifReadable(sink.group());
-        List<Warning> warnings = new ArrayList<>();
-        if (filter.isPresent()) {
-            TransformNames names = backfills
-                    .filterCheck()
-                    .names(GroupSettings.transformOf(config), config.filter(), filter.get(), sink.stream());
-            expressions.forEach((name, expression) -> names.unknownColumn(expression)
-                    .ifPresent(unknown -> warnings.add(new Warning("in " + name + ", " + unknown.getMessage()))));
-        }
-        return warnings;
     }
 }

@@ -112,7 +112,7 @@ public record SinkResources(Kind kind, SinkService sinks, DefaultStream defaultS
         consumers.check(change, config, checks);
         SinkService.Wanted sink = wanted(resource);
         sinks.check(sink);
-        consumers.warn(resource, sinks.withDefaultsOfType(sink), sink.type().expressions(sink.values()::get), checks);
+        consumers.checkRisks(change, sinks.withDefaultsOfType(sink), checks);
     }
 
     @Override

@@ -96,7 +96,13 @@ public final class SinkRoutes {
                         .returns(
                                 201, at.type(), "The new sink. Only this response has the signing secret of a webhook.")
                         .returns(200, at.type(), "A sink with the same settings exists, and is no webhook.")
-                        .fails(UNKNOWN_STREAM, GROUP_EXISTS, GROUP_LIMIT, UPGRADE_UNFINISHED, MASTER_KEY)
+                        .fails(
+                                UNKNOWN_STREAM,
+                                GROUP_EXISTS,
+                                GROUP_LIMIT,
+                                ErrorCode.RISK_NOT_ACCEPTED,
+                                UPGRADE_UNFINISHED,
+                                MASTER_KEY)
                         .handleRaw(this::create)
                         .around(handler -> api.fresh().before(handler, api.groups()::state))
                         .onLeader(Repeat.SAFE)

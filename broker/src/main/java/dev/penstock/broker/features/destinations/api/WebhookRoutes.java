@@ -11,6 +11,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.kinds.ConsumerKind;
+import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.SourceView;
 import dev.penstock.broker.features.destinations.SinkService;
 import dev.penstock.broker.features.destinations.SinkTester;
@@ -107,7 +108,13 @@ public final class WebhookRoutes {
                         .named("createWebhook", "Create a webhook. Only this response has the signing secret.")
                         .body(SinkBodies.NewWebhook.class)
                         .returns(201, at.type(), WITH_SECRET)
-                        .fails(UNKNOWN_STREAM, GROUP_EXISTS, GROUP_LIMIT, UPGRADE_UNFINISHED, MASTER_KEY)
+                        .fails(
+                                UNKNOWN_STREAM,
+                                GROUP_EXISTS,
+                                GROUP_LIMIT,
+                                ErrorCode.RISK_NOT_ACCEPTED,
+                                UPGRADE_UNFINISHED,
+                                MASTER_KEY)
                         .handleRaw(call -> api.create(at, withType(call.body().json())))
                         .around(handler -> api.fresh().before(handler, api.groups()::state))
                         .onLeader(Repeat.NEVER),

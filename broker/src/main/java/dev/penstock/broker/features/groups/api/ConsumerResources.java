@@ -19,7 +19,6 @@ import dev.penstock.broker.engine.resources.ResourceStore;
 import dev.penstock.broker.engine.resources.StoredValues;
 import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.broker.features.sources.api.SourceResources;
-import dev.penstock.broker.features.sources.warnings.Warning;
 import dev.penstock.broker.features.streams.api.TransformMembers;
 import dev.penstock.broker.http.bind.RecordReader;
 import dev.penstock.expressions.ValueExpression;
@@ -47,6 +46,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Reads, checks and writes what the groups, queues, webhooks and sinks of a resource file have in common. */
 public record ConsumerResources(
@@ -109,6 +109,7 @@ public record ConsumerResources(
                                 group,
                                 GroupSettings.transformOf(group.config()).columns());
                 new PresentConsumer(group, rules).rewrite(members, expressions.apply(group.config()));
+                risks().export(group, stored.text("stream"), members);
             });
         }
         return stored.with(members);
@@ -116,12 +117,27 @@ public record ConsumerResources(
 
     /** A transform that names withheld columns is a change although it delivers the same, because it ends their alert. */
     public Resource comparedWith(Resource wanted, Resource present, Resource exported) {
-        boolean withholds = inView(view -> view.group(present.name()))
-                .filter(group ->
+        Optional<GroupState> stored = inView(view -> view.group(present.name()));
+        boolean withholds = stored.filter(group ->
                         !backfills.filterCheck().migrations().withheld(group).isEmpty())
                 .isPresent();
-        return present.agreeingWith(
-                wanted, withholds ? exported.with(exported.members().deepCopy().without("transform")) : exported);
+        UnaryOperator<Resource> asWritten =
+                resource -> stored.map(group -> risks().withoutImpliedActions(resource, wanted, group.config()))
+                        .orElse(resource);
+        Resource agreed = asWritten
+                .apply(present)
+                .agreeingWith(
+                        wanted,
+                        asWritten.apply(
+                                withholds
+                                        ? exported.with(
+                                                exported.members().deepCopy().without("transform"))
+                                        : exported));
+        return ConsumerRisks.withStoredRisks(agreed, wanted, present);
+    }
+
+    private ConsumerRisks risks() {
+        return new ConsumerRisks(backfills.filterCheck());
     }
 
     public GroupConfig config(Resource group) {
@@ -171,12 +187,14 @@ public record ConsumerResources(
         }
     }
 
-    /** @param expressions those of a destination, by the names of their settings */
-    public void warn(Resource group, GroupConfig config, Map<String, ValueExpression> expressions, Checks checks) {
+    /** @param config with the fields of a destination */
+    public void checkRisks(Change change, GroupConfig config, Checks checks) {
         if (!readsChangedDocuments(config, checks)) {
-            checks.warn(Warning.texts(backfills
-                    .filterCheck()
-                    .warnings(config, GroupSettings.transformOf(config), expressions, group.text("stream"))));
+            Optional<GroupConfig> before = inView(
+                            view -> view.group(change.resource().name()))
+                    .filter(group -> !change.creates())
+                    .map(GroupState::config);
+            risks().check(change.resource(), before, config, checks);
         }
     }
 
@@ -242,7 +260,10 @@ public record ConsumerResources(
                 copiesRows
                         || !GroupSettings.transformOf(config).columns().rules().isEmpty(),
                 run);
-        // The plan could not check the names if the source is new.
+        // The plan could not check the names and the risks if the source is new.
+        if (!backfills.filterCheck().knowsTables(stream)) {
+            backfills.filterCheck().refresh(stream).join();
+        }
         requireNames(change, config);
         List<String> tables = copiesRows
                 ? GroupBackfill.tables(

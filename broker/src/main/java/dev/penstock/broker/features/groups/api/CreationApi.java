@@ -15,6 +15,7 @@ import dev.penstock.base.kinds.Ability;
 import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.kinds.PulseMark;
 import dev.penstock.base.ports.DefaultStream;
+import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.engine.settings.GroupEnd;
@@ -114,6 +115,7 @@ record CreationApi(
                         .returns(200, Group.class, "The group exists already, with the same settings.")
                         .fails(
                                 UNKNOWN_STREAM,
+                                ErrorCode.RISK_NOT_ACCEPTED,
                                 GROUP_EXISTS,
                                 GROUP_LIMIT,
                                 UPGRADE_UNFINISHED,

@@ -13,14 +13,20 @@ import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.expressions.transforms.Transform;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupState;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
 /**
  * Reads the publication again before a request with a filter or a transform is handled, so that its warnings are current, and
  * refuses a transform with a wrong name.
+ *
+ * @param isOfSinks any setting of a sink may be an expression, so the publication is read for each of its requests
  */
-public record FreshPublication(FilterCheck check, DefaultStream defaultStream) {
+public record FreshPublication(FilterCheck check, DefaultStream defaultStream, boolean isOfSinks) {
+
+    /** The members of a change that can bring a risk. */
+    private static final List<String> CHECKED = List.of("filter", "transform", "remove_unmatched", "accept");
 
     /** @param handler of a body that may have {@code stream}, {@code filter}, {@code key_columns} and {@code transform} */
     public RouteHandler before(RouteHandler handler) {
@@ -33,6 +39,7 @@ public record FreshPublication(FilterCheck check, DefaultStream defaultStream) {
                 handler,
                 check,
                 defaultStream,
+                isOfSinks,
                 (body, transform) -> !isNew(
                         transform,
                         Optional.ofNullable(body.path("name").textValue()).flatMap(groups)));
@@ -48,7 +55,10 @@ public record FreshPublication(FilterCheck check, DefaultStream defaultStream) {
             StreamSelection wanted = RecordReader.readPart(
                     StreamSelection.class, exchange.request().json());
             Transform transform = wanted.shown();
-            if (transform.isNone() || !isNew(transform, groups.state(name))) {
+            boolean isNew = isNew(transform, groups.state(name));
+            if (!isOfSinks
+                    && !isNew
+                    && CHECKED.stream().noneMatch(exchange.request().json()::has)) {
                 return handler.handle(exchange);
             }
             return readers.read(() -> groups.describe(name))
@@ -57,7 +67,9 @@ public record FreshPublication(FilterCheck check, DefaultStream defaultStream) {
                             found -> {
                                 EventFilter filter = wanted.filter()
                                         .orElse(found.group().config().filter());
-                                TransformMembers.requireNames(check, transform, filter, found.stream());
+                                if (isNew) {
+                                    TransformMembers.requireNames(check, transform, filter, found.stream());
+                                }
                                 return handler.handle(exchange);
                             },
                             exchange.executor());

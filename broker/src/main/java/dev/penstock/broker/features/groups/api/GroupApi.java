@@ -8,6 +8,7 @@ import static dev.penstock.base.ports.ErrorCode.UPGRADE_UNFINISHED;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.penstock.base.kinds.GroupDelivery;
+import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.features.groups.GroupCatalog;
 import dev.penstock.broker.features.groups.GroupDescription;
@@ -121,7 +122,7 @@ record GroupApi(
                         .parameters(GroupPath.class)
                         .body(Update.class)
                         .returns(200, Group.class, "The changed group.")
-                        .fails(UNKNOWN_GROUP, GROUP_CHANGED, UPGRADE_UNFINISHED)
+                        .fails(UNKNOWN_GROUP, GROUP_CHANGED, UPGRADE_UNFINISHED, ErrorCode.RISK_NOT_ACCEPTED)
                         .handle(call ->
                                 update(call.exchange(), call.parameters().group(), call.body()))
                         .around(handler -> fresh.beforeChange("group", groups, readers, handler))
@@ -200,9 +201,6 @@ record GroupApi(
                 .orElse(CompletableFuture.completedFuture(null));
         FilterCheck check = backfills.filterCheck();
         return allowed.thenCompose(same -> groups.update(name, change))
-                .thenCompose(done -> request.filter().isPresent()
-                        ? check.refresh(done.stream()).thenApply(refreshed -> done)
-                        : CompletableFuture.completedFuture(done))
                 .thenApplyAsync(done -> reply(done, check.warnings(done.group(), done.stream())), exchange.executor());
     }
 

@@ -114,7 +114,7 @@ public record GroupResources(Kind kind, GroupService groups, ConsumerResources c
                     !change.sets("tags") || !group.members().path("tags").has(PulseMark.TAG),
                     "tags",
                     "the tag " + PulseMark.TAG + " is reserved for the streams of Prisma Pulse");
-            consumers.warn(group, config, Map.of(), checks);
+            consumers.checkRisks(change, config, checks);
         }
     }
 

@@ -20,7 +20,7 @@ public record GroupRoutes(
     public List<Route> routes(
             ReceiveResponses responses, ReaderPool readers, DefaultStream defaultStream, ReplayEnds ends) {
         WebhookGuard guard = new WebhookGuard(groups.appliedState());
-        FreshPublication fresh = new FreshPublication(backfills.filterCheck(), defaultStream);
+        FreshPublication fresh = new FreshPublication(backfills.filterCheck(), defaultStream, false);
         List<Route> routes = new ArrayList<>();
         routes.addAll(new CreationApi(groups, backfills, codec, readers, defaultStream, ends).routes(fresh));
         routes.addAll(new GroupApi(groups, backfills, codec, sampler, readers).routes(fresh));

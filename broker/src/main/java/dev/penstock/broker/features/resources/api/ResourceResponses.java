@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.resources.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.settings.Setting;
@@ -11,6 +12,7 @@ import dev.penstock.broker.engine.resources.Resource;
 import dev.penstock.broker.features.resources.ClusterResources;
 import dev.penstock.broker.features.resources.Plan;
 import dev.penstock.broker.http.bind.Doc;
+import dev.penstock.broker.http.route.RefusedRisk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +44,10 @@ record ResourceResponses(ClusterResources cluster) {
             @Doc("The place in the document, such as `groups[0].filter`.")
             String key,
 
-            String message) {}
+            String message,
+
+            @Doc("The risks that the resource does not accept.") @JsonInclude(JsonInclude.Include.NON_EMPTY)
+            List<RefusedRisk> risks) {}
 
     ObjectNode document(List<Resource> resources) {
         ObjectNode document = Member.object();
@@ -73,7 +78,10 @@ record ResourceResponses(ClusterResources cluster) {
 
     private static List<ResourceProblem> shown(List<Problem> problems) {
         return problems.stream()
-                .map(problem -> new ResourceProblem(problem.key(), problem.message()))
+                .map(problem -> new ResourceProblem(
+                        problem.key(),
+                        problem.message(),
+                        problem.hazards().stream().map(RefusedRisk::of).toList()))
                 .toList();
     }
 

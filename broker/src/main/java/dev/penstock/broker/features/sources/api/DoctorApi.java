@@ -8,6 +8,8 @@ import static dev.penstock.broker.features.sources.api.SourceRequests.ofSource;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.penstock.base.ports.DefaultStream;
 import dev.penstock.base.ports.ErrorCode;
+import dev.penstock.base.ports.Hazard;
+import dev.penstock.base.ports.Refused;
 import dev.penstock.broker.features.sources.FilterCheck;
 import dev.penstock.broker.features.sources.SourceDoctor;
 import dev.penstock.broker.features.sources.SourceDoctor.Account;
@@ -24,6 +26,7 @@ import dev.penstock.broker.http.route.Call;
 import dev.penstock.broker.http.route.Reply;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.broker.http.route.Route.Repeat;
+import dev.penstock.storage.model.TableName;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -209,6 +212,7 @@ final class DoctorApi {
                                 "Leave columns out of the publication, so that their values never reach Penstock.")
                         .body(ExcludeColumnsRequest.class)
                         .returns(200, ExcludedColumns.class, "The statements and their cost.")
+                        .fails(ErrorCode.RISK_NOT_ACCEPTED)
                         .handle(this::excludeColumns)
                         .onLeader(Repeat.SAFE));
     }
@@ -245,9 +249,14 @@ final class DoctorApi {
 
     private CompletableFuture<Reply<ExcludedColumns>> excludeColumns(Call<SourcePath, ExcludeColumnsRequest> call) {
         ExcludeColumnsRequest request = call.body();
+        TableName table = BackfillApi.checkedTable(request.table());
+        List<Hazard> readers = filters.ofExclusion(call.parameters().source(), table, request.columns(), name -> true);
+        if (!readers.isEmpty()) {
+            throw Refused.of(readers, "No column was excluded.");
+        }
         return doctor.excludeColumns(
                         call.parameters().source(),
-                        BackfillApi.checkedTable(request.table()),
+                        table,
                         request.columns(),
                         request.as().map(OtherRole::account),
                         request.dryRun())

@@ -6,6 +6,7 @@ import dev.penstock.base.config.ConnectionString;
 import dev.penstock.base.config.SourceSettings;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.ErrorCode;
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.base.ports.SourceView.Published;
 import dev.penstock.base.settings.CaptureSettings;
@@ -13,6 +14,7 @@ import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.ValueType;
 import dev.penstock.broker.engine.resources.Change;
 import dev.penstock.broker.engine.resources.Checks;
+import dev.penstock.broker.engine.resources.Kind;
 import dev.penstock.broker.engine.resources.Member;
 import dev.penstock.broker.engine.resources.Resource;
 import dev.penstock.broker.engine.resources.ResourceDefinition;
@@ -256,6 +258,20 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
                 ExcludedColumnsMember.NAME,
                 "the database did not respond when this file was exported; list the columns that must not be published, or remove this member if there are none");
         checks.attempt(ExcludedColumnsMember.NAME, () -> leaveOutColumns(change, true));
+        if (change.sets(ExcludedColumnsMember.NAME)) {
+            checkReaders(change.resource(), checks);
+        }
+    }
+
+    /** A consumer that the plan changes is checked when it is written, which is after the source. */
+    private void checkReaders(Resource source, Checks checks) {
+        ExcludedColumnsMember.of(source).forEach((table, columns) -> {
+            List<Hazard> readers = publications.ofExclusion(
+                    source.name(), TableName.parse(table), columns, name -> !checks.isChanged(Kind.GROUP, name));
+            if (!readers.isEmpty()) {
+                checks.refuse(ExcludedColumnsMember.NAME, Refused.of(readers, "Or keep the column."));
+            }
+        });
     }
 
     private void leaveOutColumns(Change change, boolean rollsBack) {

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.sources.warnings;
 
+import dev.penstock.base.ports.Risk;
 import dev.penstock.expressions.EventShape;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.PublicationFacts;
@@ -27,14 +28,17 @@ final class ActionWarnings {
         PublicationFacts publication = selection.published.facts();
         String never = "the filter never selects the action " + action.word();
         if (publication.leftOut().contains(action.word())) {
-            return Optional.of(new Warning(never + ", because the publication leaves it out. Run: "
-                    + publication.alter() + " SET (publish = 'insert, update, delete, truncate')"));
+            return Optional.of(Warning.of(
+                    Risk.MISSED_EVENTS,
+                    never + ", because the publication leaves it out",
+                    publication.alter() + " SET (publish = 'insert, update, delete, truncate')",
+                    ""));
         }
         List<TableName> aimedAt = selection.tables.stream()
                 .filter(table -> selection.aimsAt(table, action))
                 .toList();
         if (aimedAt.isEmpty()) {
-            return cause(action).map(cause -> new Warning(never + ", because " + cause));
+            return cause(action).map(cause -> Warning.of(Risk.MISSED_EVENTS, never + ", because " + cause));
         }
         List<TableName> lacking = selection.worthAWarning(
                 aimedAt.stream().filter(table -> lacksIdentity(table, action)).toList(), aimedAt.size());
@@ -42,8 +46,10 @@ final class ActionWarnings {
             return Optional.empty();
         }
         return Optional.of(selection.needingFullIdentity(
-                never + " of " + NameHints.listed(lacking)
+                Risk.MISSING_OLD_VALUES,
+                tables -> never + " of " + NameHints.listed(tables)
                         + ", because Postgres refuses it in a published table without a replica identity",
+                "",
                 lacking));
     }
 

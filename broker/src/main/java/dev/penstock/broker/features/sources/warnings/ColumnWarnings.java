@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.sources.warnings;
 
+import dev.penstock.base.ports.Risk;
 import dev.penstock.expressions.RowMember;
 import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.TableName;
@@ -41,7 +42,7 @@ final class ColumnWarnings {
                         .toList();
         boolean warns = !lacking.isEmpty() && !isIntended(member, lacking);
         return Stream.concat(
-                warns ? Stream.of(new Warning(missing(member.text(), member, lacking))) : Stream.empty(),
+                warns ? Stream.of(missing(member.text(), member, lacking)) : Stream.empty(),
                 member.part() == RowMember.Part.CHANGES ? oldValue(member, having).stream() : Stream.empty());
     }
 
@@ -57,15 +58,17 @@ final class ColumnWarnings {
     }
 
     /** @param subject what the warning calls the member */
-    String missing(String subject, RowMember member, List<TableName> tables) {
+    Warning missing(String subject, RowMember member, List<TableName> tables) {
         String start = subject + " is always missing, because ";
         String what = member.part() == RowMember.Part.KEY ? "key column " : "column ";
         return tables.stream()
                 .flatMap(table -> unpublished(table, member.column()).stream())
                 .findFirst()
-                .map(cause -> start + cause)
-                .orElseGet(() -> start + "there is no " + what + member.column() + " in " + NameHints.listed(tables)
-                        + NameHints.didYouMean(nearest(member, tables)));
+                .map(cause -> cause.after(start))
+                .orElseGet(() -> Warning.of(
+                        Risk.UNKNOWN_NAMES,
+                        start + "there is no " + what + member.column() + " in " + NameHints.listed(tables)
+                                + NameHints.didYouMean(nearest(member, tables))));
     }
 
     private Optional<String> nearest(RowMember member, List<TableName> tables) {
@@ -79,35 +82,41 @@ final class ColumnWarnings {
     }
 
     /** Why a column that exists is not published; empty if it does not exist. */
-    private Optional<String> unpublished(TableName table, String column) {
+    private Optional<Warning> unpublished(TableName table, String column) {
         PublicationFacts publication = selection.published.facts();
         PublicationFacts.Table facts = publication.tables().get(table.text());
         if (facts != null && facts.generated().contains(column)) {
-            return Optional.of("Postgres does not publish this generated column of " + table.text()
-                    + ". Use the columns that it is computed from");
+            return Optional.of(Warning.of(
+                    Risk.UNKNOWN_NAMES,
+                    "Postgres does not publish this generated column of " + table.text(),
+                    "",
+                    "Use the columns that it is computed from"));
         }
         if (facts == null || !facts.unlisted().contains(column)) {
             return Optional.empty();
         }
         List<String> columns = new ArrayList<>(selection.columns(table));
         columns.add(column);
-        return Optional.of("the publication's column list of " + table.text() + " leaves it out. Run: "
-                + publication.setColumnList(table.text(), columns));
+        return Optional.of(Warning.of(
+                Risk.UNKNOWN_NAMES,
+                "the publication's column list of " + table.text() + " leaves it out",
+                publication.setColumnList(table.text(), columns),
+                ""));
     }
 
     private Optional<Warning> oldValue(RowMember member, List<TableName> having) {
-        List<TableName> lacking = selection.worthAWarning(
-                having.stream()
-                        .filter(table -> !selection.hasOldValue(table, member.column()))
-                        .toList(),
-                having.size());
+        List<TableName> lacking = having.stream()
+                .filter(table -> !selection.hasOldValue(table, member.column()))
+                .toList();
         if (lacking.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(selection.needingFullIdentity(
-                member.text() + (member.column().isEmpty() ? " is incomplete" : " is always missing")
-                        + " in updates of " + NameHints.listed(lacking)
+                Risk.MISSING_OLD_VALUES,
+                tables -> member.text() + (member.column().isEmpty() ? " is incomplete" : " is always missing")
+                        + " in updates of " + NameHints.listed(tables)
                         + ", because Postgres sends only the old values of the replica identity",
+                "A condition on record works without them, but it also selects the updates that leave the column as it is",
                 lacking));
     }
 }

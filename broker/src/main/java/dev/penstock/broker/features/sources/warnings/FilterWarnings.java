@@ -2,6 +2,7 @@ package dev.penstock.broker.features.sources.warnings;
 
 import dev.penstock.base.kinds.Ability;
 import dev.penstock.base.kinds.ConsumerKind;
+import dev.penstock.base.ports.Risk;
 import dev.penstock.base.ports.SourceView.Published;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.settings.RemovalField;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 /** Says which parts of a filter can never match what a source publishes, and what helps. Stateless. */
 public final class FilterWarnings {
 
-    /** The limit also bounds the time that is spent on searching for similar names. */
+    /** The limit for each kind of warning also bounds the time that is spent on searching for similar names. */
     public static final int MAX_WARNINGS = 20;
 
     private FilterWarnings() {}
@@ -48,32 +49,36 @@ public final class FilterWarnings {
             Selection selection = new Selection(config.filter(), filter, published, RemovalField.isOn(config));
             Stream.of(
                             ofQuotedNames(filter),
-                            new TableWarnings(selection).all().map(Warning::new),
+                            new TableWarnings(selection).all(),
                             new ColumnWarnings(selection).all(),
+                            filter.where().stream().flatMap(where -> new LiteralWarnings(selection, where).all()),
                             new ActionWarnings(selection).all(),
                             config.keyColumns().entrySet().stream()
-                                    .flatMap(entry -> ofKeyColumns(selection, entry.getKey(), entry.getValue()))
-                                    .map(Warning::new),
+                                    .flatMap(entry -> ofKeyColumns(selection, entry.getKey(), entry.getValue())),
                             new OldValueWarnings(selection, transform).all(config, expressions))
-                    .reduce(Stream.empty(), Stream::concat)
-                    .limit(MAX_WARNINGS)
+                    .flatMap(some -> some.limit(MAX_WARNINGS))
                     .forEach(warnings::add);
-            if (warnings.isEmpty() && neverMatches(selection)) {
-                warnings.add(
-                        new Warning("the filter can never match, because no event of its tables and actions makes the"
+            if (warnings.isEmpty() && neverMatches(selection, config.filter().where())) {
+                warnings.add(Warning.of(
+                        Risk.MISSED_EVENTS,
+                        "the filter can never match, because no event of its tables and actions makes the"
                                 + " expression true"
                                 + (filter.oldValues().isEmpty() ? "" : "; only an update has changes")));
             }
         }
-        if (config.keyColumns().size() > 1 && ConsumerKind.ofConfig(config).can(Ability.LEASE)) {
-            warnings.add(
-                    new Warning(
-                            "key_columns orders each table by itself, so changes of two tables do not wait for each other even if their values are equal. To handle a row together with its related rows, consume documents that join them"));
+        if (namesSeveralTables(config) && ConsumerKind.ofConfig(config).can(Ability.LEASE)) {
+            warnings.add(Warning.of(
+                    Risk.UNORDERED_TABLES,
+                    "key_columns orders each table by itself, so changes of two tables do not wait for each other even if their values are equal",
+                    "",
+                    "To handle a row together with its related rows, consume documents that join them"));
         }
         if (config.mode() == GroupConfig.Mode.ROWS && config.filter().actions().isEmpty()) {
-            warnings.add(
-                    new Warning(
-                            "the mode rows gets no deletes and no truncates; the mode changes has them. If you need none, name the actions insert, update and read"));
+            warnings.add(Warning.of(
+                    Risk.MISSED_EVENTS,
+                    "the mode rows gets no deletes and no truncates; the mode changes has them",
+                    "",
+                    "If you need none, name the actions insert,update,read"));
         }
         return List.copyOf(warnings);
     }
@@ -81,13 +86,25 @@ public final class FilterWarnings {
     private static Stream<Warning> ofQuotedNames(GroupFilter filter) {
         return filter.where().stream()
                 .flatMap(where -> where.quotedNames().stream())
-                .map(name -> new Warning(
+                .map(name -> Warning.of(
+                        Risk.MISSED_EVENTS,
                         name + " is a text, so its test is the same for all events. For a column write record[" + name
                                 + "]"));
     }
 
-    private static boolean neverMatches(Selection selection) {
+    /** The same table in several schemas is that of tenants, of which nobody expects one order. */
+    private static boolean namesSeveralTables(GroupConfig config) {
+        return config.keyColumns().keySet().stream()
+                        .map(key -> key.substring(key.lastIndexOf('.')))
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
+    /** The expression {@code false} says that this is meant. */
+    private static boolean neverMatches(Selection selection, String where) {
         return selection.filter.evaluatesValues()
+                && !where.strip().equalsIgnoreCase("false")
                 && !selection.tables.isEmpty()
                 && !selection.names(Action.GAP)
                 && !selection.namesSchemaEvents()
@@ -95,7 +112,7 @@ public final class FilterWarnings {
                 && selection.tables.stream().noneMatch(selection::mayMatch);
     }
 
-    private static Stream<String> ofKeyColumns(Selection selection, String key, List<String> columns) {
+    private static Stream<Warning> ofKeyColumns(Selection selection, String key, List<String> columns) {
         Optional<TablePattern> pattern = KeyColumns.pattern(key);
         Map<String, List<String>> published = selection.published.columns();
         List<TableName> tables = pattern.isEmpty()
@@ -110,8 +127,9 @@ public final class FilterWarnings {
                         .toList();
         if (tables.isEmpty()) {
             TableWarnings warnings = new TableWarnings(selection);
-            return Stream.of("in key_columns, "
-                    + pattern.map(warnings::unmatched).orElseGet(() -> warnings.unpublished(TableName.parse(key))));
+            return Stream.of(pattern.map(warnings::unmatched)
+                    .orElseGet(() -> warnings.unpublished(TableName.parse(key)))
+                    .after("in key_columns, "));
         }
         boolean follows = selection.filter.followsTables();
         return columns.stream()

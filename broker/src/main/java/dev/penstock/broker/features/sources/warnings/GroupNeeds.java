@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.sources.warnings;
 
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.SourceView.Published;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.storage.model.GroupState;
@@ -18,19 +19,16 @@ import java.util.stream.Stream;
  * Tables and columns that a group asks for and its source does not publish: after an ordinary migration the group gets
  * nothing more, and no error.
  *
- * @param oldValues those of the columns that are published, but without their old values
+ * @param hazards the other risks that it runs without having accepted them
  */
-public record GroupNeeds(List<String> tables, List<String> columns, List<String> oldValues) {
+public record GroupNeeds(List<String> tables, List<String> columns, List<Hazard> hazards) {
 
     public static final GroupNeeds MET = new GroupNeeds(List.of(), List.of());
-
-    /** Where the expression reads it. */
-    private static final String OLD_VALUE = "changes.";
 
     public GroupNeeds {
         tables = List.copyOf(tables);
         columns = List.copyOf(columns);
-        oldValues = List.copyOf(oldValues);
+        hazards = List.copyOf(hazards);
     }
 
     public GroupNeeds(List<String> tables, List<String> columns) {
@@ -48,7 +46,9 @@ public record GroupNeeds(List<String> tables, List<String> columns, List<String>
         return more.equals(MET)
                 ? this
                 : new GroupNeeds(
-                        union(tables, more.tables), union(columns, more.columns), union(oldValues, more.oldValues));
+                        union(tables, more.tables),
+                        union(columns, more.columns),
+                        Stream.concat(hazards.stream(), more.hazards.stream()).toList());
     }
 
     private static List<String> union(List<String> one, List<String> other) {
@@ -72,10 +72,7 @@ public record GroupNeeds(List<String> tables, List<String> columns, List<String>
                 columns);
         BinaryOperator<String> columnIn = (table, name) -> today.columnIn(TableName.parse(table), name);
         addMissing(filter, today.columns(), columnIn, published, columns);
-        Set<String> oldValues = new TreeSet<>();
-        addMissingOldValues(filter, today.oldValues(), columnIn, published, oldValues);
-        columns.addAll(oldValues);
-        return new GroupNeeds(unpublished(filter, published), List.copyOf(columns), List.copyOf(oldValues));
+        return new GroupNeeds(unpublished(filter, published), List.copyOf(columns));
     }
 
     /**
@@ -142,33 +139,6 @@ public record GroupNeeds(List<String> tables, List<String> columns, List<String>
                             || table.getValue().contains(columnIn.apply(table.getKey(), column)));
             if (!there) {
                 missing.add(column);
-            }
-        }
-    }
-
-    /** Old values of published columns that no update has, because the table's replica identity is not FULL. */
-    private static void addMissingOldValues(
-            TableFilter filter,
-            Set<String> asked,
-            BinaryOperator<String> columnIn,
-            Published published,
-            Set<String> missing) {
-        for (String column : asked) {
-            List<String> having = published.columns().entrySet().stream()
-                    .filter(table -> wants(filter, table.getKey())
-                            && table.getValue().contains(columnIn.apply(table.getKey(), column)))
-                    .map(Map.Entry::getKey)
-                    .toList();
-            List<String> without = having.stream()
-                    .filter(table -> !published
-                            .oldValues()
-                            .getOrDefault(table, List.of(columnIn.apply(table, column)))
-                            .contains(columnIn.apply(table, column)))
-                    .toList();
-            if (filter.isOpen() && !having.isEmpty() && without.size() == having.size()) {
-                missing.add(OLD_VALUE + column);
-            } else if (!filter.isOpen()) {
-                without.forEach(table -> missing.add(table + "." + OLD_VALUE + column));
             }
         }
     }

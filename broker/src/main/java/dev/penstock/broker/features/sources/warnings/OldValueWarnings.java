@@ -2,6 +2,8 @@ package dev.penstock.broker.features.sources.warnings;
 
 import dev.penstock.base.kinds.Ability;
 import dev.penstock.base.kinds.ConsumerKind;
+import dev.penstock.base.ports.Risk;
+import dev.penstock.broker.engine.settings.RemovalField;
 import dev.penstock.expressions.EventShape;
 import dev.penstock.expressions.RowMember;
 import dev.penstock.expressions.ValueExpression;
@@ -28,6 +30,8 @@ final class OldValueWarnings {
 
     private static final String ONLY_IDENTITY = ", because Postgres sends only the old values of the replica identity";
 
+    private static final String BODY = "transform.body";
+
     private final Selection selection;
     private final Transform transform;
 
@@ -40,31 +44,41 @@ final class OldValueWarnings {
     Stream<Warning> all(GroupConfig config, Map<String, ValueExpression> expressions) {
         Map<String, ValueExpression> all = new TreeMap<>(expressions);
         if (transform.shape() instanceof MessageShape.Body body) {
-            all.put("transform.body", body.expression());
+            all.put(BODY, body.expression());
         }
+        // A sink that keeps rows removes one by its key, and needs no body for that.
+        boolean keepsRows = RemovalField.of(config).keepsRows();
         return Stream.concat(
                         Stream.of(
                                 ofDroppedDeletes(),
                                 ofDoubtfulDeletes(),
                                 ofLargeValues(config),
                                 ofKeyColumns(config.keyColumns()),
-                                ofFormat(),
                                 ofUnnamedValues(config)),
                         all.entrySet().stream()
                                 .flatMap(one -> Stream.of(
                                         ofExpression(one.getKey(), one.getValue(), Action.UPDATE),
-                                        ofExpression(one.getKey(), one.getValue(), Action.DELETE),
+                                        ofExpression(one.getKey(), one.getValue(), Action.DELETE)
+                                                .filter(found -> !(keepsRows
+                                                        && one.getKey().equals(BODY))),
                                         ofLargeValues(one.getKey(), one.getValue()))))
                 .flatMap(Optional::stream);
     }
 
     private Optional<Warning> ofDroppedDeletes() {
-        return warning(
+        return ofOldValues(
                 Action.DELETE,
                 table -> !selection.removesRows && !selection.mayMatch(table, Action.DELETE),
                 tables -> "the filter never selects the action delete of " + NameHints.listed(tables)
                         + ", because a delete has only the columns of the replica identity ("
-                        + String.join(", ", selection.identity(tables.get(0)).orElseThrow()) + ")");
+                        + String.join(", ", selection.identity(tables.get(0)).orElseThrow()) + ")",
+                forDeletes());
+    }
+
+    private String forDeletes() {
+        String without = selection.without(Action.DELETE);
+        return (without.isEmpty() ? "" : without + ". ")
+                + "To get the deletes of all rows, begin the expression with \"action == 'delete' or\"";
     }
 
     /** A filter that is true of a row without any columns loses no deletes. */
@@ -72,7 +86,7 @@ final class OldValueWarnings {
         return selection
                 .filter
                 .where()
-                .flatMap(where -> warning(
+                .flatMap(where -> ofOldValues(
                         Action.DELETE,
                         table -> !selection.removesRows
                                 && selection.mayMatch(table, Action.DELETE)
@@ -82,7 +96,8 @@ final class OldValueWarnings {
                                         .anyMatch(member -> member.part() == RowMember.Part.RECORD
                                                 && withoutOldValue(table).contains(member.column())),
                         tables -> "the filter reads columns that the deletes of " + NameHints.listed(tables) + " lack"
-                                + ONLY_IDENTITY + ", so it can pass over deletes of rows that match"));
+                                + ONLY_IDENTITY + ", so it can pass over deletes of rows that match",
+                        forDeletes()));
     }
 
     /** A sink that removes rows reads such values from the source. */
@@ -91,15 +106,13 @@ final class OldValueWarnings {
                 .filter
                 .where()
                 .filter(where -> ConsumerKind.ofConfig(config).can(Ability.LEASE) || !selection.removesRows)
-                .flatMap(
-                        where -> ofLargeValues(
-                                "the filter",
-                                table -> where.members(Selection.ideal(table, Action.UPDATE)).stream()
-                                        .filter(member ->
-                                                where.searchedColumns().contains(member.column())
-                                                        && selection.has(table, member)
-                                                        && !selection.hasOldValue(table, member.column())),
-                                ". If the result depends on it, the update is delivered unfiltered, but not to a token; has() of the whole column is false"));
+                .flatMap(where -> ofLargeValues(
+                        "the filter",
+                        table -> where.members(Selection.ideal(table, Action.UPDATE)).stream()
+                                .filter(member -> where.searchedColumns().contains(member.column())
+                                        && selection.has(table, member)
+                                        && !selection.hasOldValue(table, member.column())),
+                        ", so the filter cannot decide it"));
     }
 
     private Optional<Warning> ofLargeValues(String setting, ValueExpression expression) {
@@ -117,8 +130,7 @@ final class OldValueWarnings {
                 searched.andThen(members -> members.filter(member -> member.part() == RowMember.Part.RECORD)
                         .map(RowMember::text)
                         .toList());
-        return warning(
-                Action.UPDATE,
+        return ofUnchanged(
                 table -> !names.apply(table).isEmpty(),
                 tables -> reader + " reads " + String.join(", ", names.apply(tables.get(0))) + ", which an update of "
                         + NameHints.listed(tables) + " lacks if the value is large (from about 2 kB) and unchanged"
@@ -133,16 +145,9 @@ final class OldValueWarnings {
                 tables -> "with these key_columns, a delete of " + NameHints.listed(tables)
                         + " waits for all earlier messages of its table, and an update that changes them is ordered only by the new values"
                         + ONLY_IDENTITY;
-        return warning(Action.DELETE, lacks, text).or(() -> warning(Action.UPDATE, lacks, text));
-    }
-
-    private Optional<Warning> ofFormat() {
-        if (!(transform.shape() instanceof Format format) || !format.promisesOldValues()) {
-            return Optional.empty();
-        }
-        Function<List<TableName>, String> text = tables -> "the format " + format.word()
-                + " lacks the old values in updates and deletes of " + NameHints.listed(tables) + ONLY_IDENTITY;
-        return warning(Action.UPDATE, table -> true, text).or(() -> warning(Action.DELETE, table -> true, text));
+        String alternative = selection.without(Action.UPDATE, Action.DELETE);
+        return ofOldValues(Action.UPDATE, lacks, text, alternative)
+                .or(() -> ofOldValues(Action.DELETE, lacks, text, alternative));
     }
 
     /** Other formats name such a value or have a placeholder for it. A sink that replaces whole rows reads it from the source. */
@@ -151,8 +156,7 @@ final class OldValueWarnings {
                 || !(transform.shape() == Format.ROW || transform.hasBody())) {
             return Optional.empty();
         }
-        return warning(
-                Action.UPDATE,
+        return ofUnchanged(
                 table -> !unnamed(table).isEmpty(),
                 tables -> "an update lacks a large value (from about 2 kB) that it does not change, and "
                         + (transform.hasBody() ? "transform.body" : "the format row")
@@ -178,12 +182,12 @@ final class OldValueWarnings {
     }
 
     private Optional<Warning> ofExpression(String setting, ValueExpression expression, Action action) {
-        return warning(
+        return ofOldValues(
                 action,
                 table -> !missing(expression, table, action).isEmpty(),
                 tables -> setting + " needs " + String.join(", ", missing(expression, tables.get(0), action))
-                        + ", which the " + action.word() + "s of " + NameHints.listed(tables) + " lack"
-                        + ONLY_IDENTITY);
+                        + ", which the " + action.word() + "s of " + NameHints.listed(tables) + " lack" + ONLY_IDENTITY,
+                selection.without(action));
     }
 
     /** An expression that tests a column of a delete with {@code has} expects it to be missing. */
@@ -217,9 +221,26 @@ final class OldValueWarnings {
                 .toList();
     }
 
+    private Optional<Warning> ofOldValues(
+            Action action,
+            Predicate<TableName> isAffected,
+            Function<List<TableName>, String> text,
+            String alternative) {
+        return affected(action, isAffected)
+                .map(tables -> selection.needingFullIdentity(Risk.MISSING_OLD_VALUES, text, alternative, tables));
+    }
+
+    private Optional<Warning> ofUnchanged(Predicate<TableName> isAffected, Function<List<TableName>, String> text) {
+        return affected(Action.UPDATE, table -> !selection.published.wholeRows() && isAffected.test(table))
+                .map(tables -> selection.needingFullIdentity(
+                        Risk.MISSING_LARGE_VALUES,
+                        text,
+                        "With `penstock sources update --whole-rows` the source reads such values from the table",
+                        tables));
+    }
+
     /** Considers the tables whose events of this action the filter could select if they had all old values. */
-    private Optional<Warning> warning(
-            Action action, Predicate<TableName> isAffected, Function<List<TableName>, String> text) {
+    private Optional<List<TableName>> affected(Action action, Predicate<TableName> isAffected) {
         if (selection.published.facts().leftOut().contains(action.word())) {
             return Optional.empty();
         }
@@ -234,8 +255,6 @@ final class OldValueWarnings {
                         action,
                         member -> Selection.carries(action, member) && selection.has(table, member))))
                 .toList();
-        return tables.isEmpty()
-                ? Optional.empty()
-                : Optional.of(selection.needingFullIdentity(text.apply(tables), tables));
+        return tables.isEmpty() ? Optional.empty() : Optional.of(tables);
     }
 }

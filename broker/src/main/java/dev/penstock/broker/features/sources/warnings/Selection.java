@@ -1,5 +1,7 @@
 package dev.penstock.broker.features.sources.warnings;
 
+import dev.penstock.base.ports.Hazard;
+import dev.penstock.base.ports.Risk;
 import dev.penstock.base.ports.SourceView.Published;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.expressions.AskedNames;
@@ -15,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,8 +27,10 @@ final class Selection {
     static final List<Action> TABLE_ACTIONS =
             List.of(Action.INSERT, Action.UPDATE, Action.DELETE, Action.TRUNCATE, Action.READ);
 
+    private static final List<Action> OF_ROWS = List.of(Action.INSERT, Action.UPDATE, Action.READ);
+
     static final Set<String> MESSAGE_COLUMNS = Set.of("", "prefix", "content", "transactional", "encoding");
-    private static final int MAX_STATEMENTS = 3;
+    private static final int MAX_STATEMENTS = 20;
 
     final GroupFilter filter;
     final TableFilter tableFilter;
@@ -59,9 +64,12 @@ final class Selection {
                 names.sorted().map(TableName::parse).filter(selecting::wants).toList();
     }
 
-    /** Whether the filter asks for the action by its name. */
+    /** Whether the filter asks for the action by its name. To list all three actions of rows only keeps out the others. */
     boolean names(Action action) {
-        return actions.contains(action.word()) || asked.actions().contains(action.word());
+        boolean isOneOfAll =
+                OF_ROWS.contains(action) && OF_ROWS.stream().map(Action::word).allMatch(actions::contains);
+        return (actions.contains(action.word()) && !isOneOfAll)
+                || asked.actions().contains(action.word());
     }
 
     /** Only the list of actions can ask for them. */
@@ -160,19 +168,38 @@ final class Selection {
         return members;
     }
 
-    /** Ends a warning with the statements that give the first few tables all old values, and with their cost. */
-    Warning needingFullIdentity(String text, List<TableName> lacking) {
+    /** Makes a warning that REPLICA IDENTITY FULL ends, with the statements for the first tables. */
+    Warning needingFullIdentity(
+            Risk risk, Function<List<TableName>, String> cause, String alternative, List<TableName> lacking) {
         boolean partitioned = lacking.stream()
                 .map(table -> published.facts().tables().get(table.text()))
                 .anyMatch(facts -> facts != null && facts.partitioned());
-        String remedy =
-                ". `penstock sources replica-identity` or this SQL helps, at the cost of the whole old row in the WAL for each update and delete. "
-                        + (partitioned ? "Run this, and the same for each partition: " : "Run: ")
-                        + lacking.stream()
-                                .limit(MAX_STATEMENTS)
-                                .map(table -> "ALTER TABLE " + table.sql() + " REPLICA IDENTITY FULL")
-                                .collect(Collectors.joining("; "));
-        return new Warning(text + remedy, lacking);
+        String sql = lacking.stream()
+                .limit(MAX_STATEMENTS)
+                .map(table -> "ALTER TABLE " + table.sql() + " REPLICA IDENTITY FULL")
+                .collect(Collectors.joining("; "));
+        return Warning.of(
+                new Hazard(
+                        risk,
+                        cause.apply(lacking),
+                        sql + (partitioned ? " -- and the same for each partition" : ""),
+                        alternative,
+                        lacking.stream().map(TableName::text).toList()),
+                lacking.stream().map(table -> cause.apply(List.of(table))).collect(Collectors.toSet()));
+    }
+
+    /** Returns a sentence with the other actions of rows that the filter selects, or nothing if there are none. */
+    String without(Action... failing) {
+        List<String> others = OF_ROWS.stream()
+                .filter(action -> !List.of(failing).contains(action))
+                .filter(action -> tables.stream().anyMatch(table -> mayMatch(table, action)))
+                .map(Action::word)
+                .toList();
+        return others.isEmpty()
+                ? ""
+                : "If you need no "
+                        + Stream.of(failing).map(action -> action.word() + "s").collect(Collectors.joining(" and "))
+                        + ", name only the actions " + String.join(",", others);
     }
 
     private boolean isSent(TableName table, Action action, RowMember member) {

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.sources.warnings;
 
+import dev.penstock.base.ports.Risk;
 import dev.penstock.base.ports.SourceView.Published;
 import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.PublicationFacts;
@@ -14,7 +15,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Warnings about tables, schemas and patterns that have no events. Only published names are suggested. Immutable. */
+/**
+ * Warnings about tables, schemas and patterns that have no events. A name that the database lacks, and that is like no published one, is
+ * no hazard, because consumers are often created before the migration of their table. Only published names are suggested. Immutable.
+ */
 final class TableWarnings {
 
     private final Selection selection;
@@ -27,7 +31,7 @@ final class TableWarnings {
         this.facts = published.facts();
     }
 
-    Stream<String> all() {
+    Stream<Warning> all() {
         return Stream.of(
                         GroupNeeds.unpublished(selection.tableFilter, published).stream()
                                 .map(this::unpublished),
@@ -37,7 +41,7 @@ final class TableWarnings {
     }
 
     /** A name with a quoted {@code *} looks like a pattern in the text of {@link GroupNeeds}. */
-    private String unpublished(String text) {
+    private Warning unpublished(String text) {
         return selection.tableFilter.patterns().stream()
                 .filter(pattern -> pattern.text().equals(text))
                 .findFirst()
@@ -45,53 +49,81 @@ final class TableWarnings {
                 .orElseGet(() -> unpublished(TableName.parse(text)));
     }
 
-    String unpublished(TableName table) {
+    Warning unpublished(TableName table) {
         if (published.isDerived(table)) {
-            return "the filter does not name the derived table " + table.text();
+            return Warning.of(Risk.UNKNOWN_NAMES, "the filter does not name the derived table " + table.text());
         }
-        return facts.unpublished().containsKey(table.text())
-                ? explained(table)
-                : "table " + table.exactText() + " is not published, and was not found in the database"
-                        + (table.schema().equals(DocumentDefinition.SCHEMA)
-                                ? " or among the definitions of documents"
-                                : table.schema().equals(Timer.SCHEMA) ? " or among the timers" : "")
-                        + NameHints.didYouMean(nearest(table));
+        if (facts.unpublished().containsKey(table.text())) {
+            return explained(table);
+        }
+        String among = table.schema().equals(DocumentDefinition.SCHEMA)
+                ? " or among the definitions of documents"
+                : table.schema().equals(Timer.SCHEMA) ? " or among the timers" : "";
+        return notFound(
+                "table " + table.exactText() + " is not published, and was not found in the database" + among,
+                table.text(),
+                nearest(table));
     }
 
-    String unmatched(TablePattern pattern) {
-        return "the pattern " + pattern.text() + " matches no published table"
-                + sorted(facts.unpublished().keySet()).stream()
+    /** Names that differ only in their numbers are those of shards, tenants or versions, and no typing errors. */
+    private static Warning notFound(String text, String name, Optional<String> nearest) {
+        String whole = text + NameHints.didYouMean(nearest);
+        return nearest.filter(other -> !other.replaceAll("\\d", "").equals(name.replaceAll("\\d", "")))
+                        .isPresent()
+                ? Warning.of(Risk.UNKNOWN_NAMES, whole)
+                : new Warning(whole);
+    }
+
+    Warning unmatched(TablePattern pattern) {
+        String text = "the pattern " + pattern.text() + " matches no published table";
+        return sorted(facts.unpublished().keySet()).stream()
+                .filter(pattern::matches)
+                .findFirst()
+                .map(table -> explained(table).after(text + ": "))
+                .or(() -> derived()
                         .filter(pattern::matches)
                         .findFirst()
-                        .map(table -> ": " + explained(table))
-                        .or(() -> derived()
-                                .filter(pattern::matches)
-                                .findFirst()
-                                .map(table -> ", and only its name selects the derived table " + table.text()))
-                        .orElseGet(() -> NameHints.didYouMean(nearest(pattern)));
+                        .map(table -> Warning.of(
+                                Risk.UNKNOWN_NAMES,
+                                text + ", and only its name selects the derived table " + table.text())))
+                .orElseGet(() -> notFound(text, pattern.text(), nearest(pattern)));
     }
 
-    private String explained(TableName table) {
+    private Warning explained(TableName table) {
         Unpublished found = facts.unpublished().getOrDefault(table.text(), new Unpublished(Kind.TABLE, ""));
         String name = "table " + table.text();
         String alter = "ALTER TABLE " + table.sql();
         String add = facts.alter() + " ADD TABLE " + table.sql();
         return switch (found.kind()) {
-            case TABLE -> name + " is not published. Run: " + add;
+            case TABLE -> cured(name + " is not published", add);
             case WITHOUT_IDENTITY ->
-                name + " is not published, and has no replica identity, without which Postgres refuses updates and"
-                        + " deletes of a published table. Run: " + alter + " REPLICA IDENTITY FULL; " + add;
+                cured(
+                        name
+                                + " is not published, and has no replica identity, without which Postgres refuses updates and"
+                                + " deletes of a published table",
+                        alter + " REPLICA IDENTITY FULL; " + add);
             case UNLOGGED ->
-                name + " is not published, because it is unlogged. Run: " + alter + " SET LOGGED"
-                        + (facts.allTables() ? "" : "; " + add);
-            case NO_TABLE -> table.text() + " is a view or a foreign table, which Postgres cannot publish";
+                cured(
+                        name + " is not published, because it is unlogged",
+                        alter + " SET LOGGED" + (facts.allTables() ? "" : "; " + add));
+            case NO_TABLE -> cured(table.text() + " is a view or a foreign table, which Postgres cannot publish", "");
             case BY_PARTITIONS ->
-                "the changes of " + name + " are published under the names of its partitions. Select those, or run: "
-                        + facts.alter() + " SET (publish_via_partition_root = true)";
+                Warning.of(
+                        Risk.UNKNOWN_NAMES,
+                        "the changes of " + name + " are published under the names of its partitions",
+                        facts.alter() + " SET (publish_via_partition_root = true)",
+                        "A filter that selects those works as it is");
             case BY_ROOT ->
-                "the changes of the partition " + table.text() + " are published under the name of its partitioned"
-                        + " table" + NameHints.didYouMean(Optional.of(found.root()));
+                cured(
+                        "the changes of the partition " + table.text()
+                                + " are published under the name of its partitioned" + " table"
+                                + NameHints.didYouMean(Optional.of(found.root())),
+                        "");
         };
+    }
+
+    private static Warning cured(String cause, String sql) {
+        return Warning.of(Risk.UNKNOWN_NAMES, cause, sql, "");
     }
 
     /** Prefers a similar table in the same schema to a table in a similar schema, and that to one in any other. */
@@ -135,21 +167,22 @@ final class TableWarnings {
     }
 
     /** Names that the expression compares with {@code metadata.schema} or {@code metadata.table}. */
-    private Stream<String> asked(String member, List<String> names, Function<TableName, String> part) {
+    private Stream<Warning> asked(String member, List<String> names, Function<TableName, String> part) {
         List<String> known = names.isEmpty() ? List.of() : parts(selection.tables, part);
-        return names.stream()
-                .filter(name -> !known.contains(name))
-                .map(name -> "metadata." + member + " is never '" + name + "' in the published tables that the filter"
-                        + " selects" + hint(name, known, part));
+        return names.stream().filter(name -> !known.contains(name)).map(name -> neverAsked(member, name, known, part));
     }
 
-    private String hint(String name, List<String> known, Function<TableName, String> part) {
+    private Warning neverAsked(String member, String name, List<String> known, Function<TableName, String> part) {
+        String text = "metadata." + member + " is never '" + name + "' in the published tables that the filter selects";
         Optional<String> nearest = NameHints.nearest(name.substring(name.indexOf('.') + 1), known);
+        if (parts(sorted(published.columns().keySet()), part).contains(name)) {
+            return Warning.of(Risk.MISSED_EVENTS, text);
+        }
         return sorted(facts.unpublished().keySet()).stream()
                 .filter(table -> part.apply(table).equals(name) && selection.tableFilter.wants(table))
                 .findFirst()
-                .map(table -> ": " + explained(table))
-                .orElseGet(() -> NameHints.didYouMean(nearest.map(found -> "'" + found + "'")));
+                .map(table -> explained(table).after(text + ": "))
+                .orElseGet(() -> notFound(text, "'" + name + "'", nearest.map(found -> "'" + found + "'")));
     }
 
     private static List<TableName> sorted(Collection<String> names) {

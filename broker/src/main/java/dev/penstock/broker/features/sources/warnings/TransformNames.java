@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * Compares the names in a transform with what a source publishes. A mistyped name would show the column that it was to hide,
- * so it is refused, whereas that in a filter is only a warning. Immutable.
+ * so it is refused. Immutable.
  */
 public final class TransformNames {
 
@@ -223,14 +223,16 @@ public final class TransformNames {
         Optional<TableName> name = tables.name();
         if (name.isEmpty()) {
             Doubt doubt = warnings.nearest(tables).isPresent() ? Doubt.MISTYPED : Doubt.NOT_YET;
-            return new Finding(doubt, where + warnings.unmatched(tables));
+            return new Finding(doubt, where + warnings.unmatched(tables).text());
         }
         PublicationFacts.Unpublished exists =
                 selection.published.facts().unpublished().get(name.get().text());
         boolean hasOtherName = exists == null
                 ? warnings.nearest(name.get()).isPresent()
                 : exists.kind() == Kind.BY_PARTITIONS || exists.kind() == Kind.BY_ROOT;
-        return new Finding(hasOtherName ? Doubt.MISTYPED : Doubt.NOT_YET, where + warnings.unpublished(name.get()));
+        return new Finding(
+                hasOtherName ? Doubt.MISTYPED : Doubt.NOT_YET,
+                where + warnings.unpublished(name.get()).text());
     }
 
     private Optional<Finding> ofBody(Selection selection) {

@@ -5,11 +5,14 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
+import dev.penstock.base.ports.Risk;
 import dev.penstock.base.ports.Streams;
 import dev.penstock.broker.engine.events.EventReader.Page;
 import dev.penstock.broker.engine.events.EventSelector;
 import dev.penstock.broker.engine.events.Positions;
 import dev.penstock.broker.engine.events.ReaderTransforms;
+import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.features.sources.ImpliedActions;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Request;
 import dev.penstock.broker.http.Response;
@@ -21,6 +24,7 @@ import dev.penstock.broker.http.bind.Words;
 import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.GroupNames;
 import dev.penstock.broker.http.route.ReaderPool;
+import dev.penstock.expressions.settings.AcceptedRisks;
 import dev.penstock.storage.codec.Digests;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.EventFilter;
@@ -78,7 +82,39 @@ public final class FollowStream {
             @Doc("A token of `createStreamToken`, in place of a key.")
             Optional<String> token,
 
-            @JsonUnwrapped StartMembers start) {}
+            @Doc(
+                    "The risks to run on purpose, with commas between them. They are otherwise refused, unless the request continues after an offset.")
+            Optional<String> accept,
+
+            @JsonUnwrapped StartMembers start) {
+
+        EventFilter filter() {
+            EventFilter given = selection.filter();
+            GroupFilter unused = FilterMembers.compiled(given);
+            return ImpliedActions.of(given, transform.asked());
+        }
+
+        List<Risk> accepted() {
+            try {
+                return List.copyOf(AcceptedRisks.named(accept.filter(text -> !text.isEmpty())
+                        .map(text -> List.of(text.split(",", -1)))
+                        .orElse(List.of())));
+            } catch (IllegalArgumentException unknown) {
+                throw HttpFailure.invalid(String.valueOf(unknown.getMessage()));
+            }
+        }
+
+        /** A browser that comes again has its old URL, and this field; other clients send it without a value at first. */
+        StartPosition position(Request request) {
+            return request.headers()
+                    .first("Last-Event-ID")
+                    .filter(id -> !id.isEmpty())
+                    .map(StreamPositions::parse)
+                    .or(() ->
+                            start.or(offset.map(StreamPositions::parse).stream().toList()))
+                    .orElseGet(StartPosition.Earliest::new);
+        }
+    }
 
     private final EventPages pages;
     private final AppliedState state;
@@ -144,19 +180,12 @@ public final class FollowStream {
         Reader reader = new Reader(
                 stream,
                 framing,
-                filters(exchange, query.selection().filter()),
+                filters(exchange, query.filter()),
                 exchange.token().filter(StreamToken::followsTables).isPresent(),
                 query.transform().withToken(exchange),
                 StreamCursor.after(query.cursor(), Instant.now()));
         EventSelector selector = selector(reader);
-        // A browser that comes again has its old URL, and this field; other clients send it without a value at first.
-        StartPosition start = request.headers()
-                .first("Last-Event-ID")
-                .filter(id -> !id.isEmpty())
-                .map(StreamPositions::parse)
-                .or(() -> query.start()
-                        .or(query.offset().map(StreamPositions::parse).stream().toList()))
-                .orElseGet(StartPosition.Earliest::new);
+        StartPosition start = query.position(request);
         CompletableFuture<Void> isThere = start instanceof StartPosition.AtOffset at
                 ? end.reaches(stream, at.offset(), exchange.executor())
                 : CompletableFuture.completedFuture(null);

@@ -4,15 +4,22 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.base.ports.Hazard;
+import dev.penstock.base.ports.Refused;
+import dev.penstock.base.ports.Risk;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.features.sources.FilterCheck;
 import dev.penstock.broker.features.sources.warnings.TransformNames;
 import dev.penstock.broker.features.sources.warnings.Warning;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
+import dev.penstock.broker.http.bind.RecordReader;
+import dev.penstock.broker.http.bind.RecordWriter;
 import dev.penstock.broker.http.peer.PeerCall;
 import dev.penstock.broker.http.route.LeaderCall;
 import dev.penstock.broker.http.route.ReaderPool;
+import dev.penstock.broker.http.route.RefusedRisk;
+import dev.penstock.expressions.settings.AcceptedRisks;
 import dev.penstock.expressions.transforms.Transform;
 import dev.penstock.expressions.transforms.TransformJson;
 import dev.penstock.storage.model.EventFilter;
@@ -53,30 +60,51 @@ public final class LeaderWarnings {
     }
 
     /**
-     * Fails if the transform has a mistyped name. A column that is merely unknown is a warning, because an application
+     * Fails for a risk that is not accepted, and if the transform has a mistyped name. A column of it that is merely unknown is a warning, because an application
      * must still get its tokens when a hidden column has been dropped.
      *
      * @param filter one that compiles
      */
-    CompletableFuture<Answer> of(String stream, EventFilter filter, Transform transform) {
+    CompletableFuture<Answer> ofToken(String stream, EventFilter filter, Transform transform, List<Risk> accepted) {
         if (filter.equals(EventFilter.ALL) && transform.isNone()) {
             return CompletableFuture.completedFuture(Answer.NONE);
         }
+        return ask(stream, filter, transform, accepted).thenApply(answer -> {
+            if (answer.has("refusal")) {
+                throw HttpFailure.invalid(answer.path("refusal").asText());
+            }
+            refuseRisks(answer);
+            return new Answer(
+                    texts(answer, "warnings"), answer.path("table_version").asInt(TableVersion.NONE));
+        });
+    }
+
+    /** Fails if a live stream runs a risk that it does not accept. Tables alone are none, because the stream has their past. */
+    CompletableFuture<Void> ofLiveStream(String stream, EventFilter filter, Transform transform, List<Risk> accepted) {
+        return filter.where().isEmpty() && !transform.isShaped()
+                ? CompletableFuture.completedFuture(null)
+                : ask(stream, filter, transform, accepted).thenAccept(LeaderWarnings::refuseRisks);
+    }
+
+    private static void refuseRisks(JsonNode answer) {
+        if (answer.has("risks")) {
+            throw Refused.of(answer.path("risks")
+                    .valueStream()
+                    .map(risk -> RecordReader.readPart(RefusedRisk.class, risk).hazard())
+                    .toList());
+        }
+    }
+
+    private CompletableFuture<JsonNode> ask(
+            String stream, EventFilter filter, Transform transform, List<Risk> accepted) {
         ObjectNode request = JsonNodeFactory.instance.objectNode();
+        request.set("accept", AcceptedRisks.write(accepted));
         request.put("stream", stream).put("where", filter.where());
         filter.tables().forEach(request.putArray("tables")::add);
         filter.actions().forEach(request.putArray("actions")::add);
         request.set("transform", TransformJson.write(transform));
-        return leader.ask(Json.bytes(out -> out.writeTree(request))).handle((answer, failure) -> {
-            if (answer != null && answer.has("refusal")) {
-                throw HttpFailure.invalid(answer.path("refusal").asText());
-            }
-            return answer == null
-                    ? Answer.NONE
-                    : new Answer(
-                            texts(answer, "warnings"),
-                            answer.path("table_version").asInt());
-        });
+        return leader.ask(Json.bytes(out -> out.writeTree(request)))
+                .exceptionally(failure -> JsonNodeFactory.instance.objectNode());
     }
 
     /** The leader's side of a call. */
@@ -90,7 +118,7 @@ public final class LeaderWarnings {
      */
     private CompletableFuture<JsonNode> check(JsonNode request) {
         return readers.read(() -> answer(request))
-                .thenCompose(answer -> isFirstWithItsTransform(request) || answer.has("refusal")
+                .thenCompose(answer -> isFirstWithItsTransform(request) || answer.has("refusal") || answer.has("risks")
                         ? check.refresh(request.path("stream").asText())
                                 .thenCompose(refreshed -> readers.read(() -> answer(request)))
                         : CompletableFuture.completedFuture(answer));
@@ -122,7 +150,11 @@ public final class LeaderWarnings {
             answer.put("table_version", version);
         }
         ArrayNode warnings = answer.putArray("warnings");
-        Warning.texts(check.warnings(filter, transform, stream)).forEach(warnings::add);
+        List<Warning> found = check.warnings(filter, transform, stream);
+        Warning.texts(found).forEach(warnings::add);
+        for (Hazard hazard : Warning.refused(found, AcceptedRisks.named(texts(request, "accept")), List.of())) {
+            answer.withArrayProperty("risks").add(RecordWriter.tree(RefusedRisk.of(hazard)));
+        }
         names.refusal(TransformNames.Doubt.MISTYPED).ifPresent(refusal -> answer.put("refusal", refusal));
         return answer;
     }

@@ -22,11 +22,15 @@ record ReaderTransform(
 
     static final ReaderTransform NONE = new ReaderTransform(Optional.empty());
 
-    /** Returns the transforms of the request's token and of its query. */
-    ReaderTransforms withToken(Exchange exchange) {
-        Transform asked = transform
+    Transform asked() {
+        return transform
                 .map(text -> new TransformCodec().read(object(text), "transform"))
                 .orElse(Transform.NONE);
+    }
+
+    /** Returns the transforms of the request's token and of its query. */
+    ReaderTransforms withToken(Exchange exchange) {
+        Transform asked = asked();
         Transform granted =
                 exchange.token().map(token -> token.transform().ofToken()).orElse(Transform.NONE);
         boolean filters = exchange.request()

@@ -8,6 +8,8 @@ import static dev.penstock.base.ports.ErrorCode.UNKNOWN_STREAM;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.ports.AppliedState;
+import dev.penstock.base.ports.ErrorCode;
+import dev.penstock.base.ports.Risk;
 import dev.penstock.base.ports.Streams;
 import dev.penstock.broker.features.streams.StreamRetention;
 import dev.penstock.broker.http.HttpFailure;
@@ -23,6 +25,7 @@ import dev.penstock.broker.http.bind.Safe;
 import dev.penstock.broker.http.bind.Schemas;
 import dev.penstock.broker.http.route.Access;
 import dev.penstock.broker.http.route.Api;
+import dev.penstock.broker.http.route.Exchange;
 import dev.penstock.broker.http.route.GroupNames.StreamPath;
 import dev.penstock.broker.http.route.ReaderPool;
 import dev.penstock.broker.http.route.Reply;
@@ -32,6 +35,7 @@ import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DiskShare;
 import dev.penstock.storage.model.Retention;
+import dev.penstock.storage.model.StartPosition;
 import dev.penstock.storage.model.StreamState;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +44,12 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The routes that describe, follow, limit and delete streams. Each node reads its own copy. Thread-safe. */
-public record StreamApi(AppliedState state, StreamRetention retention, ReaderPool readers, FollowStream follow) {
+public record StreamApi(
+        AppliedState state,
+        StreamRetention retention,
+        ReaderPool readers,
+        FollowStream follow,
+        LeaderWarnings warnings) {
 
     public static final Api API = new Api("streams", "The stored events of each source, to read, search and follow.");
 
@@ -134,16 +143,32 @@ public record StreamApi(AppliedState state, StreamRetention retention, ReaderPoo
                 .responseHeader("Stream-Next-Offset", "The `offset` with which to continue after these events.")
                 .responseHeader("Stream-Up-To-Date", "Present if the response has all events that this node has.")
                 .responseHeader("ETag", "The tag of an array for `If-None-Match`, unless `offset` is `now`.")
-                .fails(UNKNOWN_STREAM, OFFSET_OUT_OF_RANGE, OFFSET_TRIMMED, OFFSET_ABANDONED)
+                .fails(
+                        UNKNOWN_STREAM,
+                        OFFSET_OUT_OF_RANGE,
+                        OFFSET_TRIMMED,
+                        OFFSET_ABANDONED,
+                        ErrorCode.RISK_NOT_ACCEPTED)
                 .handleRaw(call -> {
                     if (!FollowStream.isAsked(call.exchange().request())) {
                         return readers.read(() -> describe(call.parameters().stream()));
                     }
                     // The route lets in the scope view, which is enough for the description only.
                     Access.followedStream().check(call.exchange());
-                    return follow.handle(call.exchange(), call.parameters());
+                    return admitted(call.exchange(), call.parameters());
                 })
                 .waiting(FollowStream::waitMillis);
+    }
+
+    /** A reader that continues must not end because of a migration. A refusal would tell the holder of a token of hidden columns. */
+    private CompletableFuture<Response> admitted(Exchange exchange, FollowStream.Query query) {
+        List<Risk> accepted = query.accepted();
+        if (exchange.token().isPresent() || query.position(exchange.request()) instanceof StartPosition.AtOffset) {
+            return follow.handle(exchange, query);
+        }
+        return warnings.ofLiveStream(
+                        query.stream(), query.filter(), query.transform().asked(), accepted)
+                .thenComposeAsync(checked -> follow.handle(exchange, query), exchange.executor());
     }
 
     private Reply<StreamList> list(Identity identity) {

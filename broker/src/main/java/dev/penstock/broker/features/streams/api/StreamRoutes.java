@@ -35,7 +35,7 @@ public record StreamRoutes(
         StreamGrowth growth = new StreamGrowth(state);
         StreamEnd end = new StreamEnd(state, growth, caughtUp);
         FollowStream follow = new FollowStream(pages, state, growth, end, readers, FollowStream.HEARTBEAT);
-        List<Route> routes = new ArrayList<>(new StreamApi(state, retention, readers, follow).routes());
+        List<Route> routes = new ArrayList<>(new StreamApi(state, retention, readers, follow, warnings).routes());
         routes.add(new TokenApi(tokens, state, warnings, readers).route());
         routes.addAll(new EventApi(pages, search, state, growth, end, readers, current).routes());
         routes.add(new EndApi(state, ends).route());

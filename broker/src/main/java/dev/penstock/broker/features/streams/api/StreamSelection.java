@@ -34,17 +34,20 @@ public record StreamSelection(
      * Reads the publication again before a request with a filter, key columns or a transform is handled, so that its warnings are
      * current, and refuses a transform with a wrong name.
      *
+     * @param always whether it is read for any other request too
      * @param isKnown takes the body and its transform, and tells whether that was accepted earlier
      */
     public static RouteHandler checkedBefore(
             RouteHandler handler,
             FilterCheck check,
             DefaultStream defaultStream,
+            boolean always,
             BiPredicate<JsonNode, Transform> isKnown) {
         return exchange -> {
             JsonNode body = exchange.request().json();
             StreamSelection wanted = RecordReader.readPart(StreamSelection.class, body);
-            if (!body.has("filter")
+            if (!always
+                    && !body.has("filter")
                     && !body.has("key_columns")
                     && wanted.shown().isNone()) {
                 return handler.handle(exchange);

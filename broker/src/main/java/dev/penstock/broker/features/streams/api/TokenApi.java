@@ -6,8 +6,11 @@ import static dev.penstock.broker.features.streams.api.StreamApi.API;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.penstock.base.ports.AppliedState;
+import dev.penstock.base.ports.ErrorCode;
+import dev.penstock.base.ports.Risk;
 import dev.penstock.base.ports.Streams;
 import dev.penstock.broker.engine.events.EventSelector;
+import dev.penstock.broker.features.sources.ImpliedActions;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.auth.ApiKey;
 import dev.penstock.broker.http.auth.StreamToken;
@@ -50,7 +53,10 @@ record TokenApi(StreamTokens tokens, AppliedState state, LeaderWarnings warnings
             Optional<EventFilter> filter,
 
             @Doc("What the token shows of each event.") @As(TransformCodec.class)
-            Optional<Transform> transform) {}
+            Optional<Transform> transform,
+
+            @Doc("The risks to run on purpose, which are otherwise refused.") @JsonInclude(NON_EMPTY)
+            List<Risk> accept) {}
 
     record IssuedToken(
             String token,
@@ -65,14 +71,14 @@ record TokenApi(StreamTokens tokens, AppliedState state, LeaderWarnings warnings
                 .parameters(StreamPath.class)
                 .body(CreateStreamTokenRequest.class)
                 .returns(201, IssuedToken.class, "The token. It is not stored.")
-                .fails(UNKNOWN_STREAM)
+                .fails(UNKNOWN_STREAM, ErrorCode.RISK_NOT_ACCEPTED)
                 .handle(call -> create(call.exchange(), call.parameters().stream(), call.body()));
     }
 
     private CompletableFuture<Reply<IssuedToken>> create(
             Exchange exchange, String stream, CreateStreamTokenRequest request) {
-        EventFilter filter = checked(request.filter().orElse(EventFilter.ALL));
         Transform transform = request.transform().orElse(Transform.NONE);
+        EventFilter filter = ImpliedActions.of(checked(request.filter().orElse(EventFilter.ALL)), transform);
         Instant expires = tokens.now().plus(request.expiresIn()).truncatedTo(ChronoUnit.MILLIS);
         ApiKey maker =
                 exchange.key().orElseThrow(() -> new IllegalStateException("expected a key that this node looked at"));
@@ -85,7 +91,7 @@ record TokenApi(StreamTokens tokens, AppliedState state, LeaderWarnings warnings
                                 .lastNumber();
                     }
                 })
-                .thenCompose(ownVersion -> warnings.of(stream, filter, transform)
+                .thenCompose(ownVersion -> warnings.ofToken(stream, filter, transform, request.accept())
                         .thenApply(found -> {
                             int version = namesColumns ? Math.max(ownVersion, found.tableVersion()) : TableVersion.NONE;
                             String text =

@@ -110,8 +110,8 @@ record TrialApi(
 
     List<Route> routes() {
         Access access = Access.of(this::namedStream, Scope.READ);
-        UnaryOperator<RouteHandler> checked =
-                handler -> StreamSelection.checkedBefore(handler, check, defaultStream, (body, transform) -> false);
+        UnaryOperator<RouteHandler> checked = handler ->
+                StreamSelection.checkedBefore(handler, check, defaultStream, false, (body, transform) -> false);
         return List.of(
                 API.post("/v1/filters/test", access)
                         .named(

@@ -163,7 +163,7 @@ class ConsumerKindsApiTest {
             case SEEK -> call("POST", group + "/seek", "{'to':'earliest'}");
             case END -> call("POST", group + "/seek", "{'to':'earliest','until':'latest'}");
             case FILTER -> call("PATCH", group, "{'filter':{'tables':['public.orders']}}");
-            case ROWS -> call("PATCH", group, "{'mode':'rows'}");
+            case ROWS -> call("PATCH", group, "{'mode':'rows','accept':['missed_events']}");
             case DELAY -> call("PATCH", group, "{'delay':'5s'}");
             case DEAD_LETTERS -> call("PATCH", group, "{'max_deliveries':3}");
             case TRIM -> call("PATCH", group, "{'retention':'trim'}");

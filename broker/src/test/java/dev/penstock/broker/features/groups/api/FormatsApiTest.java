@@ -48,7 +48,9 @@ class FormatsApiTest extends OnTestNode {
         ok(call(
                 "POST",
                 "/v1/groups",
-                "{'name':'" + name + "','start':'earliest','ordering':'none','transform':" + transform + "}"));
+                "{'name':'" + name
+                        + "','start':'earliest','ordering':'none','filter':{'actions':['insert','update','delete','truncate']},'transform':"
+                        + transform + "}"));
         return name;
     }
 
@@ -64,7 +66,8 @@ class FormatsApiTest extends OnTestNode {
         int number = 0;
         for (String transform : STARTS.keySet()) {
             String query = URLEncoder.encode(json(transform), StandardCharsets.UTF_8);
-            JsonNode streamed = ok(call("GET", "/v1/streams/main?offset=-1&transform=" + query, ""));
+            JsonNode streamed = ok(call(
+                    "GET", "/v1/streams/main?offset=-1&actions=insert,update,delete,truncate&transform=" + query, ""));
             JsonNode received =
                     ok(call("POST", "/v1/groups/" + group("g" + number++, transform) + "/receive", "{'max':10}"));
             String request = "{'QueueUrl':'" + group("g" + number++, transform) + "','MaxNumberOfMessages':10}";

@@ -117,8 +117,9 @@ class GroupsApiTest extends OnTestNode {
 
     @Test
     void shouldOrderTheVersionsOfRows() throws IOException {
-        String copy = "{\"name\":\"copy\",\"mode\":\"rows\"}";
-        String unordered = "{\"name\":\"old-copy\",\"mode\":\"rows\",\"ordering\":\"none\"}";
+        String copy = "{\"name\":\"copy\",\"mode\":\"rows\",\"accept\":[\"missed_events\"]}";
+        String unordered =
+                "{\"name\":\"old-copy\",\"accept\":[\"missed_events\"],\"mode\":\"rows\",\"ordering\":\"none\"}";
 
         assertThat(post("/v1/groups", copy).text()).contains("\"ordering\":\"key\"");
         assertThat(post("/v1/groups", copy).status()).isEqualTo(200);
@@ -133,7 +134,8 @@ class GroupsApiTest extends OnTestNode {
     @Test
     void shouldNameTablesThatAreNotPublished() throws IOException {
         String known = "{\"name\":\"w\",\"filter\":{\"tables\":[\"public.items\",\"audit.*\"]}}";
-        String misspelt = "{\"name\":\"v\",\"filter\":{\"tables\":[\"public.items\",\"public.itmes\"]}}";
+        String misspelt =
+                "{\"name\":\"v\",\"accept\":[\"unknown_names\"],\"filter\":{\"tables\":[\"public.items\",\"public.itmes\"]}}";
 
         assertThat(post("/v1/groups", known).text()).doesNotContain("unpublished_tables");
         assertThat(post("/v1/groups", misspelt).text()).contains("\"unpublished_tables\":[\"public.itmes\"]");
@@ -145,26 +147,15 @@ class GroupsApiTest extends OnTestNode {
 
     @Test
     void shouldNameColumnsThatAreNotPublished() throws IOException {
-        String asking = "{\"name\":\"v\",\"ordering\":\"key\",\"key_columns\":{\"audit.log\":[\"tenant\"]},"
-                + "\"filter\":{\"tables\":[\"audit.log\"],\"where\":\"record.level == 'high' and (record.id > 1 or has(record.note))\"}}";
+        String asking =
+                "{\"name\":\"v\",\"ordering\":\"key\",\"key_columns\":{\"audit.log\":[\"tenant\"]},\"accept\":[\"unknown_names\"],"
+                        + "\"filter\":{\"tables\":[\"audit.log\"],\"where\":\"record.level == 'high' and (record.id > 1 or has(record.note))\"}}";
 
         String missing = "\"missing_columns\":[\"audit.log.level\",\"audit.log.tenant\"]";
         assertThat(post("/v1/groups", asking).text()).contains(missing);
         assertThat(client.call("GET", "/v1/groups/v", TestNode.ADMIN, "").text())
                 .contains(missing)
                 .contains("\"filter_failures\":2");
-    }
-
-    @Test
-    void shouldNameOldValuesThatNoUpdateHas() throws IOException {
-        String where = ",\"where\":\"changes.line == 'new' or changes.id == 1\"}}";
-
-        assertThat(post("/v1/groups", "{\"name\":\"v\",\"filter\":{\"tables\":[\"audit.log\"]" + where)
-                        .text())
-                .contains("\"missing_columns\":[\"audit.log.changes.line\"]");
-        assertThat(post("/v1/groups", "{\"name\":\"w\",\"filter\":{\"tables\":[\"audit.*\"]" + where)
-                        .text())
-                .contains("\"missing_columns\":[\"changes.line\"]");
     }
 
     @ParameterizedTest
@@ -421,7 +412,9 @@ class GroupsApiTest extends OnTestNode {
 
     @Test
     void shouldChangeModeRetentionAndDelay() throws IOException {
-        assertThat(post("/v1/groups", "{\"name\":\"w\",\"mode\":\"rows\",\"retention\":\"hold\",\"delay\":\"5s\"}")
+        assertThat(post(
+                                "/v1/groups",
+                                "{\"name\":\"w\",\"accept\":[\"missed_events\"],\"mode\":\"rows\",\"retention\":\"hold\",\"delay\":\"5s\"}")
                         .text())
                 .contains("\"delay\":\"5s\"");
         assertThat(patch("{\"delay\":0}").text()).doesNotContain("\"delay\":");

@@ -49,12 +49,14 @@ class ExportLawIT {
     /** The letters stand for the names that the tables and their columns have when these consumers are created. */
     private static final String CONSUMERS = """
             groups:
-              - {name: excludes#, stream: shop, ordering: key, key_columns: {public.<a>: [<a.note>]},
+              - {name: excludes#, stream: shop, accept: [missing_old_values], ordering: key, key_columns: {public.<a>: [<a.note>]},
                  filter: {tables: [public.<a>], where: "record.<a.status> == 'status2'"},
                  transform: {exclude: {public.<a>: [<a.secret>]}, rename: {public.<a>: {<a.note>: remark}}}}
-              - {name: includes#, stream: shop, filter: {tables: [public.<b>], where: "record['<b.status>'] != 'status1'"},
+              - {name: includes#, stream: shop, accept: [missing_old_values],
+                 filter: {tables: [public.<b>], where: "record['<b.status>'] != 'status1'"},
                  transform: {include: {public.<b>: [id, <b.note>, <b.secret>]}, mask: {public.<b>: [<b.secret>]}}}
-              - {name: both#, stream: shop, filter: {where: "record.<a.status> == 'status2' or record.<b.status> == 'status2'"},
+              - {name: both#, stream: shop, accept: [missing_old_values],
+                 filter: {where: "record.<a.status> == 'status2' or record.<b.status> == 'status2'"},
                  transform: {mask: {'*.*': [<a.secret>, <b.secret>]}, rename: {'*.*': {<a.note>: remark}}}}
               - {name: documents#, stream: shop, filter: {tables: [documents.joined#]}}
             webhooks:

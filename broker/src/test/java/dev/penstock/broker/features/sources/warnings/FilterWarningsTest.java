@@ -16,6 +16,7 @@ import dev.penstock.storage.model.PublicationFacts.Table;
 import dev.penstock.storage.model.PublicationFacts.Unpublished;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -41,13 +42,14 @@ class FilterWarningsTest {
                     List.of("truncate"),
                     Map.of(
                             "public.users",
-                            new Table(ID, List.of("email"), List.of("initial"), true, "", false, List.of())),
+                            new Table(ID, List.of("email"), List.of("initial"), true, "", false, List.of(), Map.of())),
                     Map.of(
                             "public.notes", new Unpublished(Kind.TABLE, ""),
                             "public.links", new Unpublished(Kind.WITHOUT_IDENTITY, ""),
                             "public.recent", new Unpublished(Kind.NO_TABLE, ""),
                             "public.orders_1", new Unpublished(Kind.BY_ROOT, "public.orders"))),
-            List.of());
+            List.of(),
+            false);
 
     private static List<String> warnings(String tables, String actions, String where) {
         return warnings(new EventFilter(words(tables), words(actions), where), Map.of(), PUBLISHED);
@@ -141,6 +143,32 @@ class FilterWarningsTest {
         assertThat(warnings(tables, actions, where)).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            public.ordres   | ``                 | ``                      | unknown_names
+            public.notes    | ``                 | ``                      | unknown_names
+            public.payments | ``                 | ``                      | ``
+            tenant_3.bills  | ``                 | ``                      | ``
+            shop_*.bills    | ``                 | ``                      | ``
+            public.users    | ``                 | record.future == 1      | unknown_names
+            public.orders   | ``                 | record.status == 'paid' | missing_old_values
+            public.orders   | insert update read | record.status == 'paid' | ``
+            public.users    | insert update read | has(changes.name)       | ``
+            public.users    | insert             | action == 'update'      | missed_events
+            public.users    | ``                 | false                   | ``
+            """)
+    void shouldRefuseAllButATableThatMayComeLater(String tables, String actions, String where, String risks) {
+        EventFilter filter = new EventFilter(words(tables), words(actions), where);
+        GroupConfig config = new GroupConfig.Builder().filter(filter).build();
+
+        List<Warning> found =
+                FilterWarnings.of(config, GroupFilter.compile(filter), Transform.NONE, Map.of(), PUBLISHED);
+
+        assertThat(Warning.refused(found, Set.of(), List.of()))
+                .map(hazard -> hazard.risk().word())
+                .isEqualTo(words(risks));
+    }
+
     @Test
     void shouldCheckKeyColumns() {
         assertThat(warnings(EventFilter.ALL, Map.of(".*.bills", List.of("totl", "id")), PUBLISHED))
@@ -183,13 +211,11 @@ class FilterWarningsTest {
     }
 
     @Test
-    void shouldWarnOfFormatsKeyColumnsAndTheModeRows() {
+    void shouldWarnOfKeyColumnsAndTheModeRows() {
         GroupConfig.Builder byStatus =
                 new GroupConfig.Builder().keyColumns(new TreeMap<>(Map.of("public.orders", List.of("status"))));
 
         assertThat(Warning.tables(ofGroup(byStatus, Format.NATIVE))).containsExactly("public.orders");
-        assertThat(Warning.tables(ofGroup(new GroupConfig.Builder(), Format.DEBEZIUM)))
-                .containsExactly("public.orders", "tenant_2.bills");
         assertThat(Warning.texts(ofGroup(new GroupConfig.Builder().mode(GroupConfig.Mode.ROWS), Format.ROW)))
                 .singleElement()
                 .asString()

@@ -33,11 +33,13 @@ class TransformNamesTest {
                     List.of(),
                     Map.of(
                             "public.users",
-                            new Table(List.of("id"), List.of("email"), List.of(), true, "", false, List.of())),
+                            new Table(
+                                    List.of("id"), List.of("email"), List.of(), true, "", false, List.of(), Map.of())),
                     Map.of(
                             "public.user", new Unpublished(Kind.TABLE, ""),
                             "public.visits", new Unpublished(Kind.BY_PARTITIONS, ""))),
-            List.of());
+            List.of(),
+            false);
 
     private static TransformNames names(String transform, Published published) {
         return new TransformNames(

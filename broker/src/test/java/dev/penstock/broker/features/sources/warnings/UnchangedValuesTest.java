@@ -36,10 +36,11 @@ class UnchangedValuesTest {
                     List.of(),
                     Map.of(ORDERS, table(LARGE), "public.full", table(LARGE), "public.small", table(List.of())),
                     Map.of()),
-            List.of());
+            List.of(),
+            false);
 
     private static PublicationFacts.Table table(List<String> toastable) {
-        return new PublicationFacts.Table(ID, List.of(), List.of(), false, "", false, toastable);
+        return new PublicationFacts.Table(ID, List.of(), List.of(), false, "", false, toastable, Map.of());
     }
 
     private static List<Warning> warnings(String action, String shape) {
