@@ -140,6 +140,7 @@ final class EveryRoute {
                     .path("name")
                     .asText();
             switch (name) {
+                case "accept" -> always.add("accept=missing_old_values,missed_events");
                 case "preview" -> variants.add("preview=1000");
                 case "where" -> variants.add("where=" + encoded(WHERE));
                 case "transform" ->

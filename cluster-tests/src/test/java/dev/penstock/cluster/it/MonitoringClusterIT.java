@@ -159,7 +159,15 @@ class MonitoringClusterIT {
                 .create(
                         GroupSpec.named("audit"),
                         "postgres",
-                        Map.of("database", postgres.url(), "create_tables", true, "write_mode", "audit"));
+                        Map.of(
+                                "database",
+                                postgres.url(),
+                                "create_tables",
+                                true,
+                                "write_mode",
+                                "audit",
+                                "accept",
+                                List.of("missing_old_values")));
         postgres.execute("insert into orders (status) values ('sent')");
     }
 

@@ -107,8 +107,17 @@ class FirstSourceIT {
     }
 
     @Test
-    void shouldWarnOfLostDeletesUntilTheIdentityIsFull() {
+    void shouldRefuseToLoseDeletesAndWarnOfThemUntilTheIdentityIsFull() {
         assertThat(said("groups", "create", "large", "--where", "record.amount > 100"))
+                .contains("exit 2", "REPLICA IDENTITY FULL", "--accept missing_old_values");
+        assertThat(said(
+                        "groups",
+                        "create",
+                        "large",
+                        "--where",
+                        "record.amount > 100",
+                        "--accept",
+                        "missing_old_values"))
                 .contains("exit 0", "never selects the action delete", "WAL");
         assertThat(said("sources", "replica-identity", "--table", "public.orders", "--dry-run", "--json"))
                 .contains("\"applied\":false");

@@ -136,7 +136,7 @@ class ReplayIT {
 
     @Test
     void shouldGiveAGroupAnEndAndTakeItAway() throws SQLException {
-        run("groups create work --mode rows");
+        run("groups create work --mode rows --action insert,update,read");
         insert(3);
         String to = now();
         cluster.postgres().execute("update notes set id = id where id = 2");

@@ -77,6 +77,7 @@ class ContextDestinationsIT {
                 .execute(
                         "create database reports",
                         "create table orders (id int primary key, status text)",
+                        "alter table orders replica identity full",
                         "alter publication penstock add table orders");
         create(
                 "/v1/sinks",

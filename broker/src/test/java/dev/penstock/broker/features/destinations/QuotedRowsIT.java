@@ -131,7 +131,7 @@ class QuotedRowsIT {
                 addQuoted(
                         type,
                         Protocol.KAFKA,
-                        "'brokers':['%s'],'sasl':'plain','user':'u','password':'made-up','topic':'record.note'");
+                        "'brokers':['%s'],'sasl':'plain','user':'u','password':'made-up','topic':'record.note','accept':['missing_old_values']");
             case "elasticsearch", "opensearch", "meilisearch", "typesense" ->
                 addQuoted(type, Protocol.JSON, "'endpoint':'http://%s','api_key':'made-up'");
             case "sqs" ->

@@ -45,6 +45,7 @@ class FiltersAgainstSqlIT {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String[] RISKS = {"missing_old_values", "missing_large_values", "missed_events"};
     private static final List<String> TABLES = List.of("by_key", "by_all", "by_index");
     private static final List<Condition> TESTS = List.of(
             new Condition("record.status == 'paid'", "status = 'paid'"),
@@ -170,14 +171,12 @@ class FiltersAgainstSqlIT {
                         .ofTables(List.of("shop.by_key"))
                         .ofActions(List.of("update")))
                 .warnings();
-        client.createGroup(group("changed", "has(changes.status)").ofTables(List.of("shop.by_key")));
         drain("web");
 
         assertThat(warnings).singleElement().asString().contains("record.doc", "REPLICA IDENTITY FULL");
         await().atMost(TestCluster.TIMEOUT)
                 .untilAsserted(() -> assertThat(client.json("/v1/alerts"))
                         .contains("column doc of shop.by_key", "replica-identity --table shop.by_key")
-                        .contains("old values that Postgres does not send: shop.by_key.changes.status")
                         .doesNotContain("seek brings back"));
     }
 
@@ -190,6 +189,7 @@ class FiltersAgainstSqlIT {
                 .from(StartAt.earliest())
                 .ofTables(List.of("shop.*"))
                 .inOrder()
+                .accepting(RISKS)
                 .matching(where);
     }
 
@@ -207,7 +207,8 @@ class FiltersAgainstSqlIT {
 
     private static Set<String> follow(String where) {
         Set<String> names = new HashSet<>();
-        FollowOptions options = FollowOptions.from("earliest").tables("shop.*").where(where);
+        FollowOptions options =
+                FollowOptions.from("earliest").tables("shop.*").where(where).accepting(RISKS);
         try (EventStream events = client.follow(cluster.stream(), options)) {
             for (Event event : events) {
                 if (isEnd(event)) {

@@ -190,7 +190,7 @@ class MigratedCopiesIT {
     @Test
     void shouldDropWhatTheSourceHasDroppedOnRequest() throws Exception {
         // A sink that exists already begins to get the changes of tables, as it does after an upgrade.
-        start("tidy", ",'apply_drops':true,'write_mode':'audit'");
+        start("tidy", ",'apply_drops':true,'write_mode':'audit','accept':['missing_old_values']");
         assertThat(cluster.send(cluster.leader(), "PATCH", "/v1/sinks/tidy", "{\"write_mode\":\"copy\"}")
                         .statusCode())
                 .isEqualTo(200);

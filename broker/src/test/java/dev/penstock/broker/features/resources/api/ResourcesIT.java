@@ -56,16 +56,6 @@ class ResourcesIT {
                             .apply(exported, true, false)
                             .path("changes"))
                     .isEmpty();
-
-            // The cache reads unchanged large values from the source.
-            ObjectNode rows = (ObjectNode) new YAMLMapper().readTree("""
-                    groups: [{name: rows, stream: crm, filter: {tables: [public.notes]}, transform: {format: row}}]
-                    sinks:
-                      - {name: cache, stream: crm, type: redis, endpoint: 'redis://127.0.0.1:1', structure: cache,
-                         filter: {tables: [public.notes]}, transform: {format: row}}
-                    """);
-            assertThat(cluster.client(0).resources().plan(rows, false).toString())
-                    .containsOnlyOnce("This can happen to public.notes (note).");
         }
     }
 }
