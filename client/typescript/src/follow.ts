@@ -12,7 +12,7 @@ export interface FollowOptions extends Start {
     /** Such as `public.orders` or `audit.*`. */
     tables?: readonly string[] | undefined;
     actions?: readonly string[] | undefined;
-    /** An expression such as `record.amount > 100`. */
+    /** An expression such as `record.amount > 100`. Where it fails, an item comes for which `isTransformError` is true. */
     where?: string | undefined;
     /** What to get of each event. Where it fails, an item comes for which `isTransformError` is true. */
     transform?: Transform | undefined;

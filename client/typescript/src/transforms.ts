@@ -21,16 +21,16 @@ export interface Transform {
     allow_unknown?: boolean;
 }
 
-/** What a reader of a stream gets in place of an event on which its transform fails. */
+/** What a reader of a stream gets in place of an event on which its filter or its transform fails. */
 export interface TransformError {
     id: string;
     offset: string;
     action: 'error';
     metadata: Metadata;
-    error: {code: 'TRANSFORM_FAILED'; detail: string};
+    error: {code: 'TRANSFORM_FAILED' | 'FILTER_FAILED'; detail: string};
 }
 
 export function isTransformError(item: unknown): item is TransformError {
     const {action, error} = (item ?? {}) as {action?: unknown; error?: {code?: unknown} | null};
-    return action === 'error' && error?.code === 'TRANSFORM_FAILED';
+    return action === 'error' && (error?.code === 'TRANSFORM_FAILED' || error?.code === 'FILTER_FAILED');
 }

@@ -70,7 +70,7 @@ export const FilterTrial = component(({stream, filter, settings, more}) => {
                     matched === 1 ? ' matches.' : ' match.'),
                     meter(matched / all, 'Events that match')),
             !complete && h('p.hint', 'The node ran out of time before it reached the newest events. The page asks again.'),
-            failed > 0 && notice('warn', `The expression fails on ${counted(failed, 'event')}, which would be delivered: `,
+            failed > 0 && notice('warn', `The expression fails on ${counted(failed, 'event')}, which would become dead letters: `,
                 isolated(matches.find((match) => match.filter_error)?.filter_error ?? '')),
             matches.length > 0 && h('ul.matches', {'aria-live': 'off'}, matches.slice(-MATCHES_SHOWN).reverse().map(({event}) =>
                 h('li', {key: event.offset}, h('div.actions', actionTag(event.action), rowName(event)), gist(event)))),

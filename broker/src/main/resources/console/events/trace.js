@@ -32,7 +32,7 @@ function explanation(stream, fate) {
         Boolean(fate.delivery_count) && h('p.hint', `${deliveries(fate.delivery_count ?? 0)}, the last at `,
             Time({at: fate.last_delivered_at}), fate.ends_at && ['; this state ends ', Time({at: fate.ends_at, ago: true})]),
         error && h('p.hint', 'Last error: ', isolated(error)),
-        filterError && h('p.hint', 'The filter failed, so the event is delivered: ', isolated(filterError)),
+        filterError && h('p.hint', 'The filter failed, so the event becomes a dead letter: ', isolated(filterError)),
     ];
 }
 

@@ -118,7 +118,7 @@ public record Event(ObjectNode json) {
         return sizes;
     }
 
-    /** Why the transform of a reader has failed, in an item with the action {@code error}; else empty. */
+    /** Why the filter or the transform of a reader has failed, in an item with the action {@code error}; else empty. */
     public String error() {
         return json.path("error").path("detail").asText("");
     }

@@ -32,7 +32,7 @@ public record FilterTest(@JsonValue ObjectNode json) {
         return json.path("not_matched").asInt();
     }
 
-    /** Number of events on which the filter failed. They would be delivered too. */
+    /** Number of events on which the filter failed. They would become dead letters. */
     public int failed() {
         return json.path("failed").asInt();
     }

@@ -110,7 +110,7 @@ public record GroupInfo(@JsonValue ObjectNode json) {
         return json.path("parked").asLong();
     }
 
-    /** Events that were delivered because the filter failed on them, since this leader's start. */
+    /** Events that became dead letters because the filter failed on them, since this leader's start. */
     public long filterFailures() {
         return json.path("filter_failures").asLong();
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param receipt receipt handle, to acknowledge or release the message or to extend its lease
  * @param deliveryCount 1 at the first delivery
- * @param filterError reason why the group's filter failed on the event, which is then delivered; usually null
+ * @param filterError null, because an event on which the group's filter fails becomes a dead letter
  */
 public record Message(
         String receipt,

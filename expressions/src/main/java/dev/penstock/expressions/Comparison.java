@@ -206,19 +206,24 @@ final class Comparison {
             String one = Conversion.text(left);
             String other = Conversion.text(right);
             if (one == null || other == null) {
-                return failed(one == null, "text");
+                return ofDifferentTypes(one == null, "text");
             }
             return Value.Bool.of(op.holds(op.isEquality() ? (one.equals(other) ? 0 : 1) : order(one, other)));
         }
 
         <T extends Comparable<T>> Value compared(@Nullable T one, @Nullable T other, String wanted) {
             if (one == null || other == null) {
-                return failed(one == null, wanted);
+                return ofDifferentTypes(one == null, wanted);
             }
             return Value.Bool.of(op.holds(one.compareTo(other)));
         }
 
-        private Value failed(boolean onTheLeft, String wanted) {
+        /** Values of different types are not equal, but they have no order. */
+        private Value ofDifferentTypes(boolean onTheLeft, String wanted) {
+            boolean areStructures = Conversion.text(left) == null && Conversion.text(right) == null;
+            if (op.isEquality() && !areStructures) {
+                return Value.Bool.of(op == Op.NOT_EQUAL);
+            }
             Value value = onTheLeft ? left : right;
             return new Value.Failed((onTheLeft ? leftPlace : rightPlace) + ": expected " + wanted + ", but this is "
                     + value.described() + (value instanceof Value.Text ? " that reads as none" : ""));

@@ -21,7 +21,7 @@ public record FilterResult(Verdict verdict, String reason, long cost, Optional<U
         MATCHES,
         /** False, or unknown as SQL's null is. */
         DOES_NOT_MATCH,
-        /** The evaluation failed: the event is delivered, and marked. */
+        /** The evaluation failed: nobody gets the event, and a group keeps it as a dead letter. */
         FAILED
     }
 }

@@ -158,25 +158,29 @@ record NaiveWhere(String text, Function<Map<String, Object>, Object> meaning) {
         }
         if (literal instanceof BigDecimal number) {
             BigDecimal other = number(value);
-            return other == null ? FAILED : (Object) holds(op, other.compareTo(number));
+            return other == null ? ofDifferentTypes(op) : (Object) holds(op, other.compareTo(number));
         }
         if (literal instanceof Boolean bool) {
             Boolean other = bool(value);
-            return other == null ? FAILED : (Object) holds(op, other.compareTo(bool));
+            return other == null ? ofDifferentTypes(op) : (Object) holds(op, other.compareTo(bool));
         }
         if (value instanceof BigDecimal number) {
             BigDecimal other = number(literal);
-            return other == null ? FAILED : (Object) holds(op, number.compareTo(other));
+            return other == null ? ofDifferentTypes(op) : (Object) holds(op, number.compareTo(other));
         }
         if (value instanceof Boolean bool) {
             Boolean other = bool(literal);
-            return other == null ? FAILED : (Object) holds(op, bool.compareTo(other));
+            return other == null ? ofDifferentTypes(op) : (Object) holds(op, bool.compareTo(other));
         }
         boolean ordered = op.startsWith("<") || op.startsWith(">");
         if (ordered && isWrittenNumber(value) && isWrittenNumber(literal)) {
             return holds(op, new BigDecimal((String) value).compareTo(new BigDecimal((String) literal)));
         }
         return holds(op, textOrder((String) value, (String) literal));
+    }
+
+    private static Object ofDifferentTypes(String op) {
+        return op.equals("==") || op.equals("!=") ? (Object) op.equals("!=") : FAILED;
     }
 
     private static boolean isWrittenNumber(Object value) {
@@ -193,12 +197,12 @@ record NaiveWhere(String text, Function<Map<String, Object>, Object> meaning) {
         if (numbers) {
             BigDecimal left = number(one);
             BigDecimal right = number(other);
-            return (left == null || right == null) ? FAILED : (Object) holds(op, left.compareTo(right));
+            return (left == null || right == null) ? ofDifferentTypes(op) : (Object) holds(op, left.compareTo(right));
         }
         if (one instanceof Boolean || other instanceof Boolean) {
             Boolean left = bool(one);
             Boolean right = bool(other);
-            return (left == null || right == null) ? FAILED : (Object) holds(op, left.compareTo(right));
+            return (left == null || right == null) ? ofDifferentTypes(op) : (Object) holds(op, left.compareTo(right));
         }
         return holds(op, textOrder((String) one, (String) other));
     }

@@ -253,10 +253,10 @@ class WhereTest {
                 "record.status > 100 | line 1, column 1 (record.status): expected a number, but this is text that reads as none",
                 "100 < record.status | line 1, column 7 (record.status): expected a number",
                 "record.yes > 1 | expected a number, but this is a boolean",
-                "record.id == true | expected a boolean, but this is a number",
-                "record.status == true | expected a boolean",
-                "record.doc == 'x' | expected text, but this is an object",
-                "record.tags == 'x' | expected text, but this is an array",
+                "record.id > true | expected a boolean, but this is a number",
+                "record.status > true | expected a boolean",
+                "record.doc > 'x' | expected text, but this is an object",
+                "record.tags > 'x' | expected text, but this is an array",
                 "record.doc > 1 | expected a number, but this is an object",
                 "record.id | line 1, column 1 (record.id): expected a boolean, but this is a number",
                 "record.body.inner == null | did not change this large value",
@@ -277,9 +277,8 @@ class WhereTest {
                 "bool(record.id) | expected a boolean, but this is a number",
                 "string(record.doc) == 'x' | expected text, a number",
                 "'vip' in record.status | expected an array, but this is text",
-                "record.status in [1, 2] | expected a number",
                 "metadata.commit_timestamp > record.status | expected a time",
-                "record.id == 'x' | expected a number",
+                "record.id < 'x' | expected a number",
                 "not (record.status > 100) | expected a number",
                 "record.nothing == 1 or record.status > 100 | expected a number",
                 "record.nothing == 1 and record.status > 100 | expected a number",
@@ -287,6 +286,18 @@ class WhereTest {
             })
     void shouldFailWhereItCannotTell(String expression, String reason) {
         assertThat(EVENT.says(expression)).contains(reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {"id | true", "id | 'x'", "status | 7", "status | true", "doc | 'x'", "tags | 7"})
+    void shouldFindValuesOfDifferentTypesNotEqual(String column, String literal) {
+        assertThat(EVENT.says("record.%1$s == %2$s or record.%1$s in [%2$s]".formatted(column, literal)))
+                .isEqualTo("no");
+        assertThat(EVENT.says("record.%1$s != %2$s and record.%1$s not in [%2$s]".formatted(column, literal)))
+                .isEqualTo("yes");
     }
 
     @ParameterizedTest

@@ -200,10 +200,11 @@ class LargeValuesClusterIT {
                 .contains("those of body are larger than the limit of 32 MiB"));
         until(() ->
                 client.alerts().list().toString().matches(".*values_omitted.*public.videos.body.*public.logs.body.*"));
-        assertThat(client.receive("filtered", ReceiveOptions.upTo(1).waiting(Duration.ofSeconds(20)))
-                        .messages())
-                .singleElement()
-                .satisfies(message -> assertThat(message.filterError()).contains("too large"));
+        until(() -> {
+            assertThat(client.receive("filtered", ReceiveOptions.upTo(1)).messages()).isEmpty();
+            return client.deadLetters("filtered").list(null, 1, false).letters().stream()
+                    .anyMatch(letter -> letter.lastError().contains("too large"));
+        });
     }
 
     private void hasOrNamesItsValue(Event event) {

@@ -56,6 +56,18 @@ public final class DeadLetterView {
         return PassedGroupsTable.transforms(view, deadLetter, holder.id());
     }
 
+    /** Returns whether the dead letter has come to its holder from another group. */
+    public boolean isOfAnotherGroup(DeadLetter deadLetter, GroupState holder) {
+        return deadLetter.origin() != holder.id()
+                || PassedGroupsTable.get(view, deadLetter).stream().anyMatch(groupId -> groupId != holder.id());
+    }
+
+    /** Returns the reason for which an exhausted message was rejected, or nothing if it has used up its deliveries. */
+    public Optional<String> rejection(ExhaustedTable.Exhausted message) {
+        return ErrorTable.row(view, ErrorTable.key(message.groupId(), message.generation(), message.offset()))
+                .flatMap(ErrorTable.Row::reason);
+    }
+
     /** Move tasks of the group, newest first; only some of the finished ones. */
     public List<MoveTask> moves(GroupState group) {
         return MoveTable.of(view, group.id());

@@ -1,5 +1,6 @@
 package dev.penstock.storage.machine;
 
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.kv.BrokenStateException;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.DeadLetter;
@@ -134,9 +135,13 @@ final class DeadLetters {
         drop(entry, groupId, Place.REDRIVEN, expect(entry, groupId, RedrivenOffset.deadLetter(redrivenOffset)));
     }
 
-    /** Group that receives this group's dead letters; null if they are kept. */
+    /** Group that receives this dead letter; null if it is kept. */
     @Nullable
-    Group deadLetterTargetOf(Group group) {
+    Group deadLetterTargetOf(Group group, DeadLetter deadLetter) {
+        if (deadLetter.reason().equals(DeadLetter.FILTER_FAILED)
+                && state.counters().supports(Feature.FILTER_FAILURES)) {
+            return null;
+        }
         String name = group.config.deadLetterGroup();
         Group deadLetterTarget = name.isEmpty() ? null : state.group(name);
         return deadLetterTarget != null && deadLetterTarget != group && accepts(deadLetterTarget, group)

@@ -179,7 +179,7 @@ final class UnsettledMessages {
     }
 
     private void moveToDeadLetters(ApplyContext entry, Group group, DeadLetter deadLetter) {
-        Group deadLetterTarget = deadLetters.deadLetterTargetOf(group);
+        Group deadLetterTarget = deadLetters.deadLetterTargetOf(group, deadLetter);
         if (deadLetterTarget == null) {
             deadLetters.keep(entry, group, deadLetter);
         } else {

@@ -30,6 +30,9 @@ public record DeadLetter(
 
     public static final String TRANSFORM_FAILED = "transform_failed";
 
+    /** The group's filter cannot decide whether the event matches. Such a dead letter is kept, and goes to no dead-letter group. */
+    public static final String FILTER_FAILED = "filter_failed";
+
     /** The destination of a sink can never accept the event. */
     public static final String REJECTED = "rejected";
 

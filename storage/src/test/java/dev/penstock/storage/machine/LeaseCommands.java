@@ -82,7 +82,7 @@ final class LeaseCommands {
                 held.group,
                 generationOf(held),
                 someLeases(held),
-                rarely() ? "" : "rejected",
+                rarely() ? "" : random.nextBoolean() ? "rejected" : "filter_failed",
                 rarely() ? "" : "too large");
     }
 

@@ -128,6 +128,7 @@ final class Model {
     long term;
     long index;
     private boolean ordersMoves;
+    boolean keepsFilterFailures;
     CommandBatch envelope = new CommandBatch(0, 0, 0, List.of());
     int ordinal;
 
@@ -240,6 +241,7 @@ final class Model {
 
     private Reply raise(int level) {
         ordersMoves |= level >= 8;
+        keepsFilterFailures |= level >= 11;
         return level < 1 ? no(Rejection.MALFORMED) : new Reply.Done();
     }
 

@@ -131,6 +131,7 @@ final class ModelDeadLetters {
     void moveToDeadLetters(GroupModel g, DeadLetter deadLetter) {
         for (GroupModel deadLetterTarget : model.groups.values()) {
             if (deadLetterTarget != g
+                    && !(model.keepsFilterFailures && deadLetter.reason().equals("filter_failed"))
                     && deadLetterTarget.name.equals(g.config.deadLetterGroup())
                     && takes(deadLetterTarget, g)) {
                 redrive(deadLetterTarget, deadLetter);

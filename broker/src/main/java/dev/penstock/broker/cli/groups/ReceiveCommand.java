@@ -78,9 +78,6 @@ public final class ReceiveCommand extends ClientCommand.OfGroup implements Runna
         int printed = 0;
         for (Message message : messages) {
             out.println(session.isJson() ? message.toJson() : line(message));
-            if (!session.isJson() && message.filterError() != null) {
-                out.println("    the filter failed on it: " + message.filterError());
-            }
             if (out.checkError()) {
                 break;
             }

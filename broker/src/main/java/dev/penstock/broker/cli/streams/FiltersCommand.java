@@ -61,7 +61,7 @@ public final class FiltersCommand extends ParentCommand {
             for (FilterTest.Match match : result.matches()) {
                 session.out().println(TailCommand.line(match.event()));
                 if (!match.filterError().isEmpty()) {
-                    session.out().println("    failed, so delivered: " + match.filterError());
+                    session.out().println("    failed, so a dead letter: " + match.filterError());
                 }
             }
             int delivered = result.matched() + result.failed();

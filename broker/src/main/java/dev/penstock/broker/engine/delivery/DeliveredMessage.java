@@ -12,7 +12,6 @@ import java.util.Optional;
  * @param receipt opaque text naming its lease
  * @param lease what the receipt names
  * @param firstDeliveredWallMillis wall clock, milliseconds since 1970 UTC
- * @param filterError why the group's filter failed on the event, which is delivered therefore; usually empty
  * @param deadLetterOrigin origin of a dead letter that came from another group; usually empty
  * @param order its keys; {@link KeyOrder#NONE} in an unordered group
  * @param mayHaveExpired whether an earlier lease may have run out, as it does when a consumer crashes
@@ -23,7 +22,6 @@ public record DeliveredMessage(
         int deliveryCount,
         long firstDeliveredWallMillis,
         RenderedEvent event,
-        Optional<String> filterError,
         Optional<DeadLetterOrigin> deadLetterOrigin,
         KeyOrder order,
         boolean mayHaveExpired) {
@@ -45,7 +43,6 @@ public record DeliveredMessage(
                 deliveryCount,
                 firstDeliveredWallMillis,
                 metadata,
-                filterError,
                 deadLetterOrigin,
                 order,
                 mayHaveExpired);

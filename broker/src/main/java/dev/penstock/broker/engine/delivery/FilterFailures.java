@@ -9,10 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/**
- * How many events each group was delivered because its filter failed on them, at their first delivery, by this node since
- * its start. Thread-safe.
- */
+/** Counts the events on which the filter of each group has failed at this node since its start. Thread-safe. */
 public final class FilterFailures {
 
     private record Cause(EventFilter filter, Optional<UnsentValue> unsent) {}

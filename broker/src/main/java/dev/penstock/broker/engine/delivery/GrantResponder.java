@@ -137,8 +137,8 @@ final class GrantResponder {
     }
 
     /**
-     * Messages whose transform fails are rejected before the others go out. Otherwise such a message could come again after
-     * a change of the transform, when later changes of its row have been delivered.
+     * Messages whose filter or transform fails are rejected before the others go out. Otherwise such a message could come again after
+     * a correction, when later changes of its row have been delivered.
      */
     private void respond(Grant grant, Reading reading) {
         GrantRuns runs = new GrantRuns(grant.granted, reading.request.form());
@@ -163,24 +163,32 @@ final class GrantResponder {
         submitter.submit(rejections).whenComplete((result, failure) -> {
             if (failure != null) {
                 fail(grant, reading, "the node could not store a dead letter; repeat the receive");
-            } else if (!events.stream().allMatch(MessageReader.Failed.class::isInstance)
-                    || !reading.again.getAsBoolean()) {
+            } else if (!events.stream().allMatch(GrantResponder::isWithheld) || !reading.again.getAsBoolean()) {
                 onReader(grant, reading, () -> deliver(grant, runs, events, reading.response));
             }
         });
     }
 
-    private static List<Command> rejections(Grant grant, List<MessageReader.Read> events) {
-        Map<String, List<LeaseRef>> byReason = new LinkedHashMap<>();
+    private static boolean isWithheld(MessageReader.Read event) {
+        return event instanceof MessageReader.Failed || event instanceof MessageReader.Excluded;
+    }
+
+    private List<Command> rejections(Grant grant, List<MessageReader.Read> events) {
+        GroupState group = grant.group;
+        List<Command> commands = new ArrayList<>();
+        Map<MessageReader.Failed, List<LeaseRef>> byCause = new LinkedHashMap<>();
         for (int i = 0; i < events.size(); i++) {
             if (events.get(i) instanceof MessageReader.Failed failed) {
-                byReason.computeIfAbsent(ErrorText.cut(failed.reason()), first -> new ArrayList<>())
-                        .add(leaseAt(grant.granted, i));
+                byCause.computeIfAbsent(failed, first -> new ArrayList<>()).add(leaseAt(grant.granted, i));
+                if (failed.reason().equals(DeadLetter.FILTER_FAILED)) {
+                    failures.count(group, failed.unsent());
+                }
+            } else if (events.get(i) instanceof MessageReader.Excluded) {
+                commands.add(new Command.Discard(group.id(), group.generation(), grant.granted.offsets()[i]));
             }
         }
-        List<Command> commands = new ArrayList<>();
-        byReason.forEach((reason, leases) -> commands.add(new DeadLetterCommand.Reject(
-                grant.group.id(), grant.group.generation(), leases, DeadLetter.TRANSFORM_FAILED, reason)));
+        byCause.forEach((failed, leases) -> commands.add(new DeadLetterCommand.Reject(
+                group.id(), group.generation(), leases, failed.reason(), ErrorText.cut(failed.error()))));
         return commands;
     }
 
@@ -196,16 +204,12 @@ final class GrantResponder {
             }
             ReceiptHandles.Opened lease =
                     new ReceiptHandles.Opened(group.id(), group.generation(), leaseAt(granted, i));
-            if (evaluated.filterError().isPresent() && granted.deliveries()[i] == 1) {
-                failures.count(group, evaluated.unsent());
-            }
             deliveries.add(new DeliveredMessage(
                     receipts.get(i),
                     lease,
                     granted.deliveries()[i],
                     granted.firstDeliveredWallMillis()[i],
                     evaluated.event(),
-                    evaluated.filterError(),
                     evaluated.origin(),
                     evaluated.order(),
                     evaluated.mayHaveExpired()));

@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.delivery;
 
+import dev.penstock.broker.engine.planning.MessageVerdicts;
 import dev.penstock.base.alerts.UnsentValue;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.broker.engine.events.EventRenderer;
@@ -51,15 +52,9 @@ final class MessageReader {
     /** What became of one granted message. */
     sealed interface Read {}
 
-    /**
-     * An event with the filter's error.
-     *
-     * @param origin origin of a dead letter that came from another group
-     */
+    /** @param origin origin of a dead letter that came from another group */
     record Evaluated(
             RenderedEvent event,
-            Optional<String> filterError,
-            Optional<UnsentValue> unsent,
             Optional<DeliveredMessage.DeadLetterOrigin> origin,
             KeyOrder order,
             boolean mayHaveExpired)
@@ -71,13 +66,19 @@ final class MessageReader {
     /** The transform has made the messages so large that the response has no room for this one. */
     record Surplus() implements Read {}
 
-    /** The group's transform fails on the event. */
-    record Failed(String reason) implements Read {}
+    /**
+     * The group's filter or transform fails on the event.
+     *
+     * @param reason that of its dead letter
+     * @param unsent the value that the filter has lacked
+     */
+    record Failed(String reason, String error, Optional<UnsentValue> unsent) implements Read {}
+
+    /** A redriven dead letter that the corrected filter does not select. */
+    record Excluded() implements Read {}
 
     /**
-     * The events of the granted messages, which must all be stored unless they are {@link Missing}. A
-     * grant does not store the filter's result: the filter is evaluated again, so that an event is marked at each
-     * delivery, by any leader.
+     * The events of the granted messages, which must all be stored unless they are {@link Missing}.
      *
      * @param followerIndex see {@link ReceiveRequest}
      * @param maxBytes of the messages together; one always fits
@@ -107,7 +108,7 @@ final class MessageReader {
                                 renderer,
                                 event.get(),
                                 shared,
-                                filter,
+                                MessageVerdicts.of(view, group, filter, event.get()),
                                 origin(view, group, event.get()),
                                 orders.apply(event.get()),
                                 runs.granted().deliveries()[events.size()] > 1 && view.mayHaveExpired(group, offset));
@@ -186,23 +187,18 @@ final class MessageReader {
             Renderer renderer,
             GroupEvent event,
             @Nullable SharedMetadata shared,
-            GroupFilter filter,
+            FilterResult result,
             Optional<DeliveredMessage.DeadLetterOrigin> origin,
             KeyOrder order,
             boolean mayHaveExpired) {
-        FilterResult result = filter.evaluate(event.batch(), event.index());
-        Optional<String> error =
-                result.verdict() == FilterResult.Verdict.FAILED ? Optional.of(result.reason()) : Optional.empty();
         try {
-            return new Evaluated(
-                    renderer.render(event, error.isEmpty() ? shared : null),
-                    error,
-                    result.unsent(),
-                    origin,
-                    order,
-                    mayHaveExpired);
+            return switch (result.verdict()) {
+                case MATCHES -> new Evaluated(renderer.render(event, shared), origin, order, mayHaveExpired);
+                case DOES_NOT_MATCH -> new Excluded();
+                case FAILED -> new Failed(DeadLetter.FILTER_FAILED, result.reason(), result.unsent());
+            };
         } catch (TransformFailed failed) {
-            return new Failed(failed.reason());
+            return new Failed(DeadLetter.TRANSFORM_FAILED, failed.reason(), Optional.empty());
         }
     }
 }

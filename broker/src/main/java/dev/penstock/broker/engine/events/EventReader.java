@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.events;
 
+import java.util.Optional;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
@@ -91,7 +92,7 @@ public final class EventReader {
             while (next < batch.endOffset() && !page.isFull() && work < MAX_WORK) {
                 int i = Math.toIntExact(next - batch.baseOffset());
                 boolean isWanted = wanted.has(i);
-                if (isWanted && !page.add(new GroupEvent(batch, i, next))) {
+                if (isWanted && !page.add(new GroupEvent(batch, i, next), wanted.filterError(i))) {
                     return new Page(page.events, of.shown(next), false);
                 }
                 boolean wasRead = readsValues || (isWanted && page.isTransformed);
@@ -126,11 +127,13 @@ public final class EventReader {
         }
 
         /** Returns false if the event does not fit. A transform can make it smaller or larger than it is stored. */
-        boolean add(GroupEvent event) {
-            if (!isTransformed) {
+        boolean add(GroupEvent event, Optional<String> filterError) {
+            if (!isTransformed && filterError.isEmpty()) {
                 return fits(event.valueBytes() + EventRenderer.ENVELOPE_BYTES) && events.add(renderer.render(event));
             }
-            RenderedEvent rendered = renderer.renderOrError(event);
+            RenderedEvent rendered = filterError.isPresent()
+                    ? renderer.error(event, "FILTER_FAILED", filterError.get())
+                    : renderer.renderOrError(event);
             return fits(rendered.bytes()) && events.add(rendered);
         }
 

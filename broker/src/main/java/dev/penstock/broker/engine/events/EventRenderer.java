@@ -251,11 +251,16 @@ public final class EventRenderer {
         try {
             return render(event);
         } catch (TransformFailed failed) {
-            write(event, NO_VALUES, ERROR_ACTION);
-            String error = "},\"error\":{\"code\":\"TRANSFORM_FAILED\",\"detail\":" + quoted(failed.reason());
-            byte[] json = out.raw(utf8(error)).raw(END).take();
-            return rendered(event, json, NOTHING, json, List.of(), Optional.empty());
+            return error(event, "TRANSFORM_FAILED", failed.reason());
         }
+    }
+
+    /** Returns the item that a reader of a stream gets in place of the event. It has neither values nor a key. */
+    RenderedEvent error(GroupEvent event, String code, String detail) {
+        write(event, NO_VALUES, ERROR_ACTION);
+        String error = "},\"error\":{\"code\":" + quoted(code) + ",\"detail\":" + quoted(detail);
+        byte[] json = out.raw(utf8(error)).raw(END).take();
+        return rendered(event, json, NOTHING, json, List.of(), Optional.empty());
     }
 
     /** The columns that the earlier groups of a dead letter hide stay hidden. */

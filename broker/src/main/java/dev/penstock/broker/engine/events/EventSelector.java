@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Selects the events of a stream that a reader gets: those it asks for, among those it may see. An expression that
- * fails on an event lets it through where it was asked for, as that of a group does, and withholds it where it limits
- * what may be seen. Immutable.
+ * Selects the events of a stream that a reader gets: those it asks for, among those it may see. An event on which
+ * the expression that was asked for fails is selected, so that the reader can be told of it. One on which the expression that limits
+ * what may be seen fails is withheld. Immutable.
  *
  * @param asked empty = all
  * @param granted empty = all
@@ -209,12 +209,20 @@ public record EventSelector(
             }
             return askedSubjects[batch.columns().subject(i)]
                     && filter.wants(batch, i)
-                    && grantedValues.maySatisfy(filter.where().orElseThrow(), batch, i);
+                    && evaluate(filter, i).verdict() != FilterResult.Verdict.DOES_NOT_MATCH;
         }
 
-        /** Returns why the expression that was asked for fails on the stored event, if it does. Not for a token. */
+        private FilterResult evaluate(GroupFilter filter, int i) {
+            return filter.evaluatesValues()
+                            && batch.columns().action(i) != Action.SCHEMA
+                            && grantedValues.differFromStored(batch, i)
+                    ? grantedValues.evaluate(filter.where().orElseThrow(), batch, i)
+                    : filter.evaluate(batch, i);
+        }
+
+        /** Returns why the expression that was asked for fails on the event as the reader may see it, if it does. */
         Optional<String> filterError(int i) {
-            return asked.map(filter -> filter.evaluate(batch, i))
+            return asked.map(filter -> evaluate(filter, i))
                     .filter(result -> result.verdict() == FilterResult.Verdict.FAILED)
                     .map(FilterResult::reason);
         }

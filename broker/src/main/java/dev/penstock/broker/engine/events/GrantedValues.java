@@ -36,13 +36,13 @@ final class GrantedValues {
     }
 
     /** An event that cannot be transformed is selected, so that the reader gets the error. */
-    boolean maySatisfy(Where where, LogBatch batch, int i) {
+    FilterResult evaluate(Where where, LogBatch batch, int i) {
         try {
             EventBody body = rewriter.rewrite(subject(batch, i), EventRenderer.storedBody(batch, i));
             EventAt shown = shown(batch, i, contextRule.rewrite(subject(batch, i), body));
-            return where.evaluate(shown).verdict() != FilterResult.Verdict.DOES_NOT_MATCH;
+            return where.evaluate(shown);
         } catch (TransformFailed failed) {
-            return true;
+            return new FilterResult(FilterResult.Verdict.MATCHES, "", 0);
         }
     }
 

@@ -45,7 +45,7 @@ final class ValueFilter {
         return left <= 0;
     }
 
-    /** Whether an event whose subject and action match is to be delivered. */
+    /** Whether an event whose subject and action match becomes a message. See {@link MessageVerdicts}. */
     boolean matches(LogBatch batch, int i) {
         if (!filter.evaluatesValues()) {
             return true;

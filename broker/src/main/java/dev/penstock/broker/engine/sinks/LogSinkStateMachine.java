@@ -245,7 +245,7 @@ final class LogSinkStateMachine {
         int maxDeliveries = SinkSettings.maxDeliveries(seen.group.config());
         if (progress.isSkipped(hold.message())) {
             hold.end();
-        } else if (hold.isLastDelivery(outcome, maxDeliveries)) {
+        } else if (kind.equals(DeadLetter.FILTER_FAILED) || hold.isLastDelivery(outcome, maxDeliveries)) {
             progress.giveUp(hold.giveUp(kind, seen.streamEnd));
         } else {
             // A large transaction that is written again and again takes at most half of the destination's time.

@@ -21,9 +21,8 @@ public final class DeadLetterRules {
         return new Finding(
                 AlertCode.DEAD_LETTERS,
                 group.subject(),
-                "The " + Words.called(group) + " has " + Words.count(group.deadLetters(), "dead letter")
-                        + ", whose deliveries have all failed.",
-                "Fix the consumer, then run `penstock dead-letters redrive " + group.name() + "`, or delete them with"
+                "The " + Words.called(group) + " has " + Words.count(group.deadLetters(), "dead letter") + ".",
+                "Fix the cause that `penstock dead-letters list " + group.name() + "` shows, then run `penstock dead-letters redrive " + group.name() + "`, or delete them with"
                         + " `penstock dead-letters purge " + group.name() + "`.");
     }
 }

@@ -1,5 +1,7 @@
 package dev.penstock.broker.features.deadletters;
 
+import dev.penstock.storage.model.Feature;
+import dev.penstock.expressions.FilterResult;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.CommandSubmitter;
 import dev.penstock.broker.engine.planning.GroupEvent;
@@ -157,13 +159,18 @@ public final class DeadLetterTask implements LeaderTask {
     private DeadLetterCommand.@Nullable DeadLetter commandOf(MachineView view, GroupState group, List<Exhausted> rows) {
         long until = nanoTime.getAsLong() + MAX_READ_NANOS;
         List<DeadLetterCommand.Dead> dead = new ArrayList<>();
-        Optional<Removals> removals = GroupFilter.ifReadable(group).flatMap(GroupFilter::removals);
+        Optional<GroupFilter> filter = GroupFilter.ifReadable(group);
+        Optional<Removals> removals = filter.flatMap(GroupFilter::removals);
         LogBatch batch = null;
         int bytes = 0;
         for (Exhausted row : rows) {
             boolean ofGroup = row.groupId() == group.id() && row.generation() == group.generation();
             if (!ofGroup || (!dead.isEmpty() && nanoTime.getAsLong() - until >= 0)) {
                 break;
+            }
+            Optional<String> rejection = view.deadLetters().rejection(row);
+            if (rejection.isPresent() && awaitsUpgrade(view, group, rejection.get())) {
+                continue;
             }
             if (batch == null || row.offset() >= batch.endOffset()) {
                 batch = LogBatch.read(view, group.streamId(), row.offset()).orElse(null);
@@ -176,15 +183,34 @@ public final class DeadLetterTask implements LeaderTask {
                 continue;
             }
             GroupEvent event = new GroupEvent(batch, Math.toIntExact(row.offset() - batch.baseOffset()), row.offset());
+            String reason = rejection.orElseGet(() -> reasonOfExpiry(filter, event));
+            if (awaitsUpgrade(view, group, reason)) {
+                continue;
+            }
             byte[] payload =
                     payload(removals.map(found -> found.delivered(event)).orElse(event));
             if (!dead.isEmpty() && bytes + payload.length > MAX_COMMAND_BYTES) {
                 break;
             }
-            dead.add(new DeadLetterCommand.Dead(row.offset(), DeadLetter.MAX_DELIVERIES, payload));
+            dead.add(new DeadLetterCommand.Dead(row.offset(), reason, payload));
             bytes += payload.length;
         }
         return dead.isEmpty() ? null : new DeadLetterCommand.DeadLetter(group.id(), group.generation(), dead);
+    }
+
+    /** The last lease of a message can run out before it is rejected, because its leader has died. */
+    private static String reasonOfExpiry(Optional<GroupFilter> filter, GroupEvent event) {
+        boolean fails = filter.map(found -> found.evaluate(event.batch(), event.index()))
+                .filter(result -> result.verdict() == FilterResult.Verdict.FAILED)
+                .isPresent();
+        return fails ? DeadLetter.FILTER_FAILED : DeadLetter.MAX_DELIVERIES;
+    }
+
+    /** Below its feature level, the dead letter would go to the consumers of the dead-letter group. */
+    private static boolean awaitsUpgrade(MachineView view, GroupState group, String reason) {
+        return reason.equals(DeadLetter.FILTER_FAILED)
+                && !group.config().deadLetterGroup().isEmpty()
+                && !Feature.FILTER_FAILURES.isIn(view.featureLevel());
     }
 
     /** The event as a batch of its own. A removal is stored as its delete, because a group with another filter may get it. */

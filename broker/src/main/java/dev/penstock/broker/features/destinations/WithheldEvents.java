@@ -98,44 +98,31 @@ final class WithheldEvents {
     }
 
     /** Returns why an event with a version is not written. */
-    Optional<String> reason(SinkEvent event, BatchCache log) {
+    Optional<String> reason(SinkEvent event) {
         if (!plan.traits().isMirror()) {
             return Optional.empty();
         }
         if (target(event).filter(target -> !ownership.mayWrite(target)).isPresent()) {
             return Optional.of(Ownership.OCCUPIED);
         }
-        return filter.evaluatesValues() && event.action() != Action.SCHEMA && hasOutdatedFilter(event, log)
+        return filter.evaluatesValues() && event.action() != Action.SCHEMA && hasOutdatedFilter(event)
                 ? Optional.of("the filter does not fit its rows")
                 : Optional.empty();
     }
 
     /** A migration that can outdate a filter makes the table stale. */
-    private boolean hasOutdatedFilter(SinkEvent event, BatchCache log) {
+    private boolean hasOutdatedFilter(SinkEvent event) {
         TableVersion table = event.version().orElseThrow();
         TableState state = status.record().tables().get(table.tableId());
         if (state == null || state.phase() == TableState.Phase.CURRENT) {
             return false;
         }
-        if (losesLabel.computeIfAbsent(
+        return losesLabel.computeIfAbsent(
                 table.number(),
                 number -> plan.versions()
                         .version(number)
                         .filter(plan::namesLostLabel)
-                        .isPresent())) {
-            return true;
-        }
-        try (MachineView view = service.groups().appliedState().openView()) {
-            return event.action() != Action.DELETE
-                    && log.event(
-                                    view,
-                                    plan.sink(),
-                                    view.numbering(plan.sink().streamId()).stored(event.offset()))
-                            .filter(stored -> filter.evaluate(stored.batch(), stored.index())
-                                            .verdict()
-                                    == FilterResult.Verdict.FAILED)
-                            .isPresent();
-        }
+                        .isPresent());
     }
 
     private Optional<String> target(SinkEvent event) {

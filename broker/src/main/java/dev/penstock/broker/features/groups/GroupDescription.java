@@ -12,7 +12,7 @@ import java.util.SortedMap;
  * @param delayedBacklog of these, those whose delay is not over
  * @param oldestUnsettledMillis age in the log of the oldest event that the group wants and has not acknowledged; 0 if
  *     there is none
- * @param filterFailures events that this node delivered because the filter failed on them
+ * @param filterFailures events on which the filter has failed at this node
  * @param oldestDeadLetterWallMillis when the deliveries of the oldest dead letter were exhausted; empty if there is
  *     none
  */

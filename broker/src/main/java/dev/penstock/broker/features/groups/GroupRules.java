@@ -110,16 +110,16 @@ public final class GroupRules {
                     group.subject(),
                     "The filter of " + Words.called(group) + " reads the column " + value.column() + " of "
                             + value.table()
-                            + ", whose large values Postgres does not send when they are unchanged. Such updates are delivered unfiltered.",
+                            + ", whose large values Postgres does not send when they are unchanged. Such updates become dead letters.",
                     "Run `penstock sources replica-identity --table " + Words.tableArgument(value.table()) + " "
                             + group.stream() + "`, so that later updates have these values.");
         }
         return new Finding(
                 AlertCode.FILTER_FAILING,
                 group.subject(),
-                "The filter of " + Words.called(group) + " fails on events, which are then delivered unfiltered.",
-                "Find the cause with `penstock filters test EXPRESSION`, then run `penstock groups update "
-                        + group.name() + " --set-where EXPRESSION`.");
+                "The filter of " + Words.called(group) + " fails on events, which become dead letters.",
+                "Find the cause with `penstock dead-letters list " + group.name() + "`, run `penstock groups update "
+                        + group.name() + " --where EXPRESSION`, and redrive them.");
     }
 
     private static Finding stalled(Group group) {

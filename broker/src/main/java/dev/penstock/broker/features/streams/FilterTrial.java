@@ -45,13 +45,13 @@ public final class FilterTrial {
         this.nanoTime = nanoTime;
     }
 
-    /** @param filterError why the filter failed on the event, which would be delivered therefore */
+    /** @param filterError why the filter failed on the event, which would become a dead letter */
     public record Shown(RenderedEvent event, Optional<String> filterError) {}
 
     /**
      * @param from first offset evaluated
      * @param to offset after the last one evaluated
-     * @param failed events that would be delivered because the filter fails on them; not among those matched
+     * @param failed events that would become dead letters because the filter fails on them; not among those matched
      * @param complete false if the time was over before all were evaluated
      * @param shown the first of those that would be delivered
      */

@@ -173,7 +173,7 @@ enum Metric {
     GROUP_FILTER_FAILURES(
             "penstock_group_filter_failed_events",
             Type.GAUGE,
-            "Events that were delivered because the filter failed on them, since this node's start.",
+            "Events that became dead letters because the filter failed on them, since this node's start.",
             "group"),
     GROUP_MISSING(
             "penstock_group_missing_names",

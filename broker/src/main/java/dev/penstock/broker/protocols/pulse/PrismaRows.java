@@ -26,6 +26,11 @@ final class PrismaRows {
      */
     static Optional<byte[]> event(RenderedEvent event, PulseFilter filter, boolean afterGap, long maxBytes) {
         Map<String, JsonSlice> parts = JsonSlice.of(event.json()).members();
+        if (parts.containsKey("error")) {
+            // The protocol has no message for it, and the client has no dead letters, so its connection ends.
+            throw new IllegalStateException("cannot send offset " + event.offset()
+                    + " to a client of Prisma Pulse, because the filter of its group fails on it; correct that filter");
+        }
         Map<String, JsonSlice> row =
                 parts.getOrDefault("record", JsonSlice.NULL).members();
         if (!filter.selects(event.action(), row)) {

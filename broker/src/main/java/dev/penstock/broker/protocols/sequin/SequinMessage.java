@@ -30,9 +30,6 @@ final class SequinMessage {
             return;
         }
         MessageContext context = new MessageContext(group, event.epoch());
-        body.add(SequinEnvelope.of(event.json(), context, stream -> hosts.computeIfAbsent(stream, hostOf), ours -> {
-            ours.put("delivery_count", delivery.deliveryCount());
-            delivery.filterError().ifPresent(error -> ours.put("filter_error", error));
-        }));
+        body.add(SequinEnvelope.of(event.json(), context, stream -> hosts.computeIfAbsent(stream, hostOf), ours -> ours.put("delivery_count", delivery.deliveryCount())));
     }
 }

@@ -51,7 +51,6 @@ public final class MessageAttributes {
         all.put("offset", Offsets.format(event.offset()));
         all.put("schema", event.schema());
         all.put("table", event.table());
-        all.put("filter_error", delivery.filterError().orElse(""));
         // SQS knows no empty value; messages and gaps have no table.
         all.values().removeIf(String::isEmpty);
         TreeMap<String, MessageAttribute> attributes = new TreeMap<>();

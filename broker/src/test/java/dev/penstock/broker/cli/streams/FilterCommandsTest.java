@@ -71,7 +71,7 @@ class FilterCommandsTest extends OnFakeApi {
 
         assertThat(run.exitCode()).isZero();
         String line = "0000000000000008  2026-11-21T10:00:00.123456Z  insert  public.orders  {\"id\":1}  {\"id\":1}\n";
-        assertThat(run.out()).isEqualTo(line + line + "    failed, so delivered: no number\n");
+        assertThat(run.out()).isEqualTo(line + line + "    failed, so a dead letter: no number\n");
         assertThat(run.err()).isEqualTo("matched 1, not matched 8, failed 1\n");
         assertThat(api.asked())
                 .containsExactly(

@@ -50,28 +50,20 @@ class FilteredGroupsTest {
     }
 
     @Test
-    void shouldMarkAndCountWhatItsFilterFailsOnAtEveryDelivery() throws Exception {
+    void shouldWithholdAndCountWhatItsFilterFailsOn() throws Exception {
         // given
         create("g", where("record.amount > 100"));
         events.insert(Events.ORDERS, "{\"amount\":\"500\"}", "{\"amount\":\"5\"}", "{\"amount\":\"five\"}");
 
         // when
         ReceiveResult received = receive("g", 10);
-
-        // then
-        assertThat(ServedGroups.offsets(received)).containsExactly(0L, 2L);
-        assertThat(received.deliveries().get(0).filterError()).isEmpty();
-        assertThat(received.deliveries().get(1).filterError())
-                .hasValue("line 1, column 1 (record.amount): expected a number, but this is text that reads as none");
-        assertThat(groups.describe("g").filterFailures()).isEqualTo(1);
-
-        // when: it is delivered again
         groups.nack("g", ServedGroups.receipts(received), 0).get();
         ReceiveResult again = receive("g", 10);
 
-        // then: marked again, counted once
-        assertThat(again.deliveries().get(1).filterError()).isPresent();
-        assertThat(groups.list().get(0).filterFailures()).isEqualTo(1);
+        // then
+        assertThat(ServedGroups.offsets(received)).containsExactly(0L);
+        assertThat(ServedGroups.offsets(again)).containsExactly(0L);
+        assertThat(groups.describe("g").filterFailures()).isEqualTo(1);
     }
 
     @Test

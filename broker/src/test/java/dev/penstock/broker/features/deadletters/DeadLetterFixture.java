@@ -3,6 +3,8 @@ package dev.penstock.broker.features.deadletters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.penstock.storage.machine.Machine;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.base.ports.LocalLog;
 import dev.penstock.base.ports.ScriptedSubmitter;
 import dev.penstock.broker.engine.delivery.ReceiveRequest;
@@ -27,11 +29,22 @@ import java.util.concurrent.TimeUnit;
 /** Groups whose deliveries are exhausted, with the task that makes dead letters. */
 final class DeadLetterFixture implements AutoCloseable {
 
-    final LocalLog log = new LocalLog();
-    final ScriptedSubmitter submitter = new ScriptedSubmitter(log);
-    final Events events = Events.open(log);
+    final LocalLog log;
+    final ScriptedSubmitter submitter;
+    final Events events;
     final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
-    final GroupService groups = ServedGroups.over(log, 1_000);
+    final GroupService groups;
+
+    DeadLetterFixture() {
+        this(Feature.LATEST_LEVEL);
+    }
+
+    DeadLetterFixture(int featureLevel) {
+        log = new LocalLog(new Machine(LocalLog.emptyStore(featureLevel)));
+        submitter = new ScriptedSubmitter(log);
+        events = Events.open(log);
+        groups = ServedGroups.over(log, 1_000);
+    }
 
     @Override
     public void close() {

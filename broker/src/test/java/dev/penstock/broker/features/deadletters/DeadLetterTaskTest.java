@@ -3,6 +3,12 @@ package dev.penstock.broker.features.deadletters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.penstock.storage.model.DelayPlan;
+import dev.penstock.storage.model.KeyPlan;
+import dev.penstock.storage.command.Command;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.base.ports.CommandSubmitter.SubmitFailed;
 import dev.penstock.broker.engine.delivery.ReceiveResult;
 import dev.penstock.broker.engine.events.Events;
@@ -52,6 +58,55 @@ class DeadLetterTaskTest {
         assertThat(f.state("g").exhausted()).isZero();
         assertThat(f.state("g").ready()).isEqualTo(1);
         assertThat(f.groups.describe("g").oldestDeadLetterWallMillis()).isPresent();
+    }
+
+    @Test
+    void shouldKeepWhatTheFilterFailsOnFromTheDeadLetterGroupDuringAnUpgrade() {
+        try (DeadLetterFixture old = new DeadLetterFixture(Feature.FILTER_FAILURES.level() - 1)) {
+            // given
+            createFailing(old);
+            old.events.insert(Events.ORDERS, "{\"n\":\"many\"}", "{\"n\":7}");
+            old.fail("g", 2);
+
+            try (DeadLetterTask task = old.task()) {
+                assertThat(task).isNotNull();
+                await().until(() -> old.state("other").redriven() > 0);
+                assertThat(old.state("g").exhausted()).isOne();
+
+                // when
+                old.log.submit(List.of(new Command.RaiseFeatureLevel(Feature.LATEST_LEVEL))).join();
+
+                // then
+                old.awaitDead("g", 1);
+                assertThat(old.state("other").redriven()).isOne();
+            }
+        }
+    }
+
+    @Test
+    void shouldKeepWhatTheFilterFailsOnIfItsLeaderDidNotRejectIt() {
+        // given: only the grant is stored
+        createFailing(f);
+        f.events.insert(Events.ORDERS, "{\"n\":\"many\"}");
+        GroupState g = f.state("g");
+        Command grant = new Command.Grant(
+                g.id(), g.generation(), g.planVersion(), 0, 1, new long[] {0}, new long[0], KeyPlan.NONE, 0, DelayPlan.NONE);
+
+        // when
+        f.log.submit(List.of(grant), f.log.leadership().term()).join();
+        f.moveToDeadLetters("g", 1);
+
+        // then
+        assertThat(f.list("g").deadLetters().getFirst().deadLetter().reason()).isEqualTo("filter_failed");
+        assertThat(f.state("other").redriven()).isZero();
+    }
+
+    private static void createFailing(DeadLetterFixture in) {
+        in.create("other", Ordering.NONE, 0);
+        in.create("g", Ordering.NONE, 1);
+        in.deadLettersGo("g", "other");
+        EventFilter failing = new EventFilter(List.of(), List.of(), "record.n > 5");
+        in.groups.update("g", new GroupChange.Builder().filter(failing).build()).join();
     }
 
     @Test

@@ -1,8 +1,10 @@
 package dev.penstock.broker.features.destinations;
 
+import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.penstock.client.DeadLetters;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.client.Message;
 import dev.penstock.client.PenstockClient;
@@ -219,6 +221,38 @@ class FilteredCopiesIT {
         send("POST", "/v1/sinks/waits/resume", "{}");
         wait.join();
         assertThat(rows("reports", "waits", tables, "id", "true")).containsExactly("t 1", "t 2");
+    }
+
+    @Test
+    void shouldMakeDeadLettersOfWhatTheFilterFailsOnAndGoOn() throws Exception {
+        // given
+        List<String> tables = List.of("t");
+        createTables("failing", tables);
+        String url = cluster.postgres().url("postgres", "reports");
+        send(
+                "POST",
+                "/v1/sinks",
+                "{'name':'failing','type':'postgres','database':'" + url + "','create_tables':true,'mirror':false,"
+                        + "'target_schema':'failing'," + filter("failing", "int(record.body) > 5") + "}");
+
+        // when
+        cluster.postgres()
+                .execute("insert into failing.t (id, body) values (1, '7'), (2, 'own'), (3, 'other'), (4, '8')");
+
+        // then
+        await().atMost(TIMEOUT).until(() -> client.group("failing").deadLetters() == 2);
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(rows("reports", "failing", tables, "id", "true"))
+                        .containsExactly("t 1", "t 4"));
+
+        // when
+        send("PATCH", "/v1/sinks/failing", "{" + filter("failing", "record.body != `other`") + "}");
+        client.deadLetters("failing").redrive(DeadLetters.Selection.ALL);
+
+        // then
+        await().atMost(TIMEOUT).until(() -> client.group("failing").json().path("ready").asInt() == 0);
+        assertThat(rows("reports", "failing", tables, "id", "true")).containsExactly("t 1", "t 2", "t 4");
+        assertThat(client.group("failing").deadLetters()).isZero();
     }
 
     private static void createTables(String schema, List<String> tables) throws SQLException {

@@ -205,7 +205,7 @@ class CompactFormIT {
         return messages.stream()
                 .sorted(Comparator.comparing(message -> message.event().offset()))
                 .map(message -> List.<Object>of(
-                        message.event(), message.event() + " " + message.filterError(), message.deliveryCount()))
+                        message.event(), message.event().toString(), message.deliveryCount()))
                 .toList();
     }
 

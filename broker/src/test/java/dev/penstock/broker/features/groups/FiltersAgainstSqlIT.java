@@ -3,6 +3,7 @@ package dev.penstock.broker.features.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.stream.Collectors;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.client.Event;
@@ -148,21 +149,25 @@ class FiltersAgainstSqlIT {
         List<String> warnings =
                 client.createGroup(group("judged", condition.where)).warnings();
         List<Message> messages = drain("judged");
+        await().atMost(TestCluster.TIMEOUT).until(() -> client.group("judged").json().path("dying").asInt() == 0);
+        List<Event> undecided = client.deadLetters("judged").list(null, 1_000, true).letters().stream()
+                .map(letter -> letter.event().orElseThrow())
+                .toList();
         client.deleteGroup("judged");
         List<String> delivered = names(messages.stream());
-        List<String> unmarked = names(messages.stream().filter(one -> one.filterError() == null));
+        List<String> dead = undecided.stream().map(FiltersAgainstSqlIT::name).toList();
 
         // then
         assertThat(wanted)
-                .filteredOn(name -> !delivered.contains(name))
+                .filteredOn(name -> !delivered.contains(name) && !dead.contains(name))
                 .as("passed over by %s, with the warnings %s", condition.where, warnings)
                 .allMatch(name -> isPartialDelete(name) && warnings.toString().contains("delete"));
-        assertThat(unmarked).as(condition.where).allMatch(name -> wanted.contains(name) || isPartialDelete(name));
-        assertThat(messages)
-                .filteredOn(one -> one.filterError() != null)
-                .allMatch(one -> !one.event().json().get("unchanged").isEmpty());
-        assertThat(follow(toTheEnd)).isEqualTo(Set.copyOf(delivered));
-        assertThat(granted(token)).isEqualTo(Set.copyOf(unmarked));
+        assertThat(delivered).as(condition.where).allMatch(name -> wanted.contains(name) || isPartialDelete(name));
+        assertThat(undecided).allMatch(event -> !event.json().get("unchanged").isEmpty());
+        assertThat(follow(toTheEnd))
+                .isEqualTo(Stream.concat(delivered.stream(), undecided.stream().map(Event::offset))
+                        .collect(Collectors.toSet()));
+        assertThat(granted(token)).isEqualTo(Set.copyOf(delivered));
     }
 
     @Test
@@ -205,6 +210,7 @@ class FiltersAgainstSqlIT {
         return all.stream().filter(one -> !isEnd(one.event())).toList();
     }
 
+    /** Returns the names of the events, and the offsets of those on which the filter fails. */
     private static Set<String> follow(String where) {
         Set<String> names = new HashSet<>();
         FollowOptions options =
@@ -214,7 +220,7 @@ class FiltersAgainstSqlIT {
                 if (isEnd(event)) {
                     break;
                 }
-                names.add(name(event));
+                names.add(event.error().isEmpty() ? name(event) : event.offset());
             }
         }
         return names;

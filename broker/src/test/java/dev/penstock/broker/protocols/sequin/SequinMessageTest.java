@@ -61,7 +61,6 @@ class SequinMessageTest {
                                 1,
                                 event,
                                 Optional.empty(),
-                                Optional.empty(),
                                 KeyOrder.NONE,
                                 false));
         StringBuilder text = new StringBuilder();

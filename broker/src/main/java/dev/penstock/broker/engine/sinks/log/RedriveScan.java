@@ -1,5 +1,9 @@
 package dev.penstock.broker.engine.sinks.log;
 
+import dev.penstock.storage.model.RedrivenOffset;
+import dev.penstock.expressions.FilterResult.Verdict;
+import dev.penstock.broker.engine.planning.GroupEvent;
+import dev.penstock.broker.engine.planning.MessageVerdicts;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.EventOrders;
 import dev.penstock.broker.engine.planning.GroupFilter;
@@ -42,9 +46,10 @@ final class RedriveScan {
         for (DeadLetter letter : view.deadLetters().redriven(group, 0, PAGE)) {
             numbersByOffset.put(letter.offset(), letter.number());
             if (bytes < LogScan.BUDGET_BYTES) {
-                page.add(new RedrivenLetter(
-                        letter,
-                        batches.at(view, letter.streamId(), letter.number()).orElseThrow()));
+                GroupEvent event = batches.event(view, group, RedrivenOffset.of(letter.number()))
+                        .orElseThrow();
+                Verdict verdict = MessageVerdicts.of(view, group, filter, event).verdict();
+                page.add(new RedrivenLetter(letter, event.batch(), verdict == Verdict.DOES_NOT_MATCH));
                 bytes += page.getLast().valueBytes;
             }
         }

@@ -29,12 +29,15 @@ final class RedrivenLetter {
     private final Action action;
     private final Optional<TableVersion> version;
     private final byte[] unchanged;
+    private final boolean isExcluded;
 
     private boolean keyReplaced;
     private boolean oldKeyReplaced;
     private String doubt = "";
 
-    RedrivenLetter(DeadLetter letter, LogBatch payload) {
+    /** @param isExcluded whether the corrected filter does not select the event */
+    RedrivenLetter(DeadLetter letter, LogBatch payload, boolean isExcluded) {
+        this.isExcluded = isExcluded;
         this.letter = letter;
         this.valueBytes = payload.columns().valueBytes(0);
         this.subject = EventOrders.subjects(payload)[payload.columns().subject(0)];
@@ -59,9 +62,9 @@ final class RedrivenLetter {
         return action != Action.MESSAGE && action != Action.GAP && action != Action.SCHEMA;
     }
 
-    /** Returns whether later events have replaced all that this one would write. */
+    /** Returns whether later events have replaced all that this one would write, or the filter excludes it. */
     boolean isSuperseded() {
-        return keyReplaced && (oldKey == 0 || oldKeyReplaced);
+        return isExcluded || (keyReplaced && (oldKey == 0 || oldKeyReplaced));
     }
 
     /** Returns why it is neither safe to write the event nor to leave it out. */

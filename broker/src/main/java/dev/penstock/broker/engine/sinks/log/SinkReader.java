@@ -1,5 +1,6 @@
 package dev.penstock.broker.engine.sinks.log;
 
+import dev.penstock.broker.engine.planning.MessageVerdicts;
 import dev.penstock.broker.engine.delivery.FilterFailures;
 import dev.penstock.broker.engine.delivery.LogAccess;
 import dev.penstock.broker.engine.events.EventRenderer;
@@ -36,9 +37,6 @@ public final class SinkReader {
 
     private @Nullable LogScan scan;
     private @Nullable RedriveScan redrives;
-    /** The failures of the filter below this stored offset are counted, so that a retry does not count them again. */
-    private long countedTo;
-
     public SinkReader(LogAccess log, FilterFailures filterFailures, GroupState group, Writing writing) {
         this.log = log;
         this.filterFailures = filterFailures;
@@ -177,6 +175,14 @@ public final class SinkReader {
         try {
             for (SelectedEvent selected : selectedEvents) {
                 stored = event(view, group, selected.message(), stored);
+                FilterResult result = MessageVerdicts.of(view, group, filter, stored);
+                if (result.verdict() == FilterResult.Verdict.FAILED) {
+                    if (whole(selectedEvents, events.size()) > 0) {
+                        break;
+                    }
+                    filterFailures.count(planned, result.unsent());
+                    return unfit(view, group, selected.message(), DeadLetter.FILTER_FAILED, result.reason());
+                }
                 RenderedEvent rendered = renderer.render(stored);
                 SinkEvent event = sinkEvent(rendered);
                 long more = Math.max(0, rendered.bytes() - EventRenderer.ENVELOPE_BYTES);
@@ -187,7 +193,6 @@ public final class SinkReader {
                 }
                 valueBytes += more;
                 events.add(event);
-                countFilterFailure(stored);
             }
         } catch (TransformFailed failed) {
             if (whole(selectedEvents, events.size()) == 0) {
@@ -215,16 +220,6 @@ public final class SinkReader {
     private Rendered unfit(MachineView view, GroupState group, long message, String kind, String error) {
         SinkEvent event = sinkEvent(EventRenderer.metadata(event(view, group, message, null)));
         return new Rendered(List.of(), Optional.of(new ReadResult.Unfit(message, event, kind, error)));
-    }
-
-    private void countFilterFailure(GroupEvent event) {
-        if (filter.evaluatesValues() && event.offset() >= countedTo) {
-            countedTo = event.offset() + 1;
-            FilterResult result = filter.evaluate(event.batch(), event.index());
-            if (result.verdict() == FilterResult.Verdict.FAILED) {
-                filterFailures.count(planned, result.unsent());
-            }
-        }
     }
 
     public static SinkEvent sinkEvent(RenderedEvent event) {

@@ -49,7 +49,7 @@ final class MessageJson {
             int deliveryCount,
             Instant firstDeliveredAt,
 
-            @Doc("Why the filter of the group has failed on the event.")
+            @Doc("Never present. An event on which the filter fails becomes a dead letter.")
             Optional<String> filterError,
 
             @As(Event.OrMessage.class) JsonSlice event) {}
@@ -89,10 +89,6 @@ final class MessageJson {
             text.append("\",\"delivery_count\":").append(delivery.deliveryCount());
             text.append(",\"first_delivered_at\":\"").append(firstText);
             text.append('"');
-            if (delivery.filterError().isPresent()) {
-                text.append(",\"filter_error\":")
-                        .append(Json.text(delivery.filterError().get()));
-            }
             text.append(",\"event\":");
             body.add(text.toString().getBytes(StandardCharsets.UTF_8));
             body.add(delivery.event().body());

@@ -108,7 +108,7 @@ public final class EventTrace {
 
     /**
      * @param mismatch only if the event is not matched
-     * @param filterError why the group's expression fails on the event, which it selects for that reason
+     * @param filterError why the group's expression fails on the event, which makes it a dead letter
      * @param lastError only of a dead letter, because a message has its own
      */
     public record Causes(

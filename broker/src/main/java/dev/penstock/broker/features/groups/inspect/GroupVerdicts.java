@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 final class GroupVerdicts {
 
-    /** @param filterError why the expression fails on the event, which the group selects for that reason */
+    /** @param filterError why the expression fails on the event, which makes it a dead letter */
     record Verdict(Optional<Mismatch> mismatch, Optional<String> filterError) {
         static final Verdict SELECTED = new Verdict(Optional.empty(), Optional.empty());
     }

@@ -88,23 +88,6 @@ class FiltersApiTest extends OnTestNode {
     }
 
     @Test
-    void shouldMarkAMessageThatTheFilterFailedOn() throws IOException {
-        post("/v1/groups", "{\"name\":\"orders\",\"filter\":{\"where\":\"record[\\\"ä\\\"] > 5\"}}");
-        node.groups.events.insert(Events.ORDERS, "{\"ä\":\"x\"}", "{\"ä\":\"y\"}");
-
-        assertThat(post("/v1/groups/orders/receive", "{}").text())
-                .contains("\"first_delivered_at\":\"1970-01-01T00:00:01Z\","
-                        + "\"filter_error\":\"line 1, column 1 (record[\\\"ä\\\"]): expected a number, but this is"
-                        + " text that reads as none\",\"event\":{\"id\":\"");
-        assertThat(client.sqs(
-                                "ReceiveMessage",
-                                TestNode.ADMIN,
-                                "{\"QueueUrl\":\"orders\",\"MessageAttributeNames\":[\"filter_error\"]}")
-                        .text())
-                .contains("\"MessageAttributes\":{\"filter_error\":{\"StringValue\":\"line 1, column 1 ");
-    }
-
-    @Test
     void shouldKeepTheExpressionOfAGroup() throws IOException {
         String group = "{\"name\":\"w\",\"filter\":{\"where\":\"record.amount > 100\"}}";
 
