@@ -1,5 +1,6 @@
 // Everything that the console does, each request with the command that does the same. No command contains a secret.
 import {path} from '../logic/address.js';
+import {replacing} from '../logic/changes.js';
 import {endpointOptions} from '../logic/endpoint.js';
 import {positionWord} from '../logic/position.js';
 import {withoutPassword, words} from '../logic/shell.js';
@@ -190,13 +191,20 @@ export const skipSinkEvent = (sink, offset, transaction) =>
 function filterChanges(before, after) {
     const parts = /** @type {const} */ (['tables', 'actions', 'where']);
     const changed = parts.filter((part) => String(before[part] ?? '') !== String(after[part] ?? ''));
-    return {...Object.fromEntries(changed.map((part) => [`set-${part}`, after[part]])),
+    return {...filterOptions(Object.fromEntries(changed.map((part) => [part, after[part]]))),
         clear: changed.filter((part) => !after[part]?.length)};
 }
 
-/** @type {(group: {name: string, filter: Api.Filter}, change: Api.Settings) => Api.Action<unknown>} */
-export const updateGroup = ({name, filter}, change) => request('PATCH', ['groups', name], words('groups update', [name],
-    {...settingOptions({...change, filter: undefined}), ...filterChanges(filter, change.filter ?? filter)}), change);
+/** @type {(group: Pick<Api.Group, 'name' | 'filter' | 'transform'>, wanted: Api.Settings) => Api.Action<unknown>} */
+export function updateGroup({name, filter, transform}, wanted) {
+    const change = {
+        ...wanted,
+        ...(wanted.filter && {filter: replacing(filter, wanted.filter)}),
+        ...(wanted.transform && {transform: replacing(transform, wanted.transform)}),
+    };
+    return request('PATCH', ['groups', name], words('groups update', [name],
+        {...settingOptions({...change, filter: undefined}), ...filterChanges(filter, wanted.filter ?? filter)}), change);
+}
 
 /** @param {Api.Group} group */
 const nounOf = (group) => (group.delivery === 'webhook' ? 'webhooks' : group.delivery === 'sink' ? 'sinks' : 'groups');

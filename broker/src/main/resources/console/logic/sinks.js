@@ -1,4 +1,5 @@
 // The settings of a sink, whose definitions come from the node: as the fields of a form, as a request and as options of a command.
+import {replacing} from './changes.js';
 
 /** @typedef {Record<string, string>} SinkFields only those that somebody has touched */
 
@@ -37,7 +38,7 @@ function valueOf({kind, secret}, text) {
 export const changesOf = (definitions, fields, stored = {}) => Object.fromEntries(definitions.flatMap((setting) => {
     const text = fields[setting.name];
     const isSame = text === undefined || text === textOf(setting, stored[setting.name]);
-    return isSame ? [] : [[setting.name, text === '' ? null : valueOf(setting, text)]];
+    return isSame ? [] : [[setting.name, text === '' ? null : replacing(stored[setting.name], valueOf(setting, text))]];
 }));
 
 /** A connection string can contain a password. @param {string} text */

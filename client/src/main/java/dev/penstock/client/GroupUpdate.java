@@ -69,17 +69,54 @@ public final class GroupUpdate {
     }
 
     /**
-     * Replaces the whole filter. An empty filter selects all events.
+     * Sets the tables of the filter, and keeps its other parts.
      *
      * @param tables {@code schema.table} or a pattern such as {@code tenant_*.orders}; empty = all
+     */
+    public GroupUpdate ofTables(List<String> tables) {
+        return withPartOfFilter("tables", List.copyOf(tables));
+    }
+
+    /**
+     * Sets the actions of the filter, and keeps its other parts.
+     *
      * @param actions such as insert; empty = all
+     */
+    public GroupUpdate ofActions(List<String> actions) {
+        return withPartOfFilter("actions", List.copyOf(actions));
+    }
+
+    /**
+     * Sets the condition of the filter, and keeps its other parts.
+     *
+     * @param where filter expression; empty = none
+     */
+    public GroupUpdate matching(String where) {
+        return withPartOfFilter("where", where);
+    }
+
+    /**
+     * Sets all three parts of the filter, so an empty one is removed.
+     *
      * @param where filter expression; null = none
      */
     public GroupUpdate filteredBy(List<String> tables, List<String> actions, @Nullable String where) {
-        return with("filter", GroupSpec.filter(tables, actions, where));
+        return ofTables(tables).ofActions(actions).matching(where == null ? "" : where);
     }
 
-    /** Replaces the whole transform. It also applies to the messages that wait, and to dead letters. */
+    private GroupUpdate withPartOfFilter(String part, Object value) {
+        Map<Object, Object> filter = new LinkedHashMap<>();
+        if (members.get("filter") instanceof Map<?, ?> given) {
+            filter.putAll(given);
+        }
+        filter.put(part, value);
+        return with("filter", filter);
+    }
+
+    /**
+     * Sets the parts of the transform that this one has, and keeps the others, such as the rules of other tables. {@link Transform#none}
+     * removes the whole transform. It also applies to the messages that wait, and to dead letters.
+     */
     public GroupUpdate transformedBy(Transform transform) {
         return with("transform", transform);
     }

@@ -1,5 +1,6 @@
 package dev.penstock.expressions.transforms;
 
+import dev.penstock.base.settings.MergePatch;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -94,6 +95,15 @@ public final class TransformJson {
             json.set(CONTEXT, transform.context().written());
         }
         return transform.allowsUnknown() ? json.put(ALLOW_UNKNOWN, true) : json;
+    }
+
+    /** Returns the transform after a {@link MergePatch}. A new format takes the place of a body, and a new body that of a format. */
+    public static JsonNode changed(JsonNode present, JsonNode change) {
+        JsonNode rest = present.deepCopy();
+        if (rest instanceof ObjectNode object && (change.hasNonNull(FORMAT) || change.hasNonNull(BODY))) {
+            object.remove(List.of(FORMAT, BODY));
+        }
+        return MergePatch.applied(rest, change);
     }
 
     private static void requireKnown(String member, String name) {

@@ -9,17 +9,23 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that change parts of the filter of a group, a webhook or another sink, or replace all of it. */
+/** The options that change parts of the filter of a group, a webhook or another sink. */
 public final class FilterChangeOptions {
 
     enum Part {
-        tables,
-        actions,
-        where
+        tables("--table"),
+        actions("--action"),
+        where("--where");
+
+        private final String option;
+
+        Part(String option) {
+            this.option = option;
+        }
     }
 
     @Option(
-            names = "--set-tables",
+            names = {"--table", "--set-tables"},
             paramLabel = "SCHEMA.TABLE",
             split = ",",
             description = "Only events of these tables, or of patterns such as public.* or tenant_*.orders."
@@ -27,7 +33,7 @@ public final class FilterChangeOptions {
     private @Nullable List<String> newTables;
 
     @Option(
-            names = "--set-actions",
+            names = {"--action", "--set-actions"},
             paramLabel = "ACTION",
             split = ",",
             description =
@@ -35,7 +41,7 @@ public final class FilterChangeOptions {
     private @Nullable List<String> newActions;
 
     @Option(
-            names = "--set-where",
+            names = {"--where", "--set-where"},
             paramLabel = "EXPRESSION",
             description = "Only events for which this condition is true. The rest of the filter stays.")
     private @Nullable String newWhere;
@@ -47,48 +53,23 @@ public final class FilterChangeOptions {
             description = "Remove this part of the filter: tables, actions or where. The rest stays.")
     private List<Part> cleared = List.of();
 
-    @Option(
-            names = "--table",
-            paramLabel = "SCHEMA.TABLE",
-            split = ",",
-            description = "As --set-tables, but replaces the whole filter.")
-    private List<String> tables = List.of();
-
-    @Option(
-            names = "--action",
-            paramLabel = "ACTION",
-            split = ",",
-            description = "As --set-actions, but replaces the whole filter.")
-    private List<String> actions = List.of();
-
-    @Option(
-            names = "--where",
-            paramLabel = "EXPRESSION",
-            description = "As --set-where, but replaces the whole filter. Without --table it selects all tables.")
-    private @Nullable String where;
-
     @Option(names = "--no-filter", description = "Remove the whole filter.")
     private boolean noFilter;
 
     public boolean isGiven() {
-        return changesParts() || replaces() || noFilter;
+        return changesParts() || noFilter;
     }
 
     /** @param present the group; it is asked for only if the options change parts of its filter */
     public GroupUpdate addTo(GroupUpdate update, Supplier<GroupInfo> present) {
-        if (noFilter && (replaces() || changesParts())) {
+        if (noFilter && changesParts()) {
             throw new CommandFailed(
                     ExitCode.USAGE, "--no-filter and a filter exclude each other", "give one of the two");
         }
         if (!changesParts()) {
-            return isGiven() ? update.filteredBy(tables, actions, where) : update;
+            return noFilter ? update.filteredBy(List.of(), List.of(), null) : update;
         }
-        if (replaces()) {
-            throw new CommandFailed(
-                    ExitCode.USAGE,
-                    "--table, --action and --where replace the whole filter, so they exclude a change of one part",
-                    "use only --set-tables, --set-actions, --set-where and --clear");
-        }
+        // It names all parts, because a leader of the release before this one would remove the others.
         GroupInfo group = present.get();
         String condition = part(Part.where, newWhere == null ? null : newWhere.strip(), group.where(), "");
         return update.filteredBy(
@@ -104,13 +85,13 @@ public final class FilterChangeOptions {
         if (cleared.contains(part)) {
             throw new CommandFailed(
                     ExitCode.USAGE,
-                    "--set-" + part + " and --clear " + part + " exclude each other",
+                    part.option + " and --clear " + part + " exclude each other",
                     "give one of the two");
         }
         // A variable that a script has not set must not select everything.
         if (given.equals(none)) {
             throw new CommandFailed(
-                    ExitCode.USAGE, "expected a value for --set-" + part, "to remove this part, give --clear " + part);
+                    ExitCode.USAGE, "expected a value for " + part.option, "to remove this part, give --clear " + part);
         }
         return given;
     }
@@ -119,7 +100,4 @@ public final class FilterChangeOptions {
         return newTables != null || newActions != null || newWhere != null || !cleared.isEmpty();
     }
 
-    private boolean replaces() {
-        return !tables.isEmpty() || !actions.isEmpty() || where != null;
-    }
 }

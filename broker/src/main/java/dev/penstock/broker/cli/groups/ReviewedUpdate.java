@@ -1,5 +1,6 @@
 package dev.penstock.broker.cli.groups;
 
+import dev.penstock.base.settings.MergePatch;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.cli.common.CommandFailed;
@@ -44,7 +45,8 @@ public final class ReviewedUpdate {
         }
         ObjectNode changed = present().json().deepCopy();
         ObjectMapper mapper = new ObjectMapper();
-        replaced.forEach(member -> changed.set(member, mapper.valueToTree(members.get(member))));
+        replaced.forEach(member ->
+                changed.set(member, MergePatch.applied(changed.path(member), mapper.valueToTree(members.get(member)))));
         Selection before = Selection.of(present());
         Selection after = Selection.of(new GroupInfo(changed));
         List<String> more = after.beyond(before);

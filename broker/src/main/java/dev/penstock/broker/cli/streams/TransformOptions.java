@@ -1,5 +1,7 @@
 package dev.penstock.broker.cli.streams;
 
+import dev.penstock.expressions.transforms.TransformJson;
+import dev.penstock.base.settings.MergePatch;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -153,14 +155,16 @@ public class TransformOptions {
     /**
      * Returns the change of a group's settings with these options.
      *
-     * @param present the group's transform; it is asked for only if the options add to it
+     * @param present the group's transform; it is asked for only if the options change it
      */
     public GroupUpdate with(SettingOptions settings, Supplier<Transform> present) {
-        if (!isGiven()) {
+        Object given = settings.given().get(GroupSettings.TRANSFORM.name());
+        if (!isGiven() && !(given instanceof ObjectNode)) {
             return settings.update();
         }
-        Object given = settings.given().get(GroupSettings.TRANSFORM.name());
-        return settings.update().transformedBy(addedTo(given == null ? present.get() : whole(given)));
+        JsonNode before = present.get().json();
+        JsonNode base = given == null ? before : TransformJson.changed(before, whole(given).json());
+        return settings.update().transformedBy(whole(MergePatch.replacing(before, addedTo(whole(base)).json())));
     }
 
     boolean isGiven() {

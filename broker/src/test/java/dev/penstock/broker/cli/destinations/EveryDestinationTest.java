@@ -107,18 +107,18 @@ class EveryDestinationTest {
     @Test
     void shouldChangeOnePartOfAFilterAndAskBeforeItAddsTables() {
         for (String update : List.of("sinks update copy ", "webhooks update hook ", "groups update hook ")) {
-            run(update + "--set-tables a.t --set-actions insert --clear where");
+            run(update + "--table a.t --set-actions insert --clear where");
 
-            CliRun narrowed = run(update + "--set-where record.n==7", SAYS_NO);
-            CliRun declined = run(update + "--where true", SAYS_NO);
-            CliRun scripted = run(update + "--where true", Optional.empty());
+            CliRun narrowed = run(update + "--where record.n==7", SAYS_NO);
+            CliRun declined = run(update + "--where true --clear tables", SAYS_NO);
+            CliRun scripted = run(update + "--where true --clear tables", Optional.empty());
 
             assertThat(narrowed.exitCode()).as(narrowed.err()).isZero();
             assertThat(declined.exitCode()).isOne();
             assertThat(scripted.err())
                     .contains(
                             "filter before:    insert of a.t where record.n==7",
-                            "filter after:     all tables where true",
+                            "filter after:     insert of all tables where true",
                             "get all tables");
         }
     }
@@ -134,6 +134,17 @@ class EveryDestinationTest {
         assertThat(run.err()).containsIgnoringWhitespaces("get the column x of a.t, and the column m of a.t");
         assertThat(client.group("hook").transform().toString())
                 .contains("{\"a.t\":[\"y\"]}", "{\"a.u\":[]}")
+                .doesNotContain("mask");
+    }
+
+    @Test
+    void shouldKeepTheRulesThatAGivenTransformDoesNotName() {
+        run("groups update hook --exclude a.t=x --mask a.t=m --allow-unknown");
+
+        run("groups update hook --transform {\"mask\":{\"a.t\":null},\"context\":false}");
+
+        assertThat(client.group("hook").transform().toString())
+                .contains("{\"a.t\":[\"x\"]}", "context")
                 .doesNotContain("mask");
     }
 
@@ -159,7 +170,6 @@ class EveryDestinationTest {
                 "--set-where ",
                 "--set-tables ,",
                 "--set-where true --clear where",
-                "--set-where true --table a.t",
                 "--clear where --no-filter",
                 "--clear all",
                 "--remove-rule a.t=x",

@@ -281,7 +281,7 @@ public record SinkApi(
     }
 
     private CompletableFuture<Response> update(Prefix<?> at, StoredSink sink, ObjectNode body) {
-        SinkService.Change change = requests().change(body, sink);
+        SinkService.Change change = requests().partialChange(body, sink);
         change.group()
                 .deadLetterGroup()
                 .ifPresent(target -> GroupMembers.checkDeadLetterGroup(groups, sink.name(), target));

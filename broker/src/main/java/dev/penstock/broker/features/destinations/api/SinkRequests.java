@@ -1,5 +1,10 @@
 package dev.penstock.broker.features.destinations.api;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Locale;
+import dev.penstock.sinks.types.webhook.EndpointSettings;
+import dev.penstock.broker.features.groups.api.PartialChange;
+import dev.penstock.base.settings.MergePatch;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.ports.DefaultStream;
@@ -38,7 +43,7 @@ record SinkRequests(SinkDestinations destinations, DefaultStream defaultStream) 
 
     /** The members of every change beside the settings. */
     record CommonChange(
-            @Doc("Replaces the filter for the events that the sink has not read yet.") @As(FilterMembers.class)
+            @Doc(PartialChange.OF_FILTER) @As(FilterMembers.class)
             Optional<EventFilter> filter) {}
 
     record Typed(String type) {}
@@ -81,6 +86,19 @@ record SinkRequests(SinkDestinations destinations, DefaultStream defaultStream) 
         RecordReader.readBeside(None.class, body, names(type.allSettings()));
         return new SinkService.Wanted(
                 "", "", type, GroupConfig.defaults(), SettingValues.read(type.allSettings(), body));
+    }
+
+    /** Reads a change that keeps the parts of the filter, the transform and the header fields that it does not name. */
+    SinkService.Change partialChange(ObjectNode request, StoredSink sink) {
+        ObjectNode whole = PartialChange.completed(request, sink.group().config());
+        String name = EndpointSettings.EVENT_HEADERS.name();
+        if (sink.row().isPresent() && request.get(name) instanceof ObjectNode given) {
+            ObjectNode headers = request.objectNode();
+            given.forEachEntry((header, value) -> headers.set(header.toLowerCase(Locale.ROOT), value));
+            JsonNode present = EndpointSettings.EVENT_HEADERS.shownIn(sink.group().config().settings()).orElseThrow();
+            whole.set(name, MergePatch.applied(present, headers));
+        }
+        return change(whole, sink);
     }
 
     SinkService.Change change(ObjectNode request, StoredSink sink) {

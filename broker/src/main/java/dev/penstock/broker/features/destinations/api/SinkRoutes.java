@@ -202,7 +202,7 @@ public final class SinkRoutes {
 
     private CompletableFuture<Reply<TestResult>> test(Call<None, SinkBodies.SinkChange> call) {
         StoredSink sink = at.sink(call);
-        SinkService.Change change = api.requests().change(call.body().json(), sink);
+        SinkService.Change change = api.requests().partialChange(call.body().json(), sink);
         return withPublication(call, sink.stream(), published -> service.test(sink, change, published));
     }
 

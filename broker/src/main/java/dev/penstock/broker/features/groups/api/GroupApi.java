@@ -5,6 +5,10 @@ import static dev.penstock.base.ports.ErrorCode.UNKNOWN_GROUP;
 import static dev.penstock.base.ports.ErrorCode.UNKNOWN_STREAM;
 import static dev.penstock.base.ports.ErrorCode.UPGRADE_UNFINISHED;
 
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.broker.http.bind.RecordReader;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.penstock.base.kinds.GroupDelivery;
@@ -87,12 +91,18 @@ record GroupApi(
             @JsonUnwrapped @As(Settings.class) SettingValues settings,
             @Doc("It cannot be changed.") Optional<GroupConfig.Ordering> ordering,
 
-            @Doc("Replaces the whole filter.") @As(FilterMembers.class)
+            @Doc(PartialChange.OF_FILTER) @As(FilterMembers.class)
             Optional<EventFilter> filter) {}
 
     static final class Settings extends SettingMembers.Given {
         Settings() {
             super(GroupSettings.ALL, true);
+        }
+
+        /** A transform that removes parts is valid only when it is completed. */
+        @Override
+        public SettingValues read(JsonNode object, String name) {
+            return super.read(PartialChange.completed((ObjectNode) object, GroupConfig.defaults()), name);
         }
     }
 
@@ -124,7 +134,7 @@ record GroupApi(
                         .returns(200, Group.class, "The changed group.")
                         .fails(UNKNOWN_GROUP, GROUP_CHANGED, UPGRADE_UNFINISHED, ErrorCode.RISK_NOT_ACCEPTED)
                         .handle(call ->
-                                update(call.exchange(), call.parameters().group(), call.body()))
+                                update(call.exchange(), call.parameters().group()))
                         .around(handler -> fresh.beforeChange("group", groups, readers, handler))
                         .onLeader(Repeat.SAFE),
                 API.delete(ONE, Access.admin())
@@ -193,8 +203,11 @@ record GroupApi(
         return Group.described(group, backfills, GroupProgress.Activity.of(group, groups.activities(), sampler));
     }
 
-    private CompletableFuture<Reply<Group>> update(Exchange exchange, String name, Update request) {
-        GroupChange change = GroupMembers.change(request.settings(), request.filter(), codec, name, groups.state(name));
+    private CompletableFuture<Reply<Group>> update(Exchange exchange, String name) {
+        Optional<GroupState> present = groups.state(name);
+        GroupConfig config = present.map(GroupState::config).orElseGet(GroupConfig::defaults);
+        Update request = RecordReader.read(Update.class, PartialChange.completed(exchange.request().json(), config), "");
+        GroupChange change = GroupMembers.change(request.settings(), request.filter(), codec, name, present);
         change.deadLetterGroup().ifPresent(target -> GroupMembers.checkDeadLetterGroup(groups, name, target));
         CompletableFuture<Void> allowed = request.ordering()
                 .map(ordering -> requireOrdering(name, ordering))

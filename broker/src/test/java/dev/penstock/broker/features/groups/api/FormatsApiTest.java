@@ -100,7 +100,7 @@ class FormatsApiTest extends OnTestNode {
         assertThat(created.get("path").asText()).isEqualTo("record.id");
         assertThat(created.get("event_headers")).hasToString(json("{'a':'id'}"));
         assertThat(changed.has("path")).isFalse();
-        assertThat(changed.get("event_headers")).hasToString(json("{'b':'offset'}"));
+        assertThat(changed.get("event_headers")).hasToString(json("{'a':'id','b':'offset'}"));
         assertThat(ok(call(
                                 "POST",
                                 "/v1/webhooks",

@@ -121,13 +121,13 @@ public final class EndpointSettings {
                     "Expression for a path that is appended to the URL, such as '/orders/' + record.id.")
             .byDefault("", "the URL as it is");
 
-    static final Setting<Map<String, ValueExpression>> EVENT_HEADERS = Setting.tagged(
+    public static final Setting<Map<String, ValueExpression>> EVENT_HEADERS = Setting.tagged(
                     3,
                     Feature.WEBHOOK_OPTIONS,
                     "event_headers",
                     ValueType.json(
                             "type: object, maxProperties: " + HeaderNames.MAX_HEADERS
-                                    + ", additionalProperties: { type: string }",
+                                    + ", additionalProperties: { type: [string, 'null'] }",
                             EndpointSettings::headers,
                             EndpointSettings::written),
                     "Header fields with an expression for each value, such as {\"idempotency-key\":\"id\"}.")

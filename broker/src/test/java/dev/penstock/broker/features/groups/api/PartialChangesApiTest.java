@@ -1,0 +1,69 @@
+package dev.penstock.broker.features.groups.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.broker.http.Json;
+import dev.penstock.broker.http.OnTestNode;
+import dev.penstock.broker.http.RawClient;
+import dev.penstock.broker.http.TestNode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PartialChangesApiTest extends OnTestNode {
+
+    private static final String FILTER = "{'tables':['a.t'],'actions':['insert'],'where':'true'}";
+    private static final String TRANSFORM = "{'exclude':{'a.t':['x']},'format':'row','allow_unknown':true}";
+
+    @BeforeEach
+    void haveWebhook() throws IOException {
+        call("POST", "/v1/webhooks", "{'name':'hook','url':'" + node.uri() + "'}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {'where':'false'}           | {'tables':['a.t'],'actions':['insert'],'where':'false'}
+            {'tables':['a.u']}          | {'tables':['a.u'],'actions':['insert'],'where':'true'}
+            {'actions':[],'where':null} | {'tables':['a.t']}
+            {'tables':null,'where':''}  | {'actions':['insert']}
+            {}                          | {}
+            """)
+    void shouldKeepThePartsOfAFilterThatItDoesNotName(String change, String after) throws IOException {
+        assertChanges("filter", FILTER, change, after);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {'body':'action'}                        | {'exclude':{'a.t':['x']},'body':'action','allow_unknown':true}
+            {'exclude':{'a.*':['y']},'format':null}  | {'exclude':{'a.t':['x'],'a.*':['y']},'allow_unknown':true}
+            {'exclude':{'a.t':null}}                 | {'format':'row','allow_unknown':true}
+            {'exclude':{},'mask':{'a.t':['x']}}      | {'mask':{'a.t':['x']},'format':'row','allow_unknown':true}
+            """)
+    void shouldKeepThePartsOfATransformThatItDoesNotName(String change, String after) throws IOException {
+        call("PATCH", "/v1/groups/hook", "{'filter':" + FILTER + "}");
+
+        assertChanges("transform", TRANSFORM, change, after);
+    }
+
+    private void assertChanges(String member, String before, String change, String after) throws IOException {
+        for (String kind : new String[] {"groups", "webhooks", "sinks"}) {
+            call("PATCH", "/v1/groups/hook", "{'" + member + "':{}}");
+            call("PATCH", "/v1/groups/hook", "{'" + member + "':" + before + "}");
+
+            call("PATCH", "/v1/" + kind + "/hook", "{'" + member + "':" + change + "}");
+
+            assertThat(call("GET", "/v1/groups/hook", "").get(member))
+                    .as(kind)
+                    .isEqualTo(Json.object(after.replace('\'', '"').getBytes(StandardCharsets.UTF_8)));
+        }
+    }
+
+    private JsonNode call(String method, String path, String body) throws IOException {
+        RawClient.RawResponse response = client.call(method, path, TestNode.ADMIN, body.replace('\'', '"'));
+        assertThat(response.status()).as(response.text()).isBetween(200, 201);
+        return Json.trustedObject(response.body());
+    }
+}
