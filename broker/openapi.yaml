@@ -8331,7 +8331,7 @@ components:
           description: "The lifetime of the token, at most a day. The default is `10m`."
         filter:
           $ref: "#/components/schemas/Filter"
-          description: The events that the token can read.
+          description: "The events that the token can read. It must have `tables`, unless its only action is `message`."
         transform:
           $ref: "#/components/schemas/Transform"
           description: What the token shows of each event.
@@ -8502,7 +8502,7 @@ components:
           - dead
         reason:
           type: string
-          description: "It is `max_deliveries`, `transform_failed`, or `rejected` by a sink."
+          description: "It is `max_deliveries`, `filter_failed`, `transform_failed`, or `rejected` by a sink."
         delivery_count:
           type: integer
           format: int32
@@ -10127,7 +10127,7 @@ components:
           description: It cannot be changed.
         filter:
           $ref: "#/components/schemas/Filter"
-          description: Replaces the whole filter.
+          description: "Changes the parts of the filter that it names. An empty part removes that part, and `{}` removes the whole filter."
       additionalProperties: false
     GroupList:
       type: object
@@ -10439,7 +10439,7 @@ components:
           format: date-time
         filter_error:
           type: string
-          description: Why the filter of the group has failed on the event.
+          description: Never present. An event on which the filter fails becomes a dead letter.
         event:
           $ref: "#/components/schemas/EventOrMessage"
       required:
@@ -12527,7 +12527,9 @@ components:
           - "null"
           maxProperties: 20
           additionalProperties:
-            type: string
+            type:
+            - string
+            - "null"
           description: "Header fields with an expression for each value, such as {\"idempotency-key\":\"id\"}. Default: {}."
         envelope:
           type:
@@ -12694,7 +12696,9 @@ components:
           type: object
           maxProperties: 20
           additionalProperties:
-            type: string
+            type:
+            - string
+            - "null"
           description: "Header fields with an expression for each value, such as {\"idempotency-key\":\"id\"}. Default: {}."
         envelope:
           type: string
@@ -14244,7 +14248,7 @@ components:
       properties:
         filter:
           $ref: "#/components/schemas/Filter"
-          description: Replaces the filter for the events that the sink has not read yet.
+          description: "Changes the parts of the filter that it names. An empty part removes that part, and `{}` removes the whole filter."
         timeout:
           anyOf:
           - $ref: "#/components/schemas/DurationInput"
@@ -15731,12 +15735,13 @@ components:
           description: The members that the key may not see. Missing if there are none.
     TransformError:
       type: object
-      description: "Only if a reader's transform has failed on the event. The action is then `error`, and the record is null."
+      description: "Only if a reader's filter or transform has failed on the event. The action is then `error`, and the record is null."
       properties:
         code:
           type: string
           enum:
           - TRANSFORM_FAILED
+          - FILTER_FAILED
         detail:
           type: string
       required:
@@ -15820,7 +15825,9 @@ components:
           - "null"
           maxProperties: 20
           additionalProperties:
-            type: string
+            type:
+            - string
+            - "null"
           description: "Header fields with an expression for each value, such as {\"idempotency-key\":\"id\"}. Default: {}."
         envelope:
           type:
@@ -16175,7 +16182,9 @@ components:
           type: object
           maxProperties: 20
           additionalProperties:
-            type: string
+            type:
+            - string
+            - "null"
           description: "Header fields with an expression for each value, such as {\"idempotency-key\":\"id\"}."
         envelope:
           type: string
@@ -16402,7 +16411,7 @@ components:
       properties:
         filter:
           $ref: "#/components/schemas/Filter"
-          description: Replaces the filter for the events that the sink has not read yet.
+          description: "Changes the parts of the filter that it names. An empty part removes that part, and `{}` removes the whole filter."
         url:
           type: string
           description: "URL of the endpoint, with http or https."
@@ -16462,7 +16471,9 @@ components:
           - "null"
           maxProperties: 20
           additionalProperties:
-            type: string
+            type:
+            - string
+            - "null"
           description: "Header fields with an expression for each value, such as {\"idempotency-key\":\"id\"}. Null restores the default."
         envelope:
           type:

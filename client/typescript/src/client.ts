@@ -196,7 +196,7 @@ export class PenstockClient<T extends object = Record<string, Row>> {
         }
     }
 
-    /** A token with which a browser can follow a stream, as far as the filter selects it and the transform shows it. */
+    /** A token with which a browser can follow a stream, as far as the filter selects it and the transform shows it. The filter must name tables. */
     createStreamToken(
         stream: string,
         options: {expires_in?: Duration; filter?: Filter; transform?: Transform; accept?: readonly Risk[]} = {},

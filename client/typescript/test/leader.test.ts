@@ -25,7 +25,7 @@ test('requests that the leader handles go to its URL, also when it changes', asy
 
     asked.length = 0;
     await client.createGroup({name: 'work'});
-    await client.createStreamToken('main');
+    await client.createStreamToken('main', {filter: {tables: ['public.orders']}});
     await client.send('tasks', '');
     assert.deepEqual([asked[0], asked[2]], ['c /v1/groups', 'c /']);
 });

@@ -30,7 +30,8 @@ class Program {
         var page = streams.describeStreamWithHttpInfo("main", "-1", "long-poll", null, null, null, null, null, null, null, null, null, null);
         expect(true, page.getData() instanceof List);
         expect(1, page.getHeaders().get("stream-next-offset").size());
-        expect(false, streams.createStreamToken("main", new CreateStreamTokenRequest()).getToken().isEmpty());
+        var ofOrders = new CreateStreamTokenRequest().filter(new Filter().tables(List.of("public.orders")));
+        expect(false, streams.createStreamToken("main", ofOrders).getToken().isEmpty());
         expect(3, new NodeApi(CLIENT).describeCluster().getNodes().size());
         try {
             groups.describeGroup("no-such-group");

@@ -35,7 +35,7 @@ public final class StreamTokens {
     /**
      * Makes a token that shows the events which the filter selects, as the transform leaves them.
      *
-     * @param filter tables, actions, filter expression and accepted risks; other settings are ignored
+     * @param filter tables, actions, filter expression and accepted risks; other settings are ignored. It must name tables, and {@code *.*} grants all
      * @param life at most a day
      */
     public Issued create(String stream, GroupSpec filter, Transform transform, Duration life) {

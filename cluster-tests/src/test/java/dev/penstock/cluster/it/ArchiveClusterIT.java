@@ -326,7 +326,7 @@ class ArchiveClusterIT extends OnBackedUpCluster {
         PenstockClient asReader = new PenstockClient(cluster.urls(), reader, ClientOptions.defaults());
         assertThat(asReader.streams()).extracting(StreamInfo::name).containsExactly("main", "main.all");
         String token = asReader.streamTokens()
-                .create("main", GroupSpec.named("any"), Transform.none(), Duration.ofHours(1))
+                .create("main", GroupSpec.named("any").ofTables(List.of("*.*")), Transform.none(), Duration.ofHours(1))
                 .token();
         assertThat(HttpClient.newHttpClient()
                         .send(

@@ -31,7 +31,7 @@ class TransformCommandsTest extends OnFakeApi {
     }
 
     @Test
-    void shouldAddToTheTransformOfAGroupUnlessAWholeOneIsGiven() {
+    void shouldAddToTheTransformOfAGroupOrRemoveIt() {
         api.responses("GET /v1/groups/g", GROUP).responses("PATCH /v1/groups/g", GROUP);
 
         run("groups", "update", "g", "--json", "--mask", "a.t=m", "--body", "record");
@@ -43,7 +43,7 @@ class TransformCommandsTest extends OnFakeApi {
                         added -> assertThat(added)
                                 .endsWith(
                                         json(
-                                                "{'transform':{'exclude':{'a.t':['pw']},'mask':{'a.t':['m']},'body':'record'}}")),
+                                                "{'transform':{'exclude':{'a.t':['pw']},'mask':{'a.t':['m']},'body':'record','format':null}}")),
                         replaced -> assertThat(replaced).endsWith(json("{'transform':{}}")));
     }
 
@@ -84,10 +84,10 @@ class TransformCommandsTest extends OnFakeApi {
     void shouldPrintATokenWithATransform() {
         api.responses("POST /v1/streams/main/tokens", json("201{'token':'a.b.c','expires_at':'2026-11-21T11:00:00Z'}"));
 
-        CliRun run = run("streams", "token", "main", "--include", "a.t=id", "--expires-in", "1m");
+        CliRun run = run("streams", "token", "main", "--table", "a.t", "--include", "a.t=id", "--expires-in", "1m");
 
         assertThat(run.out()).isEqualTo("a.b.c\n");
         assertThat(api.asked().get(0))
-                .endsWith(json("{'expires_in':'60s','filter':{},'transform':{'include':{'a.t':['id']}}}"));
+                .endsWith(json("{'expires_in':'60s','filter':{'tables':['a.t']},'transform':{'include':{'a.t':['id']}}}"));
     }
 }

@@ -192,7 +192,7 @@ class DocumentsIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            {}                                  | &tables=documents.order_docs | false
+            {'tables':['*.*']}                  | &tables=documents.order_docs | false
             {'tables':['documents.*']}          | &tables=documents.order_docs | false
             {'tables':['documents.order_docs']} | ``                           | true
             {'tables':['documents.order_docs']} | &actions=read                | true

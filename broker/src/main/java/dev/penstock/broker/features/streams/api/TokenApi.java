@@ -4,6 +4,7 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 import static dev.penstock.base.ports.ErrorCode.UNKNOWN_STREAM;
 import static dev.penstock.broker.features.streams.api.StreamApi.API;
 
+import dev.penstock.storage.model.Action;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.ErrorCode;
@@ -49,7 +50,7 @@ record TokenApi(StreamTokens tokens, AppliedState state, LeaderWarnings warnings
             @Doc("The lifetime of the token, at most a day.") @Default("10m") @Range(max = MAX_LIFE_MILLIS)
             Duration expiresIn,
 
-            @Doc("The events that the token can read.") @As(FilterMembers.class)
+            @Doc("The events that the token can read. It must have `tables`, unless its only action is `message`.") @As(FilterMembers.class)
             Optional<EventFilter> filter,
 
             @Doc("What the token shows of each event.") @As(TransformCodec.class)
@@ -115,9 +116,13 @@ record TokenApi(StreamTokens tokens, AppliedState state, LeaderWarnings warnings
     private static EventFilter checked(EventFilter filter) {
         try {
             EventSelector.of(EventFilter.ALL, filter, true);
-            return filter;
         } catch (IllegalArgumentException wrong) {
             throw HttpFailure.invalid(String.valueOf(wrong.getMessage()));
         }
+        if (filter.tables().isEmpty() && !filter.actions().equals(List.of(Action.MESSAGE.word()))) {
+            throw HttpFailure.invalid("expected the tables that the token may read, in 'filter.tables' or with --table,"
+                    + " because its holder can read all of their stored events; the pattern *.* grants every table");
+        }
+        return filter;
     }
 }

@@ -19,7 +19,8 @@ class PartialChangesApiTest extends OnTestNode {
     private static final String TRANSFORM = "{'exclude':{'a.t':['x']},'format':'row','allow_unknown':true}";
 
     @BeforeEach
-    void haveWebhook() throws IOException {
+    void haveConsumers() throws IOException {
+        call("POST", "/v1/groups", "{'name':'g'}");
         call("POST", "/v1/webhooks", "{'name':'hook','url':'" + node.uri() + "'}");
     }
 
@@ -43,20 +44,18 @@ class PartialChangesApiTest extends OnTestNode {
             {'exclude':{},'mask':{'a.t':['x']}}      | {'mask':{'a.t':['x']},'format':'row','allow_unknown':true}
             """)
     void shouldKeepThePartsOfATransformThatItDoesNotName(String change, String after) throws IOException {
-        call("PATCH", "/v1/groups/hook", "{'filter':" + FILTER + "}");
-
         assertChanges("transform", TRANSFORM, change, after);
     }
 
     private void assertChanges(String member, String before, String change, String after) throws IOException {
-        for (String kind : new String[] {"groups", "webhooks", "sinks"}) {
-            call("PATCH", "/v1/groups/hook", "{'" + member + "':{}}");
-            call("PATCH", "/v1/groups/hook", "{'" + member + "':" + before + "}");
+        for (String path : new String[] {"/v1/groups/g", "/v1/webhooks/hook", "/v1/sinks/hook"}) {
+            call("PATCH", path, "{'" + member + "':{}}");
+            call("PATCH", path, "{'" + member + "':" + before + "}");
 
-            call("PATCH", "/v1/" + kind + "/hook", "{'" + member + "':" + change + "}");
+            JsonNode changed = call("PATCH", path, "{'" + member + "':" + change + "}");
 
-            assertThat(call("GET", "/v1/groups/hook", "").get(member))
-                    .as(kind)
+            assertThat(changed.findValue(member))
+                    .as(path)
                     .isEqualTo(Json.object(after.replace('\'', '"').getBytes(StandardCharsets.UTF_8)));
         }
     }

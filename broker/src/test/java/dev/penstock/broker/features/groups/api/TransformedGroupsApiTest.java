@@ -283,7 +283,7 @@ class TransformedGroupsApiTest extends OnTestNode {
                 call("POST", "/v1/groups", "{'name':'h'," + wrong + "}"),
                 call("POST", "/v1/webhooks", "{'name':'h','url':'" + node.uri() + "'," + wrong + "}"),
                 call("PATCH", "/v1/groups/g", "{" + wrong + "}"),
-                call("POST", "/v1/streams/main/tokens", "{" + wrong + "}"),
+                call("POST", "/v1/streams/main/tokens", "{'filter':{'tables':['*.*']}," + wrong + "}"),
                 call("POST", "/v1/transforms/test", "{" + wrong + "}"))) {
             assertThat(refused.status()).as(refused.text()).isEqualTo(400);
             assertThat(refused.text()).contains("did you mean line?");

@@ -105,7 +105,7 @@ class AuditApiTest extends OnTestNode {
         String made = node.keys.list().get(0).key().id();
         client.call("DELETE", "/v1/keys/" + made + "?secret=previous", TestNode.ADMIN, "");
         client.call("DELETE", "/v1/keys/nobody", TestNode.ADMIN, "");
-        client.call("POST", "/v1/streams/main/tokens", TestNode.ADMIN, "{}");
+        client.call("POST", "/v1/streams/main/tokens", TestNode.ADMIN, "{\"filter\":{\"tables\":[\"*.*\"]}}");
         client.sqs("DeleteQueue", TestNode.ADMIN, "{\"QueueUrl\":\"http://h/1/orders\"}");
         client.call("POST", "/?Action=DeleteQueue&QueueUrl=http://h/1/other", TestNode.ADMIN, "");
         // and no look
@@ -195,8 +195,8 @@ class AuditApiTest extends OnTestNode {
     void shouldNotLetTokensHideAdministrativeChanges() throws IOException {
         client.call("POST", "/v1/groups", TestNode.ADMIN, "{\"name\":\"orders\"}");
         for (int i = 0; i < 60; i++) {
-            client.call("POST", "/v1/streams/main/tokens", TestNode.READER, "{}");
-            client.call("POST", "/v1/streams/main/tokens", TestNode.ADMIN, "{}");
+            client.call("POST", "/v1/streams/main/tokens", TestNode.READER, "{\"filter\":{\"tables\":[\"*.*\"]}}");
+            client.call("POST", "/v1/streams/main/tokens", TestNode.ADMIN, "{\"filter\":{\"tables\":[\"*.*\"]}}");
         }
 
         assertThat(entries(""))

@@ -76,7 +76,8 @@ class ContextApiTest extends OnTestNode {
     }
 
     private JsonNode browse(String granted, String query) throws IOException {
-        String token = ok(post(STREAM + "/tokens", "{'transform':" + granted + "}"))
+        String all = "'filter':{'tables':['*.*'],'actions':['insert','update','delete','message']}";
+        String token = ok(post(STREAM + "/tokens", "{" + all + ",'transform':" + granted + "}"))
                 .get("token")
                 .asText();
         return ok(client.send("GET " + STREAM + "?token=" + token + query + " HTTP/1.1\r\nHost: n\r\n\r\n")

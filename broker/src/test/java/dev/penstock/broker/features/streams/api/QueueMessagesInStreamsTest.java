@@ -2,6 +2,14 @@ package dev.penstock.broker.features.streams.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.storage.model.TableVersion;
+import dev.penstock.expressions.transforms.Transform;
+import dev.penstock.storage.model.EventFilter;
+import dev.penstock.broker.http.auth.StreamToken;
+import dev.penstock.broker.http.auth.StreamTokens;
+import dev.penstock.broker.http.auth.ApiKey;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.http.OnTestNode;
@@ -37,6 +45,14 @@ class QueueMessagesInStreamsTest extends OnTestNode {
         return "&token=" + new ObjectMapper().readTree(response).get("token").asText();
     }
 
+    /** Returns a token without a filter, as an earlier release has issued it. */
+    private String tokenOfAll() {
+        ApiKey reader = TestNode.KEYS.stream().filter(key -> key.id().equals("READER")).findFirst().orElseThrow();
+        StreamTokens tokens = new StreamTokens(TestNode.CLUSTER_SECRET.getBytes(StandardCharsets.UTF_8), node.clock);
+        Instant expires = tokens.now().plusSeconds(600);
+        return "&token=" + tokens.issue(reader, new StreamToken("main", EventFilter.ALL, Transform.NONE, expires, TableVersion.NONE, true));
+    }
+
     private RawClient.RawResponse asBrowser(String query) throws IOException {
         return client.send("GET " + STREAM + "?offset=-1" + query + " HTTP/1.1\r\nHost: n\r\n\r\n")
                 .response();
@@ -49,7 +65,7 @@ class QueueMessagesInStreamsTest extends OnTestNode {
     @ParameterizedTest
     @ValueSource(strings = {"", "&live=long-poll"})
     void shouldLeaveThemOutForATokenWithoutAFilter(String live) throws IOException {
-        assertThat(asBrowser(live + token("{}")).text())
+        assertThat(asBrowser(live + tokenOfAll()).text())
                 .contains("greeting", "last")
                 .doesNotContain("salary", "letter");
     }
@@ -57,7 +73,7 @@ class QueueMessagesInStreamsTest extends OnTestNode {
     @ParameterizedTest
     @ValueSource(strings = {"sse", "ndjson"})
     void shouldLeaveThemOutOfALiveStream(String live) throws IOException {
-        asBrowser("&live=" + live + token("{}"));
+        asBrowser("&live=" + live + tokenOfAll());
         String before = client.until("last");
 
         node.groups.message("penstock:q:payroll", "bonus");
@@ -69,7 +85,7 @@ class QueueMessagesInStreamsTest extends OnTestNode {
 
     @Test
     void shouldNotLetABrowserNameThemItself() throws IOException {
-        assertThat(asBrowser("&actions=message" + token("{}")).text())
+        assertThat(asBrowser("&actions=message" + tokenOfAll()).text())
                 .contains("greeting")
                 .doesNotContain("salary", "letter");
     }

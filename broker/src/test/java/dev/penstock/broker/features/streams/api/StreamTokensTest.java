@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StreamTokensTest extends OnTestNode {
 
     private static final String STREAM = "/v1/streams/main";
+    private static final String ALL_TABLES = "{\"filter\":{\"tables\":[\"*.*\"]}}";
 
     private String token(String authorization, String body) throws IOException {
         RawClient.RawResponse response = client.call("POST", STREAM + "/tokens", authorization, body);
@@ -47,10 +48,10 @@ class StreamTokensTest extends OnTestNode {
 
     @Test
     void shouldReadOneStreamAndNothingElse() throws IOException {
-        node.log.append(1);
-        String query = "token=" + token(TestNode.READER, "");
+        haveOrders();
+        String query = "token=" + token(TestNode.READER, ALL_TABLES);
 
-        assertThat(get(STREAM + "?" + query).text()).startsWith("[{\"id\":\"e0\"");
+        assertThat(get(STREAM + "?" + query).text()).contains("\"id\":1,");
         assertThat(get("/v1/streams/x?" + query).status()).isEqualTo(403);
         for (String other : List.of(
                 "/v1/streams",
@@ -67,7 +68,7 @@ class StreamTokensTest extends OnTestNode {
 
     @Test
     void shouldEndWithItsTime() throws IOException {
-        String query = "token=" + token(TestNode.READER, "{\"expires_in\":\"1m\"}");
+        String query = "token=" + token(TestNode.READER, "{\"expires_in\":\"1m\",\"filter\":{\"tables\":[\"*.*\"]}}");
         get(STREAM + "?live=ndjson&" + query);
 
         node.clock.by = Duration.ofMinutes(1);
@@ -90,7 +91,7 @@ class StreamTokensTest extends OnTestNode {
     void shouldEndWithTheSecretThatMadeIt() throws IOException {
         KeyService.Issued key =
                 node.keys.create(Optional.of("PAGE"), List.of("read:main")).join();
-        String query = "token=" + token("Bearer PAGE." + key.secret(), "");
+        String query = "token=" + token("Bearer PAGE." + key.secret(), ALL_TABLES);
         get(STREAM + "?live=ndjson&" + query);
 
         node.keys.rotate("PAGE", 0).join();
@@ -113,7 +114,7 @@ class StreamTokensTest extends OnTestNode {
 
     @Test
     void shouldRefuseATokenThatWasChanged() throws IOException {
-        String token = token(TestNode.READER, "");
+        String token = token(TestNode.READER, ALL_TABLES);
         int at = token.indexOf('.') + 5;
         char other = token.charAt(at) == 'A' ? 'B' : 'A';
 
@@ -128,7 +129,7 @@ class StreamTokensTest extends OnTestNode {
     @Test
     void shouldShowWhatTheTokensFilterLetsThrough() throws IOException {
         haveOrders();
-        String query = "token=" + token(TestNode.READER, "{\"filter\":{\"where\":\"record.amount > 10\"}}");
+        String query = "token=" + token(TestNode.READER, "{\"filter\":{\"tables\":[\"*.*\"],\"where\":\"record.amount > 10\"}}");
 
         assertThat(get(STREAM + "?offset=-1&" + query).text())
                 .contains("\"id\":1,", "\"id\":2,")
@@ -151,8 +152,8 @@ class StreamTokensTest extends OnTestNode {
                 .response();
 
         assertThat(client.until("true}\n\n"))
-                .contains("id: 0000000000000003\nevent: data\ndata: [{", "\"id\":2,", "a lot")
-                .doesNotContain("\"id\":1,", "\"id\":4}");
+                .contains("id: 0000000000000003\nevent: data\ndata: [{", "\"id\":2,", "FILTER_FAILED")
+                .doesNotContain("\"id\":1,", "a lot", "\"id\":4}");
     }
 
     @ParameterizedTest
@@ -178,6 +179,9 @@ class StreamTokensTest extends OnTestNode {
             value = {
                 "{\"expires_in\":\"2d\"} | a duration of at most 86400s",
                 "{\"filter\":{\"where\":\"record.a & 1\"}} | line 1, column 10: expected &&",
+                "{} | expected the tables that the token may read",
+                "{\"filter\":{\"tables\":[],\"where\":\"record.id == 1\"}} | the pattern *.* grants every table",
+                "{\"filter\":{\"actions\":[\"message\",\"insert\"]}} | expected the tables",
                 "{\"expires\":1} | unknown member 'expires'"
             })
     void shouldSayWhatIsWrongWithATokenThatIsWanted(String body, String detail) throws IOException {

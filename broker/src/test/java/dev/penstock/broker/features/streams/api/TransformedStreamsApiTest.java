@@ -49,7 +49,8 @@ class TransformedStreamsApiTest extends OnTestNode {
     }
 
     private String token(String members) throws IOException {
-        return post(STREAM + "/tokens", "{" + members + "}").get("token").asText();
+        String filter = members.contains("'filter'") ? "" : "'filter':{'tables':['*.*']},";
+        return post(STREAM + "/tokens", "{" + filter + members + "}").get("token").asText();
     }
 
     private RawClient.RawResponse browse(String token, String query) throws IOException {
@@ -72,8 +73,8 @@ class TransformedStreamsApiTest extends OnTestNode {
 
     @Test
     void shouldLetTheHolderOfATokenProbeOnlyWhatTheTokenShows() throws IOException {
-        String plain = token("");
-        String hiding = token("'transform':" + HIDING + ",'filter':{'where':'record.note != null'}");
+        String plain = token("'expires_in':'10m'");
+        String hiding = token("'transform':" + HIDING + ",'filter':{'tables':['*.*'],'where':'record.note != null'}");
         String masking = token("'transform':{'mask':{'*.users':['id','note']},'rename':{'*.users':{'status':'s'}}}");
 
         // The results of the same expression on the stored events are cached.
@@ -109,7 +110,7 @@ class TransformedStreamsApiTest extends OnTestNode {
         String request = "GET " + STREAM + "?live=ndjson&offset=now&token=";
         try (RawClient plain = node.connect();
                 RawClient hiding = node.connect()) {
-            plain.send(request + token("") + live).until("\r\n\r\n");
+            plain.send(request + token("'expires_in':'10m'") + live).until("\r\n\r\n");
             hiding.send(request + token("'transform':{'mask':{'*.*':['note']}}") + live)
                     .until("\r\n\r\n");
 
