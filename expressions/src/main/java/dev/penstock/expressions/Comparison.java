@@ -88,7 +88,7 @@ final class Comparison {
     }
 
     /** True, false, null where one side is null, or a failure. The places are those of the operands. */
-    Value test(Op op, Value left, Value right, String leftPlace, String rightPlace) {
+    Value test(Op op, Value left, Value right, String leftPlace, String rightPlace, boolean needsSameTypes) {
         if (left instanceof Value.Failed failed) {
             return failed;
         }
@@ -98,7 +98,7 @@ final class Comparison {
         if (left.isMissing() || right.isMissing()) {
             return Value.Missing.NULL;
         }
-        Operands operands = new Operands(op, left, right, leftPlace, rightPlace);
+        Operands operands = new Operands(op, left, right, leftPlace, rightPlace, needsSameTypes);
         return switch (mode) {
             case NUMBER -> operands.asNumbers();
             case TIME -> operands.asTimes();
@@ -166,7 +166,8 @@ final class Comparison {
         return operands.asTexts();
     }
 
-    private record Operands(Op op, Value left, Value right, String leftPlace, String rightPlace) {
+    private record Operands(
+            Op op, Value left, Value right, String leftPlace, String rightPlace, boolean needsSameTypes) {
 
         /** True if both are written like a uuid, in either case. */
         boolean areUuids() {
@@ -221,7 +222,7 @@ final class Comparison {
         /** Values of different types are not equal, but they have no order. */
         private Value ofDifferentTypes(boolean onTheLeft, String wanted) {
             boolean areStructures = Conversion.text(left) == null && Conversion.text(right) == null;
-            if (op.isEquality() && !areStructures) {
+            if (op.isEquality() && !areStructures && !needsSameTypes) {
                 return Value.Bool.of(op == Op.NOT_EQUAL);
             }
             Value value = onTheLeft ? left : right;

@@ -24,6 +24,7 @@ final class Evaluation {
     private final Map<Fragment, MemberTree> trees;
     private final Value[] slots;
     private final Steps steps = new Steps();
+    private boolean needsSameTypes;
     private int fragmentsRead;
     private long bytesRead;
     private @Nullable List<String> unchanged;
@@ -37,6 +38,16 @@ final class Evaluation {
         this.event = event;
         this.trees = trees;
         this.slots = FragmentReader.slots(slotCount);
+    }
+
+    /** Lets every comparison of different types fail. */
+    Evaluation withSameTypes() {
+        needsSameTypes = true;
+        return this;
+    }
+
+    boolean needsSameTypes() {
+        return needsSameTypes;
     }
 
     EventValues event() {

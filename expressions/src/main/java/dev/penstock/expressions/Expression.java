@@ -201,7 +201,8 @@ sealed interface Expression
             implements Condition {
         @Override
         public Value on(Evaluation evaluation) {
-            return comparison.test(op, left.on(evaluation), right.on(evaluation), leftPlace, rightPlace);
+            return comparison.test(
+                    op, left.on(evaluation), right.on(evaluation), leftPlace, rightPlace, evaluation.needsSameTypes());
         }
     }
 
@@ -268,7 +269,9 @@ sealed interface Expression
             Value result = Value.Bool.FALSE;
             for (int i = 0; i < values.size() && result == Value.Bool.FALSE; i++) {
                 evaluation.steps().take(1);
-                result = comparisons.get(i).test(Op.EQUAL, value, values.get(i), place, place);
+                result = comparisons
+                        .get(i)
+                        .test(Op.EQUAL, value, values.get(i), place, place, evaluation.needsSameTypes());
             }
             return result;
         }
@@ -293,7 +296,8 @@ sealed interface Expression
             Value result = Value.Bool.FALSE;
             for (Value element : elements.values()) {
                 evaluation.steps().take(1);
-                Value same = comparison.test(Op.EQUAL, element, value, array.place(), place);
+                Value same =
+                        comparison.test(Op.EQUAL, element, value, array.place(), place, evaluation.needsSameTypes());
                 if (same == Value.Bool.TRUE) {
                     return same;
                 }

@@ -80,7 +80,9 @@ record ShapeEvaluation(EventShape shape) {
         if (isMissing(left) || isMissing(right)) {
             return Outcomes.NULL;
         }
-        return left == null || right == null ? Outcomes.ANY : Outcomes.of(comparison.test(op, left, right, "", ""));
+        return left == null || right == null
+                ? Outcomes.ANY
+                : Outcomes.of(comparison.test(op, left, right, "", "", false));
     }
 
     private Outcomes in(Expression.In in) {

@@ -198,8 +198,17 @@ public final class Where {
                 : new FilterResult(result.verdict(), result.reason(), result.cost() * readings.size(), result.unsent());
     }
 
+    /** Also fails if the result depends on values that are unequal only because their types differ. */
+    public FilterResult evaluateWithSameTypes(EventAt event) {
+        FilterResult result = evaluateOnce(event, new Evaluation(event, members, slots).withSameTypes());
+        return result.verdict() == Verdict.FAILED ? result : evaluate(event);
+    }
+
     private FilterResult evaluateOnce(EventAt event) {
-        Evaluation evaluation = new Evaluation(event, members, slots);
+        return evaluateOnce(event, new Evaluation(event, members, slots));
+    }
+
+    private FilterResult evaluateOnce(EventAt event, Evaluation evaluation) {
         Value value;
         try {
             value = truth(expression, evaluation);

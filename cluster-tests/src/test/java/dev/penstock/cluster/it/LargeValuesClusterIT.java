@@ -201,7 +201,8 @@ class LargeValuesClusterIT {
         until(() ->
                 client.alerts().list().toString().matches(".*values_omitted.*public.videos.body.*public.logs.body.*"));
         until(() -> {
-            assertThat(client.receive("filtered", ReceiveOptions.upTo(1)).messages()).isEmpty();
+            assertThat(client.receive("filtered", ReceiveOptions.upTo(1)).messages())
+                    .isEmpty();
             return client.deadLetters("filtered").list(null, 1, false).letters().stream()
                     .anyMatch(letter -> letter.lastError().contains("too large"));
         });

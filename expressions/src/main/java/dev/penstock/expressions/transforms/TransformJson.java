@@ -1,9 +1,9 @@
 package dev.penstock.expressions.transforms;
 
-import dev.penstock.base.settings.MergePatch;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.base.settings.MergePatch;
 import dev.penstock.base.text.DidYouMean;
 import dev.penstock.base.text.Excerpt;
 import dev.penstock.expressions.formats.Format;

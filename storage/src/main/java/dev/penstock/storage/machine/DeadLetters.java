@@ -1,10 +1,10 @@
 package dev.penstock.storage.machine;
 
-import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.kv.BrokenStateException;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.DeadLetter.Place;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.StreamState;

@@ -99,5 +99,4 @@ public final class FilterChangeOptions {
     private boolean changesParts() {
         return newTables != null || newActions != null || newWhere != null || !cleared.isEmpty();
     }
-
 }

@@ -1,8 +1,8 @@
 package dev.penstock.broker.cli.groups;
 
-import dev.penstock.base.settings.MergePatch;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.base.settings.MergePatch;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ConfirmOption;
 import dev.penstock.broker.cli.common.ExitCode;

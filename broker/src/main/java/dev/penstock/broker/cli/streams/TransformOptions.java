@@ -1,10 +1,9 @@
 package dev.penstock.broker.cli.streams;
 
-import dev.penstock.expressions.transforms.TransformJson;
-import dev.penstock.base.settings.MergePatch;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.penstock.base.settings.MergePatch;
 import dev.penstock.base.text.Excerpt;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ExitCode;
@@ -12,6 +11,7 @@ import dev.penstock.broker.cli.common.SettingOptions;
 import dev.penstock.client.GroupUpdate;
 import dev.penstock.client.Transform;
 import dev.penstock.expressions.settings.GroupSettings;
+import dev.penstock.expressions.transforms.TransformJson;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -163,8 +163,12 @@ public class TransformOptions {
             return settings.update();
         }
         JsonNode before = present.get().json();
-        JsonNode base = given == null ? before : TransformJson.changed(before, whole(given).json());
-        return settings.update().transformedBy(whole(MergePatch.replacing(before, addedTo(whole(base)).json())));
+        JsonNode base = given == null
+                ? before
+                : TransformJson.changed(before, whole(given).json());
+        return settings.update()
+                .transformedBy(
+                        whole(MergePatch.replacing(before, addedTo(whole(base)).json())));
     }
 
     boolean isGiven() {

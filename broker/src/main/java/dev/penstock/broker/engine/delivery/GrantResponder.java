@@ -184,7 +184,8 @@ final class GrantResponder {
                     failures.count(group, failed.unsent());
                 }
             } else if (events.get(i) instanceof MessageReader.Excluded) {
-                commands.add(new Command.Discard(group.id(), group.generation(), grant.granted.offsets()[i]));
+                commands.add(new Command.Discard(
+                        group.id(), group.generation(), grant.granted.offsets()[i]));
             }
         }
         byCause.forEach((failed, leases) -> commands.add(new DeadLetterCommand.Reject(

@@ -1,6 +1,5 @@
 package dev.penstock.broker.engine.delivery;
 
-import dev.penstock.broker.engine.planning.MessageVerdicts;
 import dev.penstock.base.alerts.UnsentValue;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.broker.engine.events.EventRenderer;
@@ -13,6 +12,7 @@ import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.EventOrders;
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.planning.MessageVerdicts;
 import dev.penstock.expressions.FilterResult;
 import dev.penstock.expressions.transforms.TransformFailed;
 import dev.penstock.storage.machine.MachineView;

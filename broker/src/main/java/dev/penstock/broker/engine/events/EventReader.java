@@ -1,6 +1,5 @@
 package dev.penstock.broker.engine.events;
 
-import java.util.Optional;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
@@ -12,6 +11,7 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.StreamState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Reads events of the local log, on any node. Thread-safe; reads block on the store: call it from the reader pool, never

@@ -146,6 +146,13 @@ public final class Removals {
         return matches(whole) ? whole : removal(update);
     }
 
+    /** Returns why the filter fails on an update even with the large values that it lacked. */
+    public Optional<String> failure(GroupEvent update, Map<String, JsonSlice> large) {
+        GroupEvent whole = update.completedBy(large);
+        FilterResult result = where.evaluate(whole.batch().valuesAt(whole.index()));
+        return result.verdict() == FilterResult.Verdict.FAILED ? Optional.of(result.reason()) : Optional.empty();
+    }
+
     /** Returns the delete of the event's row. */
     public GroupEvent removal(GroupEvent event) {
         return removal(event, new ChangedRow(event.batch(), event.index()));

@@ -22,7 +22,8 @@ public final class DeadLetterRules {
                 AlertCode.DEAD_LETTERS,
                 group.subject(),
                 "The " + Words.called(group) + " has " + Words.count(group.deadLetters(), "dead letter") + ".",
-                "Fix the cause that `penstock dead-letters list " + group.name() + "` shows, then run `penstock dead-letters redrive " + group.name() + "`, or delete them with"
+                "Fix the cause that `penstock dead-letters list " + group.name()
+                        + "` shows, then run `penstock dead-letters redrive " + group.name() + "`, or delete them with"
                         + " `penstock dead-letters purge " + group.name() + "`.");
     }
 }

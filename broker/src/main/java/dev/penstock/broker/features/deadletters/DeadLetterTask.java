@@ -1,7 +1,5 @@
 package dev.penstock.broker.features.deadletters;
 
-import dev.penstock.storage.model.Feature;
-import dev.penstock.expressions.FilterResult;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.CommandSubmitter;
 import dev.penstock.broker.engine.planning.GroupEvent;
@@ -11,6 +9,7 @@ import dev.penstock.broker.engine.planning.LogBatch;
 import dev.penstock.broker.engine.planning.Removals;
 import dev.penstock.broker.engine.tasks.LeaderTask;
 import dev.penstock.broker.engine.tasks.TaskSchedule;
+import dev.penstock.expressions.FilterResult;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.DeadLetterCommand;
 import dev.penstock.storage.command.Reply;
@@ -18,6 +17,7 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.BatchHeader;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.EventBatch;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.SourcePosition;
 import dev.penstock.storage.table.ExhaustedTable.Exhausted;

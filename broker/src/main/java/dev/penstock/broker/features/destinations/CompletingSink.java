@@ -174,6 +174,12 @@ final class CompletingSink implements Sink {
             }
             Optional<Map<String, JsonSlice>> values =
                     hasLeftTheCopy(event.version().orElseThrow()) ? Optional.empty() : read(stored);
+            Optional<String> failure = isUndecided
+                    ? values.flatMap(large -> removals.orElseThrow().failure(stored, large))
+                    : Optional.empty();
+            if (failure.isPresent()) {
+                throw new NotCompleted(Outcome.invalid("the filter fails on the row: " + failure.get()));
+            }
             if (values.isPresent()) {
                 return rendered(
                         event,

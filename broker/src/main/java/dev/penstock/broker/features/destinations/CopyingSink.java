@@ -93,9 +93,10 @@ final class CopyingSink implements Sink {
             now = known(batch.generation());
         }
         Set<Map.Entry<Integer, Cause>> stale = new LinkedHashSet<>();
+        BatchCache log = new BatchCache(0);
         List<SinkEvent> events = new ArrayList<>(batch.events().size());
         for (SinkEvent event : batch.events()) {
-            events.add(written(event, batch, now, stale));
+            events.add(written(event, batch, now, log, stale));
         }
 
         new ClusterTables(service, group, batch.generation(), now.due).store(stale);
@@ -156,7 +157,7 @@ final class CopyingSink implements Sink {
     }
 
     private SinkEvent written(
-            SinkEvent event, SinkBatch batch, Known now, Set<Map.Entry<Integer, Cause>> stale) {
+            SinkEvent event, SinkBatch batch, Known now, BatchCache log, Set<Map.Entry<Integer, Cause>> stale) {
         CopyStatus status = now.status;
         CopyPlan plan = status.plan();
         TableVersion table = event.version().orElse(null);
@@ -169,7 +170,7 @@ final class CopyingSink implements Sink {
         if (table == null) {
             return event;
         }
-        Optional<String> harm = now.withheld.reason(event);
+        Optional<String> harm = now.withheld.reason(event, log);
         if (harm.isPresent()) {
             stale.add(Map.entry(table.tableId(), new Cause.Omitted(harm.get())));
             return passedOver(event);

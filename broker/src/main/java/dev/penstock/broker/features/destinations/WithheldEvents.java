@@ -6,7 +6,6 @@ import dev.penstock.broker.features.destinations.copies.CopyPlan;
 import dev.penstock.broker.features.destinations.copies.CopyStatus;
 import dev.penstock.broker.features.destinations.copies.Ownership;
 import dev.penstock.broker.features.destinations.copies.TableState;
-import dev.penstock.expressions.FilterResult;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.types.spi.Copy;
@@ -98,31 +97,42 @@ final class WithheldEvents {
     }
 
     /** Returns why an event with a version is not written. */
-    Optional<String> reason(SinkEvent event) {
+    Optional<String> reason(SinkEvent event, BatchCache log) {
         if (!plan.traits().isMirror()) {
             return Optional.empty();
         }
         if (target(event).filter(target -> !ownership.mayWrite(target)).isPresent()) {
             return Optional.of(Ownership.OCCUPIED);
         }
-        return filter.evaluatesValues() && event.action() != Action.SCHEMA && hasOutdatedFilter(event)
+        return filter.evaluatesValues() && event.action() != Action.SCHEMA && hasOutdatedFilter(event, log)
                 ? Optional.of("the filter does not fit its rows")
                 : Optional.empty();
     }
 
     /** A migration that can outdate a filter makes the table stale. */
-    private boolean hasOutdatedFilter(SinkEvent event) {
+    private boolean hasOutdatedFilter(SinkEvent event, BatchCache log) {
         TableVersion table = event.version().orElseThrow();
         TableState state = status.record().tables().get(table.tableId());
         if (state == null || state.phase() == TableState.Phase.CURRENT) {
             return false;
         }
-        return losesLabel.computeIfAbsent(
+        if (losesLabel.computeIfAbsent(
                 table.number(),
                 number -> plan.versions()
                         .version(number)
                         .filter(plan::namesLostLabel)
-                        .isPresent());
+                        .isPresent())) {
+            return true;
+        }
+        try (MachineView view = service.groups().appliedState().openView()) {
+            return log.event(
+                            view,
+                            plan.sink(),
+                            view.numbering(plan.sink().streamId()).stored(event.offset()))
+                    .filter(stored -> stored.batch().columns().action(stored.index()) != Action.DELETE)
+                    .flatMap(stored -> plan.retypedFailure(stored.batch(), stored.index()))
+                    .isPresent();
+        }
     }
 
     private Optional<String> target(SinkEvent event) {

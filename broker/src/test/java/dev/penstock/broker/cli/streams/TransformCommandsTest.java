@@ -88,6 +88,7 @@ class TransformCommandsTest extends OnFakeApi {
 
         assertThat(run.out()).isEqualTo("a.b.c\n");
         assertThat(api.asked().get(0))
-                .endsWith(json("{'expires_in':'60s','filter':{'tables':['a.t']},'transform':{'include':{'a.t':['id']}}}"));
+                .endsWith(json(
+                        "{'expires_in':'60s','filter':{'tables':['a.t']},'transform':{'include':{'a.t':['id']}}}"));
     }
 }

@@ -3,8 +3,6 @@ package dev.penstock.broker.features.deadletters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.penstock.storage.machine.Machine;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.base.ports.LocalLog;
 import dev.penstock.base.ports.ScriptedSubmitter;
 import dev.penstock.broker.engine.delivery.ReceiveRequest;
@@ -15,6 +13,8 @@ import dev.penstock.broker.features.deadletters.DeadLetterService.Page;
 import dev.penstock.broker.features.deadletters.DeadLetterService.Query;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.ServedGroups;
+import dev.penstock.storage.machine.Machine;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.GroupConfig.Ordering;

@@ -3,20 +3,20 @@ package dev.penstock.broker.features.deadletters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.penstock.storage.model.DelayPlan;
-import dev.penstock.storage.model.KeyPlan;
-import dev.penstock.storage.command.Command;
-import dev.penstock.storage.model.GroupState;
-import dev.penstock.storage.model.EventFilter;
-import dev.penstock.storage.model.Feature;
 import dev.penstock.base.ports.CommandSubmitter.SubmitFailed;
 import dev.penstock.broker.engine.delivery.ReceiveResult;
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.features.deadletters.DeadLetterService.Listed;
 import dev.penstock.broker.features.deadletters.DeadLetterService.Page;
 import dev.penstock.broker.features.groups.ServedGroups;
+import dev.penstock.storage.command.Command;
+import dev.penstock.storage.model.DelayPlan;
+import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig.Ordering;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.KeyPlan;
 import dev.penstock.storage.model.StartPosition;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -74,7 +74,9 @@ class DeadLetterTaskTest {
                 assertThat(old.state("g").exhausted()).isOne();
 
                 // when
-                old.log.submit(List.of(new Command.RaiseFeatureLevel(Feature.LATEST_LEVEL))).join();
+                old.log
+                        .submit(List.of(new Command.RaiseFeatureLevel(Feature.LATEST_LEVEL)))
+                        .join();
 
                 // then
                 old.awaitDead("g", 1);
@@ -90,7 +92,16 @@ class DeadLetterTaskTest {
         f.events.insert(Events.ORDERS, "{\"n\":\"many\"}");
         GroupState g = f.state("g");
         Command grant = new Command.Grant(
-                g.id(), g.generation(), g.planVersion(), 0, 1, new long[] {0}, new long[0], KeyPlan.NONE, 0, DelayPlan.NONE);
+                g.id(),
+                g.generation(),
+                g.planVersion(),
+                0,
+                1,
+                new long[] {0},
+                new long[0],
+                KeyPlan.NONE,
+                0,
+                DelayPlan.NONE);
 
         // when
         f.log.submit(List.of(grant), f.log.leadership().term()).join();

@@ -1,11 +1,11 @@
 package dev.penstock.broker.features.destinations;
 
-import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
-import dev.penstock.client.DeadLetters;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.client.DeadLetters;
 import dev.penstock.client.Message;
 import dev.penstock.client.PenstockClient;
 import dev.penstock.client.ReceiveOptions;
@@ -250,7 +250,8 @@ class FilteredCopiesIT {
         client.deadLetters("failing").redrive(DeadLetters.Selection.ALL);
 
         // then
-        await().atMost(TIMEOUT).until(() -> client.group("failing").json().path("ready").asInt() == 0);
+        await().atMost(TIMEOUT)
+                .until(() -> client.group("failing").json().path("ready").asInt() == 0);
         assertThat(rows("reports", "failing", tables, "id", "true")).containsExactly("t 1", "t 2", "t 4");
         assertThat(client.group("failing").deadLetters()).isZero();
     }

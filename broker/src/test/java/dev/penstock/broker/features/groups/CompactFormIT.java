@@ -204,8 +204,7 @@ class CompactFormIT {
     private static List<List<Object>> contents(List<Message> messages) {
         return messages.stream()
                 .sorted(Comparator.comparing(message -> message.event().offset()))
-                .map(message -> List.<Object>of(
-                        message.event(), message.event().toString(), message.deliveryCount()))
+                .map(message -> List.<Object>of(message.event(), message.event().toString(), message.deliveryCount()))
                 .toList();
     }
 

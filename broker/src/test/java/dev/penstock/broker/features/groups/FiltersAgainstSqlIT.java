@@ -3,7 +3,6 @@ package dev.penstock.broker.features.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.util.stream.Collectors;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.client.Event;
@@ -29,6 +28,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -149,7 +149,8 @@ class FiltersAgainstSqlIT {
         List<String> warnings =
                 client.createGroup(group("judged", condition.where)).warnings();
         List<Message> messages = drain("judged");
-        await().atMost(TestCluster.TIMEOUT).until(() -> client.group("judged").json().path("dying").asInt() == 0);
+        await().atMost(TestCluster.TIMEOUT)
+                .until(() -> client.group("judged").json().path("dying").asInt() == 0);
         List<Event> undecided = client.deadLetters("judged").list(null, 1_000, true).letters().stream()
                 .map(letter -> letter.event().orElseThrow())
                 .toList();

@@ -39,7 +39,11 @@ class RevocationsTest extends OnTestNode {
     }
 
     private String token() throws IOException {
-        String response = client.call("POST", "/v1/streams/main/tokens", key, "{\"expires_in\":\"1h\",\"filter\":{\"tables\":[\"*.*\"]}}")
+        String response = client.call(
+                        "POST",
+                        "/v1/streams/main/tokens",
+                        key,
+                        "{\"expires_in\":\"1h\",\"filter\":{\"tables\":[\"*.*\"]}}")
                 .text();
         return new ObjectMapper().readTree(response).get("token").asText();
     }

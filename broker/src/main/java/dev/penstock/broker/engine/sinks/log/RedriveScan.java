@@ -1,17 +1,17 @@
 package dev.penstock.broker.engine.sinks.log;
 
-import dev.penstock.storage.model.RedrivenOffset;
-import dev.penstock.expressions.FilterResult.Verdict;
-import dev.penstock.broker.engine.planning.GroupEvent;
-import dev.penstock.broker.engine.planning.MessageVerdicts;
 import dev.penstock.broker.engine.planning.BatchCache;
 import dev.penstock.broker.engine.planning.EventOrders;
+import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.planning.LogBatch;
+import dev.penstock.broker.engine.planning.MessageVerdicts;
+import dev.penstock.expressions.FilterResult.Verdict;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.EventBatch;
 import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.RedrivenOffset;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.StreamTables;
 import java.util.ArrayDeque;

@@ -1,6 +1,5 @@
 package dev.penstock.broker.engine.sinks.log;
 
-import dev.penstock.broker.engine.planning.MessageVerdicts;
 import dev.penstock.broker.engine.delivery.FilterFailures;
 import dev.penstock.broker.engine.delivery.LogAccess;
 import dev.penstock.broker.engine.events.EventRenderer;
@@ -8,6 +7,7 @@ import dev.penstock.broker.engine.events.RenderedEvent;
 import dev.penstock.broker.engine.events.StoredTransforms;
 import dev.penstock.broker.engine.planning.GroupEvent;
 import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.planning.MessageVerdicts;
 import dev.penstock.expressions.FilterResult;
 import dev.penstock.expressions.transforms.TransformFailed;
 import dev.penstock.sinks.Sequence;
@@ -37,6 +37,7 @@ public final class SinkReader {
 
     private @Nullable LogScan scan;
     private @Nullable RedriveScan redrives;
+
     public SinkReader(LogAccess log, FilterFailures filterFailures, GroupState group, Writing writing) {
         this.log = log;
         this.filterFailures = filterFailures;

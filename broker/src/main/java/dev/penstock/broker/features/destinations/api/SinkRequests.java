@@ -1,19 +1,17 @@
 package dev.penstock.broker.features.destinations.api;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Locale;
-import dev.penstock.sinks.types.webhook.EndpointSettings;
-import dev.penstock.broker.features.groups.api.PartialChange;
-import dev.penstock.base.settings.MergePatch;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.ports.DefaultStream;
+import dev.penstock.base.settings.MergePatch;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.features.destinations.SinkDestinations;
 import dev.penstock.broker.features.destinations.SinkService;
 import dev.penstock.broker.features.groups.api.GroupMembers;
 import dev.penstock.broker.features.groups.api.NewConsumer;
+import dev.penstock.broker.features.groups.api.PartialChange;
 import dev.penstock.broker.features.streams.api.FilterMembers;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.bind.As;
@@ -25,10 +23,12 @@ import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.expressions.settings.KindSettings;
 import dev.penstock.sinks.types.spi.SinkType;
 import dev.penstock.sinks.types.spi.StoredSink;
+import dev.penstock.sinks.types.webhook.EndpointSettings;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Reads the requests that create and change sinks. Their members depend on the type, so no single record describes them. Thread-safe. */
@@ -95,7 +95,9 @@ record SinkRequests(SinkDestinations destinations, DefaultStream defaultStream) 
         if (sink.row().isPresent() && request.get(name) instanceof ObjectNode given) {
             ObjectNode headers = request.objectNode();
             given.forEachEntry((header, value) -> headers.set(header.toLowerCase(Locale.ROOT), value));
-            JsonNode present = EndpointSettings.EVENT_HEADERS.shownIn(sink.group().config().settings()).orElseThrow();
+            JsonNode present = EndpointSettings.EVENT_HEADERS
+                    .shownIn(sink.group().config().settings())
+                    .orElseThrow();
             whole.set(name, MergePatch.applied(present, headers));
         }
         return change(whole, sink);

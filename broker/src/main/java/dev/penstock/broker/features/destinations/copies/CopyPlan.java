@@ -1,7 +1,9 @@
 package dev.penstock.broker.features.destinations.copies;
 
 import dev.penstock.broker.engine.planning.GroupFilter;
+import dev.penstock.broker.engine.planning.LogBatch;
 import dev.penstock.expressions.EventShape;
+import dev.penstock.expressions.FilterResult;
 import dev.penstock.expressions.ValueExpression;
 import dev.penstock.expressions.Where;
 import dev.penstock.expressions.formats.Format;
@@ -207,6 +209,28 @@ public final class CopyPlan {
                 .or(() -> unknownLabel(table, true)
                         .map(column -> "the filter compares the column " + column
                                 + " with a label that its enum does not have"));
+    }
+
+    /**
+     * Returns why the filter does not fit a row of a table in which one of its columns has got another type. All rows would seem to have
+     * left the filter, because values of different types are not equal.
+     */
+    public Optional<String> retypedFailure(LogBatch batch, int i) {
+        return filter.where()
+                .filter(where -> batch.version(i)
+                        .filter(table ->
+                                where.columnsOf(table.name()).stream().anyMatch(name -> isRetyped(table, name)))
+                        .isPresent())
+                .map(where -> where.evaluateWithSameTypes(batch.valuesAt(i)))
+                .filter(result -> result.verdict() == FilterResult.Verdict.FAILED)
+                .map(FilterResult::reason);
+    }
+
+    private boolean isRetyped(TableVersion table, String name) {
+        return column(table, name).flatMap(table::column).stream()
+                .anyMatch(now -> versions.history(table.tableId()).stream()
+                        .flatMap(was -> column(was, name).flatMap(was::column).stream())
+                        .anyMatch(was -> was.type().oid() != now.type().oid()));
     }
 
     public boolean namesLostLabel(TableVersion table) {

@@ -5,12 +5,10 @@ import static dev.penstock.base.ports.ErrorCode.UNKNOWN_GROUP;
 import static dev.penstock.base.ports.ErrorCode.UNKNOWN_STREAM;
 import static dev.penstock.base.ports.ErrorCode.UPGRADE_UNFINISHED;
 
-import dev.penstock.storage.model.GroupState;
-import dev.penstock.broker.http.bind.RecordReader;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.kinds.GroupDelivery;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.settings.SettingValues;
@@ -32,6 +30,7 @@ import dev.penstock.broker.http.bind.Doc;
 import dev.penstock.broker.http.bind.None;
 import dev.penstock.broker.http.bind.Patch;
 import dev.penstock.broker.http.bind.Range;
+import dev.penstock.broker.http.bind.RecordReader;
 import dev.penstock.broker.http.bind.Safe;
 import dev.penstock.broker.http.bind.SettingMembers;
 import dev.penstock.broker.http.bind.Words;
@@ -50,6 +49,7 @@ import dev.penstock.expressions.settings.SettingCodec;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupState;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -206,7 +206,8 @@ record GroupApi(
     private CompletableFuture<Reply<Group>> update(Exchange exchange, String name) {
         Optional<GroupState> present = groups.state(name);
         GroupConfig config = present.map(GroupState::config).orElseGet(GroupConfig::defaults);
-        Update request = RecordReader.read(Update.class, PartialChange.completed(exchange.request().json(), config), "");
+        Update request = RecordReader.read(
+                Update.class, PartialChange.completed(exchange.request().json(), config), "");
         GroupChange change = GroupMembers.change(request.settings(), request.filter(), codec, name, present);
         change.deadLetterGroup().ifPresent(target -> GroupMembers.checkDeadLetterGroup(groups, name, target));
         CompletableFuture<Void> allowed = request.ordering()

@@ -7,7 +7,6 @@ import dev.penstock.broker.engine.delivery.ReceiveRequest;
 import dev.penstock.broker.engine.delivery.ReceiveResult;
 import dev.penstock.broker.engine.events.ResponseForm;
 import dev.penstock.broker.features.streams.api.Event;
-import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.Response;
 import dev.penstock.broker.http.bind.As;
 import dev.penstock.broker.http.bind.Doc;

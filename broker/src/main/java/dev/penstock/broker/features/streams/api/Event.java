@@ -81,8 +81,10 @@ public record Event(
     @Doc("Only in a preview that differs from the event. Each value that was cut is a string that ends in `…`.")
     record PreviewCut(@Doc("The size of the whole event.") int bytes, List<String> columns) {}
 
-    @Doc("Only if a reader's filter or transform has failed on the event. The action is then `error`, and the record is null.")
-    record TransformError(@Words({"TRANSFORM_FAILED", "FILTER_FAILED"}) String code, String detail) {}
+    @Doc(
+            "Only if a reader's filter or transform has failed on the event. The action is then `error`, and the record is null.")
+    record TransformError(
+            @Words({"TRANSFORM_FAILED", "FILTER_FAILED"}) String code, String detail) {}
 
     /** The codec of an event in whose place a transform may put any JSON value. It also stands for a whole body. */
     @As(OrMessage.class)

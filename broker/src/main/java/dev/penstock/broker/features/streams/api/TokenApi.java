@@ -4,7 +4,6 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 import static dev.penstock.base.ports.ErrorCode.UNKNOWN_STREAM;
 import static dev.penstock.broker.features.streams.api.StreamApi.API;
 
-import dev.penstock.storage.model.Action;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.ErrorCode;
@@ -29,6 +28,7 @@ import dev.penstock.broker.http.route.Reply;
 import dev.penstock.broker.http.route.Route;
 import dev.penstock.expressions.transforms.Transform;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.TableVersion;
 import java.time.Duration;
@@ -50,7 +50,8 @@ record TokenApi(StreamTokens tokens, AppliedState state, LeaderWarnings warnings
             @Doc("The lifetime of the token, at most a day.") @Default("10m") @Range(max = MAX_LIFE_MILLIS)
             Duration expiresIn,
 
-            @Doc("The events that the token can read. It must have `tables`, unless its only action is `message`.") @As(FilterMembers.class)
+            @Doc("The events that the token can read. It must have `tables`, unless its only action is `message`.")
+            @As(FilterMembers.class)
             Optional<EventFilter> filter,
 
             @Doc("What the token shows of each event.") @As(TransformCodec.class)

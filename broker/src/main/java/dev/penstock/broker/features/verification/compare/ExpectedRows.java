@@ -180,8 +180,11 @@ final class ExpectedRows {
 
     private boolean selects(LogBatch batch, int i) {
         FilterResult result = filter.evaluate(batch, i);
-        if (result.verdict() == FilterResult.Verdict.FAILED) {
-            throw NotCompared.hindered("the filter of the sink " + sink.name() + " fails on a row (" + result.reason()
+        Optional<String> failure = result.verdict() == FilterResult.Verdict.FAILED
+                ? Optional.of(result.reason())
+                : plan.retypedFailure(batch, i);
+        if (failure.isPresent()) {
+            throw NotCompared.hindered("the filter of the sink " + sink.name() + " fails on a row (" + failure.get()
                     + "); correct the filter");
         }
         return result.verdict() == FilterResult.Verdict.MATCHES;

@@ -2,7 +2,6 @@ package dev.penstock.broker.features.groups.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.penstock.broker.engine.events.RowChanges;
 import dev.penstock.broker.engine.tasks.LeaderSteps;
@@ -12,6 +11,7 @@ import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.replicator.pgoutput.Relation;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -74,7 +74,8 @@ class FailingFiltersApiTest extends OnTestNode {
     void shouldWithholdThemOverSqs() throws IOException {
         create("g", "'ordering':'none'," + FAILING);
 
-        String response = client.sqs("ReceiveMessage", TestNode.ADMIN, "{\"QueueUrl\":\"g\",\"MaxNumberOfMessages\":10}")
+        String response = client.sqs(
+                        "ReceiveMessage", TestNode.ADMIN, "{\"QueueUrl\":\"g\",\"MaxNumberOfMessages\":10}")
                 .text();
 
         assertThat(response).containsOnlyOnce("ReceiptHandle").doesNotContain("guest", "many");

@@ -380,7 +380,8 @@ class GroupsApiTest extends OnTestNode {
         assertThat(changed.text())
                 .contains("\"visibility_timeout\":\"60s\"", "\"actions\":[\"insert\"]", "\"state\":\"active\"");
         assertThat(patch("{\"filter\":{\"tables\":[\"a.b\"]}}").text())
-                .contains("\"filter\":{\"tables\":[\"a.b\"],\"actions\":[\"insert\"]}", "\"visibility_timeout\":\"60s\"");
+                .contains(
+                        "\"filter\":{\"tables\":[\"a.b\"],\"actions\":[\"insert\"]}", "\"visibility_timeout\":\"60s\"");
         assertThat(patch("{\"filter\":{}}").text()).contains("\"filter\":{}");
         assertThat(patch("{}").status()).isEqualTo(200);
     }

@@ -112,7 +112,8 @@ class RemovalsApiTest extends OnTestNode {
         create("cache", PAID, "");
         create("misspelt", "record.stauts == `paid`", "");
         call(201, "POST", "/v1/groups", "{'name':'mails','filter':{'where':'" + PAID + "'}}");
-        String token = call(201, "POST", "/v1/streams/main/tokens", "{'filter':{'tables':['*.*'],'where':'" + PAID + "'}}")
+        String token = call(
+                        201, "POST", "/v1/streams/main/tokens", "{'filter':{'tables':['*.*'],'where':'" + PAID + "'}}")
                 .get("token")
                 .asText();
         leave();

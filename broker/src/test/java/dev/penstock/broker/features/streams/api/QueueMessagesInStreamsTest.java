@@ -2,20 +2,20 @@ package dev.penstock.broker.features.streams.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.penstock.storage.model.TableVersion;
-import dev.penstock.expressions.transforms.Transform;
-import dev.penstock.storage.model.EventFilter;
-import dev.penstock.broker.http.auth.StreamToken;
-import dev.penstock.broker.http.auth.StreamTokens;
-import dev.penstock.broker.http.auth.ApiKey;
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.penstock.broker.engine.events.Events;
 import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
+import dev.penstock.broker.http.auth.ApiKey;
+import dev.penstock.broker.http.auth.StreamToken;
+import dev.penstock.broker.http.auth.StreamTokens;
+import dev.penstock.expressions.transforms.Transform;
+import dev.penstock.storage.model.EventFilter;
+import dev.penstock.storage.model.TableVersion;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,10 +47,16 @@ class QueueMessagesInStreamsTest extends OnTestNode {
 
     /** Returns a token without a filter, as an earlier release has issued it. */
     private String tokenOfAll() {
-        ApiKey reader = TestNode.KEYS.stream().filter(key -> key.id().equals("READER")).findFirst().orElseThrow();
+        ApiKey reader = TestNode.KEYS.stream()
+                .filter(key -> key.id().equals("READER"))
+                .findFirst()
+                .orElseThrow();
         StreamTokens tokens = new StreamTokens(TestNode.CLUSTER_SECRET.getBytes(StandardCharsets.UTF_8), node.clock);
         Instant expires = tokens.now().plusSeconds(600);
-        return "&token=" + tokens.issue(reader, new StreamToken("main", EventFilter.ALL, Transform.NONE, expires, TableVersion.NONE, true));
+        return "&token="
+                + tokens.issue(
+                        reader,
+                        new StreamToken("main", EventFilter.ALL, Transform.NONE, expires, TableVersion.NONE, true));
     }
 
     private RawClient.RawResponse asBrowser(String query) throws IOException {

@@ -129,7 +129,8 @@ class StreamTokensTest extends OnTestNode {
     @Test
     void shouldShowWhatTheTokensFilterLetsThrough() throws IOException {
         haveOrders();
-        String query = "token=" + token(TestNode.READER, "{\"filter\":{\"tables\":[\"*.*\"],\"where\":\"record.amount > 10\"}}");
+        String query = "token="
+                + token(TestNode.READER, "{\"filter\":{\"tables\":[\"*.*\"],\"where\":\"record.amount > 10\"}}");
 
         assertThat(get(STREAM + "?offset=-1&" + query).text())
                 .contains("\"id\":1,", "\"id\":2,")

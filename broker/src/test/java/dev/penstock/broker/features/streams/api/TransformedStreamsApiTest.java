@@ -50,7 +50,9 @@ class TransformedStreamsApiTest extends OnTestNode {
 
     private String token(String members) throws IOException {
         String filter = members.contains("'filter'") ? "" : "'filter':{'tables':['*.*']},";
-        return post(STREAM + "/tokens", "{" + filter + members + "}").get("token").asText();
+        return post(STREAM + "/tokens", "{" + filter + members + "}")
+                .get("token")
+                .asText();
     }
 
     private RawClient.RawResponse browse(String token, String query) throws IOException {
