@@ -193,7 +193,10 @@ class CompactFormIT {
         try (GroupConsumer consumer =
                 client.consumer(kind, handled::add, ConsumeOptions.defaults().batch(17))) {
             new Thread(consumer).start();
-            client.waitFor(kind, TIMEOUT);
+            // A wait would fail at the dead letter of the filter.
+            await().atMost(TIMEOUT)
+                    .until(() -> handled.size() >= expected.size()
+                            && client.group(kind).inFlight() == 0);
         }
 
         // then
@@ -227,7 +230,8 @@ class CompactFormIT {
     }
 
     private static void create(String name, String kind) {
-        GroupSpec group = GroupSpec.named(name).from(StartAt.earliest()).visibleAfter(Duration.ofHours(2));
+        GroupSpec group =
+                GroupSpec.named(name).inAnyOrder().from(StartAt.earliest()).visibleAfter(Duration.ofHours(2));
         client.createGroup(
                 switch (kind) {
                     case "hiding" ->

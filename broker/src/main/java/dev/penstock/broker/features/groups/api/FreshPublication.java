@@ -53,7 +53,8 @@ public record FreshPublication(FilterCheck check, DefaultStream defaultStream, b
         return exchange -> {
             String name = GroupNames.checkedGroup(exchange.parameter(parameter));
             StreamSelection wanted = RecordReader.readPart(
-                    StreamSelection.class, exchange.request().json());
+                    StreamSelection.class,
+                    PartialChange.completed(exchange.request().json(), groups.state(name)));
             Transform transform = wanted.shown();
             boolean isNew = isNew(transform, groups.state(name));
             if (!isOfSinks

@@ -205,9 +205,8 @@ record GroupApi(
 
     private CompletableFuture<Reply<Group>> update(Exchange exchange, String name) {
         Optional<GroupState> present = groups.state(name);
-        GroupConfig config = present.map(GroupState::config).orElseGet(GroupConfig::defaults);
         Update request = RecordReader.read(
-                Update.class, PartialChange.completed(exchange.request().json(), config), "");
+                Update.class, PartialChange.completed(exchange.request().json(), present), "");
         GroupChange change = GroupMembers.change(request.settings(), request.filter(), codec, name, present);
         change.deadLetterGroup().ifPresent(target -> GroupMembers.checkDeadLetterGroup(groups, name, target));
         CompletableFuture<Void> allowed = request.ordering()

@@ -7,6 +7,8 @@ import dev.penstock.expressions.settings.GroupSettings;
 import dev.penstock.expressions.transforms.TransformJson;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.GroupState;
+import java.util.Optional;
 
 /** Completes the filter and the transform of a PATCH with the parts that it does not name. Stateless. */
 public final class PartialChange {
@@ -15,6 +17,11 @@ public final class PartialChange {
             "Changes the parts of the filter that it names. An empty part removes that part, and `{}` removes the whole filter.";
 
     private PartialChange() {}
+
+    /** @param present empty if there is no such group */
+    static ObjectNode completed(ObjectNode request, Optional<GroupState> present) {
+        return completed(request, present.map(GroupState::config).orElseGet(GroupConfig::defaults));
+    }
 
     public static ObjectNode completed(ObjectNode request, GroupConfig present) {
         ObjectNode whole = request.deepCopy();

@@ -3,25 +3,44 @@ package dev.penstock.broker.features.groups.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.broker.features.destinations.MemorySinkType;
+import dev.penstock.broker.http.InMemoryGroups;
 import dev.penstock.broker.http.Json;
-import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class PartialChangesApiTest extends OnTestNode {
+class PartialChangesApiTest {
 
     private static final String FILTER = "{'tables':['a.t'],'actions':['insert'],'where':'true'}";
     private static final String TRANSFORM = "{'exclude':{'a.t':['x']},'format':'row','allow_unknown':true}";
 
+    private TestNode node;
+    private RawClient client;
+
     @BeforeEach
     void haveConsumers() throws IOException {
+        InMemoryGroups groups = new InMemoryGroups();
+        groups.runsSinks = true;
+        node = TestNode.start("n1", groups);
+        client = node.connect();
         call("POST", "/v1/groups", "{'name':'g'}");
+        call(
+                "POST",
+                "/v1/sinks",
+                "{'name':'copy','type':'memory','endpoint':'mem://a','password':'" + MemorySinkType.PASSWORD + "'}");
         call("POST", "/v1/webhooks", "{'name':'hook','url':'" + node.uri() + "'}");
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        client.close();
+        node.close();
     }
 
     @ParameterizedTest
@@ -48,13 +67,14 @@ class PartialChangesApiTest extends OnTestNode {
     }
 
     private void assertChanges(String member, String before, String change, String after) throws IOException {
-        for (String path : new String[] {"/v1/groups/g", "/v1/webhooks/hook", "/v1/sinks/hook"}) {
+        for (String path : new String[] {"/v1/groups/g", "/v1/webhooks/hook", "/v1/sinks/copy"}) {
             call("PATCH", path, "{'" + member + "':{}}");
             call("PATCH", path, "{'" + member + "':" + before + "}");
 
-            JsonNode changed = call("PATCH", path, "{'" + member + "':" + change + "}");
+            call("PATCH", path, "{'" + member + "':" + change + "}");
 
-            assertThat(changed.findValue(member))
+            assertThat(call("GET", path.replaceFirst("webhooks|sinks", "groups"), "")
+                            .get(member))
                     .as(path)
                     .isEqualTo(Json.object(after.replace('\'', '"').getBytes(StandardCharsets.UTF_8)));
         }
