@@ -3,7 +3,6 @@ sources:
     url: postgresql://penstock@db.example/shop
     password: {env: SHOP_PASSWORD}
     tables: [public.shop_order]
-    bigint: safe
 timers:
   - name: unpaid
     table: public.shop_order

@@ -3,7 +3,6 @@ sources:
     url: postgresql://penstock@db.example/shop
     password: {env: SHOP_PASSWORD}
     tables: [public.Order]
-    bigint: safe
 timers:
   - name: unpaid
     table: public.Order

@@ -28,7 +28,7 @@ class Event:
 
     @property
     def record(self) -> dict[str, Any]:
-        """The row, without the `unchanged` columns. It is empty for a truncate."""
+        """The row, which can lack an `unchanged` column. It is empty for a truncate."""
         return self.json["record"] or {}
 
     @property
@@ -38,7 +38,7 @@ class Event:
 
     @property
     def unchanged(self) -> list[str]:
-        """The columns with a large value that an update did not change."""
+        """The columns with a large value that an update did not change. In `record` it can be newer than the event, or missing."""
         return cast(list[str], self.json["unchanged"])
 
     @property

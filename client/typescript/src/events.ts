@@ -19,7 +19,7 @@ export interface TableChange {
 /** The content of `record` for each action. */
 export interface Records<R> {
     insert: R;
-    /** Without the large values that did not change: `unchanged` names them. */
+    /** It lacks a large value of `unchanged` if the source has not read it from the table. */
     update: R;
     read: R;
     /** The columns of the replica identity. */
@@ -69,7 +69,7 @@ export type ChangeEvent<R = Row, A extends AnyAction = Action> = {
         record: Records<R>[X];
         /** Old values of changed columns, as far as Postgres sends them. */
         changes: Partial<R>;
-        /** Columns with a large value that did not change. They are not in `record`. */
+        /** Columns with a large value that did not change. In `record` it can be newer than the event, or missing. */
         unchanged: string[];
         metadata: Metadata;
     };

@@ -75,7 +75,8 @@ export function record(event, differences) {
             return h('div', {class: difference && 'changed'}, h('dt', isolated(column)),
                 h('dd', difference ? change(difference, VALUE_CHARACTERS) : value(json, VALUE_CHARACTERS)));
         }),
-        event.unchanged.map((column) => h('div', h('dt', isolated(column)), h('dd', muted('a large value that did not change')))),
+        event.unchanged.filter((column) => !Object.hasOwn(event.record ?? {}, column))
+            .map((column) => h('div', h('dt', isolated(column)), h('dd', muted('a large value that did not change')))),
         Object.entries(event.metadata.omitted?.record ?? {}).map(([column, size]) =>
             h('div', h('dt', isolated(column)), h('dd', muted(`a value of ${bytes(size)}, which is too large for an event`)))));
 }

@@ -137,6 +137,11 @@ public final class ValueExpression {
         return copied;
     }
 
+    /** Returns whether the result has the whole row somewhere. No column has the empty name. */
+    public boolean copiesRow() {
+        return copiedColumns(List.of("")).containsValue("");
+    }
+
     private static void addCopied(
             Expression part, List<String> path, List<String> all, Map<List<String>, String> copied) {
         Function<String, List<String>> below =

@@ -71,6 +71,7 @@ final class EventColumns {
         List<String> unparsed = texts(metadata.member("unparsed"));
         List<String> omitted = texts(metadata.member("changes_omitted"));
         Map<String, JsonSlice> old = changes.members();
+        unchanged.forEachElement(name -> dropValue(name.text()));
         unchanged.forEachElement(name -> names.add(name.text()));
         int firstOmitted = names.size();
         names.addAll(Omissions.in(metadata).record().keySet());
@@ -87,6 +88,15 @@ final class EventColumns {
                     i >= firstOmitted));
         }
         return columns;
+    }
+
+    /** An unchanged value that the source has read can be newer than the event, so a copy keeps its own. */
+    private void dropValue(String name) {
+        int index = names.indexOf(name);
+        if (index >= 0) {
+            names.remove(index);
+            values.remove(index);
+        }
     }
 
     private static List<String> texts(JsonSlice array) {

@@ -4,6 +4,7 @@ import dev.penstock.storage.json.ArrayBounds;
 import dev.penstock.storage.json.JsonDocument;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.json.Omissions;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -32,6 +33,14 @@ public final class EventParts {
                             + ", with which it would be larger than 16 MiB; exclude these columns with a transform, or skip the event");
         }
         return get("record");
+    }
+
+    /** Returns the unchanged columns whose values the record lacks. */
+    public List<String> lacking() {
+        List<String> unchanged = get("unchanged").texts();
+        Set<String> present =
+                unchanged.isEmpty() ? Set.of() : get("record").members().keySet();
+        return unchanged.stream().filter(column -> !present.contains(column)).toList();
     }
 
     public boolean hasOldValues() {

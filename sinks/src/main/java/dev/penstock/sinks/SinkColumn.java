@@ -23,7 +23,7 @@ public record SinkColumn(
         boolean unparsed,
         boolean omitted) {
 
-    /** Returns true for a large value that an update has left alone. The event lacks it, so the destination must keep what it has. */
+    /** Returns true for a large value that an update has left alone. The event lacks it or may have a newer one, so the destination must keep what it has. */
     public boolean unchanged() {
         return value.length() == 0 && !omitted;
     }

@@ -65,6 +65,16 @@ class SinkEventTest {
     }
 
     @Test
+    void shouldNotGiveACopyAnUnchangedValueThatMayBeNewerThanItsEvent() {
+        SinkEvent whole = new TestEvents()
+                .add(Action.UPDATE, "docs", "{\"id\":1}", "{\"id\":1,\"body\":\"newer\",\"n\":2}", "{}", "[\"body\"]");
+
+        assertThat(whole.columns())
+                .extracting(SinkColumn::name, column -> column.value().written())
+                .containsExactly(tuple("id", "1"), tuple("n", "2"), tuple("body", ""));
+    }
+
+    @Test
     void shouldNotTakeTheContentOfAMessageForColumns() {
         assertThat(new TestEvents()
                         .add(Action.MESSAGE, "", "", "{\"prefix\":\"p\"}", "{}", "[]")

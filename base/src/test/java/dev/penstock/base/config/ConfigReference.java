@@ -1,5 +1,6 @@
 package dev.penstock.base.config;
 
+import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.base.settings.Setting;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
@@ -115,7 +116,8 @@ final class ConfigReference {
                     .orElse(setting.type().argument().name().toLowerCase(Locale.ROOT));
             cells(
                     "`" + prefix + setting.name() + "`",
-                    setting.defaultJson()
+                    Optional.ofNullable(CaptureSettings.OF_NEW_SOURCE.all().get(setting))
+                            .or(setting::defaultJson)
                             .map(value -> "`" + value.asText() + "`, " + form)
                             .orElse(form + ", optional"),
                     setting.description() + " See the [settings of sources](settings.md#sources).");

@@ -104,7 +104,7 @@ public final class ClusterRig implements AutoCloseable {
         DemoDatabase.Names names = settings.names();
         new DemoDatabase(settings.postgres(), names).prepare(password, settings.tables(), settings.createStatements());
         ClusterPlan.Source source =
-                new ClusterPlan.Source(STREAM, sourceUrl, password, names.slot(), names.publication());
+                new ClusterPlan.Source(STREAM, sourceUrl, password, names.slot(), names.publication(), "number");
         ClusterPlan plan = new ClusterPlan(
                 "rig-" + secret().substring(0, 12),
                 secret(),

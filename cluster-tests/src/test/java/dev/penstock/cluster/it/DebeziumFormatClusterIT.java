@@ -67,8 +67,9 @@ class DebeziumFormatClusterIT {
 
     private static final List<String> CHANGES = List.of(
             "insert into by_key values (1, 'new', " + LARGE + ")",
-            "update by_key set status = 'paid'",
-            "delete from by_key",
+            // The row is gone before the source can read its large value.
+            "begin; update by_key set status = 'paid'",
+            "delete from by_key; commit",
             "insert into by_row values (1, 'new', " + LARGE + ")",
             "update by_row set status = 'paid'",
             "update by_row set status = 'paid'",

@@ -76,11 +76,8 @@ public final class DebeziumWithSchema {
         }
         DebeziumRows rows = DebeziumRows.of(event, version);
         // A JDBC sink would write a placeholder over the stored value, whereas it keeps a column that the schema lacks.
-        List<JsonSlice> columns = convert(
-                rows.present(),
-                version,
-                event.metadata("key").members().keySet(),
-                event.member("unchanged").texts());
+        List<JsonSlice> columns =
+                convert(rows.present(), version, event.metadata("key").members().keySet(), event.lacking());
         String table = event.name("stream") + "." + event.name("schema") + "." + event.name("table");
         ConnectSchema row = ConnectSchema.struct(columns).named(table + ".Value", 0);
         List<JsonSlice> fields = new ArrayList<>(List.of(row.optional("before"), row.optional("after")));

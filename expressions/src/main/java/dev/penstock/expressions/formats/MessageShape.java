@@ -32,6 +32,11 @@ public sealed interface MessageShape permits Format, MessageShape.Body {
         return message(event, MessageContext.NONE);
     }
 
+    /** Returns whether the message would have this unchanged column, and cannot tell that the event lacks its value. */
+    default boolean hidesLackOf(String column, MessageContext context) {
+        return this == Format.ROW;
+    }
+
     default boolean isNative() {
         return this == Format.NATIVE;
     }
@@ -56,6 +61,15 @@ public sealed interface MessageShape permits Format, MessageShape.Body {
                 throw new ExpressionFailed("expected a message, but the result is null");
             }
             return message;
+        }
+
+        @Override
+        public boolean hidesLackOf(String column, MessageContext context) {
+            return !expression.readsUnchanged()
+                    && (expression.columns().stream()
+                                    .map(context.names()::column)
+                                    .anyMatch(column::equals)
+                            || expression.copiesRow());
         }
 
         @Override

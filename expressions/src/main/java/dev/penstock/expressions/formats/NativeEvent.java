@@ -6,6 +6,7 @@ import dev.penstock.storage.model.Action;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -37,6 +38,14 @@ final class NativeEvent {
     /** Returns the columns whose values are too large for the record. */
     Set<String> omitted() {
         return Omissions.of(metadata(Omissions.MEMBER)).record().keySet();
+    }
+
+    /** Returns the unchanged columns whose values the record lacks. */
+    List<String> lacking() {
+        List<String> unchanged = member("unchanged").texts();
+        Set<String> present =
+                unchanged.isEmpty() ? Set.of() : member("record").members().keySet();
+        return unchanged.stream().filter(column -> !present.contains(column)).toList();
     }
 
     Action action() {

@@ -9,10 +9,12 @@ import dev.penstock.storage.json.JsonScan;
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.json.MalformedJsonException;
 import dev.penstock.storage.json.Omissions;
+import dev.penstock.storage.json.UnreadValues;
 import dev.penstock.storage.model.EventBatch;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -214,22 +216,28 @@ final class BodyRewriter {
     /** The fragment is left out if it has no name left, because it would show that a hidden value is special. */
     private void unparsed(Omissions omitted) {
         int to = endOfFragment();
+        List<String> unread = UnreadValues.stored(new JsonSlice(in, at, to - at));
         byte[] unparsed = names(to, true);
         byte[] old = NO_NAMES;
         if (Arrays.equals(OMITTED, 0, OMITTED.length, in, at, Math.min(to, at + OMITTED.length))) {
             at += OMITTED.length;
             old = names(to, false);
         }
-        if (at < to && omitted.isEmpty()) {
+        if (at < to && omitted.isEmpty() && unread.isEmpty()) {
             throw new MalformedJsonException();
         }
         Omissions shown = new Omissions(shown(omitted.record()), shown(omitted.changes()));
-        if (unparsed.length > 0 || old.length > 0 || !shown.isEmpty()) {
+        byte[] shownUnread = UnreadValues.written(unread.stream()
+                .filter(column -> !rules.masks(column))
+                .flatMap(column -> rules.shownName(column).stream())
+                .toList());
+        if (unparsed.length > 0 || old.length > 0 || !shown.isEmpty() || shownUnread.length > 0) {
             int start = out.i32(0).size();
             out.raw(unparsed.length > 0 ? unparsed : EMPTY_ARRAY)
                     .raw(old.length > 0 ? OMITTED : NO_NAMES)
                     .raw(old)
-                    .raw(shown.written());
+                    .raw(shown.written())
+                    .raw(shownUnread);
             out.setI32(start - Integer.BYTES, out.size() - start);
         }
     }

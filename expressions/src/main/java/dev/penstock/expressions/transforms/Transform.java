@@ -5,6 +5,7 @@ import dev.penstock.expressions.formats.Format;
 import dev.penstock.expressions.formats.MessageContext;
 import dev.penstock.expressions.formats.MessageShape;
 import dev.penstock.storage.json.MalformedJsonException;
+import dev.penstock.storage.json.UnreadValues;
 
 /**
  * What a reader gets of each event: first the rules for columns are applied, then the shape makes a message of the result.
@@ -58,6 +59,18 @@ public record Transform(ColumnRules columns, MessageShape shape, boolean allowsU
             return shape.message(event, context);
         } catch (ExpressionFailed | MalformedJsonException failed) {
             throw new TransformFailed((hasBody() ? "body: " : "format: ") + failed.getMessage());
+        }
+    }
+
+    /** Throws {@link TransformFailed} if a reader of the message would take a value for null that the source could not read. */
+    public void requireValues(byte[] event, MessageContext context) {
+        for (String column : UnreadValues.in(event)) {
+            if (shape.hidesLackOf(column, context)) {
+                throw new TransformFailed((hasBody() ? "body" : "format")
+                        + ": the source could not read the unchanged value of '"
+                        + column + "', because its row was gone or its table unreadable, and the message cannot say so;"
+                        + " accept missing_large_values to get such messages without the value");
+            }
         }
     }
 }

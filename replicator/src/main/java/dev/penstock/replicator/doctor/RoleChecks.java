@@ -85,7 +85,7 @@ final class RoleChecks {
         return Finding.warn(
                 Check.SELECT_PRIVILEGE,
                 "role '" + target.user() + "' may not read " + ListText.some(lacking),
-                "a backfill reads the rows that are there already; streaming does without",
+                "a backfill reads the rows that are there already, and the source the large values that an update has not changed",
                 new Fix("", List.copyOf(grants), true));
     }
 }

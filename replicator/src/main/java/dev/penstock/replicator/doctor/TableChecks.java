@@ -1,5 +1,6 @@
 package dev.penstock.replicator.doctor;
 
+import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.replicator.doctor.DatabaseState.Publication;
 import dev.penstock.replicator.doctor.DatabaseState.Table;
 import dev.penstock.replicator.doctor.DatabaseState.Values;
@@ -41,10 +42,10 @@ final class TableChecks {
         values(target, database.values(), findings);
         if (findings.isEmpty()) {
             List<String> partial = names(where(database, table -> table.toastable() && table.identity() != 'f'));
-            String note = partial.isEmpty()
+            String note = partial.isEmpty() || target.options().getOrDefault(CaptureSettings.WHOLE_ROWS)
                     ? ""
                     : "; large values that an update does not change are named in 'unchanged' and not repeated ("
-                            + ListText.some(partial) + "): REPLICA IDENTITY FULL would repeat them";
+                            + ListText.some(partial) + "): whole_rows or REPLICA IDENTITY FULL would repeat them";
             findings.add(
                     Finding.ok(Check.TABLES, ListText.count(database.tables().size(), "table") + note));
         }

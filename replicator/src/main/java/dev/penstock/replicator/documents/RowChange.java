@@ -27,7 +27,7 @@ final class RowChange {
     RowChange(ChangeEvent event, TableVersion version) {
         this.action = event.action();
         this.version = version;
-        this.record = JsonSlice.of(event.record()).members();
+        this.record = JsonSlice.of(event.asSent().record()).members();
         this.changes = JsonSlice.of(event.changes()).members();
         this.doubtful = new String(event.unparsed(), StandardCharsets.UTF_8);
     }

@@ -1,5 +1,7 @@
 package dev.penstock.replicator.feed;
 
+import dev.penstock.replicator.pgoutput.MalformedMessageException;
+import dev.penstock.replicator.pgoutput.PgOutputDecoder;
 import dev.penstock.replicator.pgoutput.PgOutputMessage;
 import dev.penstock.storage.model.Lsn;
 
@@ -37,6 +39,11 @@ public interface ChangeFeed {
     /** OVERSIZED: the message without its largest values. */
     default PgOutputMessage oversized() {
         throw new IllegalStateException("expected a feed that has oversized messages");
+    }
+
+    /** DATA, OVERSIZED: the decoded message. */
+    default PgOutputMessage message(boolean isOversized) throws MalformedMessageException {
+        return isOversized ? oversized() : PgOutputDecoder.decode(bytes(), start(), end());
     }
 
     /** DATA, OVERSIZED: time at which the server sent it, microseconds since 1970 UTC. */

@@ -55,6 +55,16 @@ public interface SourceSession extends AutoCloseable {
      */
     Snapshot awaitSeen(int xid, long nanos) throws SourceFault;
 
+    /** Returns whether a commit can wait until this source has stored it. */
+    default boolean mayBeAwaited() throws SourceFault {
+        return false;
+    }
+
+    /** Reads values of rows, as a query sees them now. */
+    default ValueRequest.Result values(ValueRequest request) throws SourceFault, ValueRequest.Unreadable {
+        throw new ValueRequest.Unreadable("this session reads no rows", false);
+    }
+
     /** Current keys of a table, by the names of its columns in the relation; empty if the table is gone. */
     Optional<KeyFacts> keys(Relation relation) throws SourceFault;
 

@@ -8,7 +8,6 @@ import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.log.BatchAssembler;
 import dev.penstock.replicator.log.EventLimit;
 import dev.penstock.replicator.pgoutput.MalformedMessageException;
-import dev.penstock.replicator.pgoutput.PgOutputDecoder;
 import dev.penstock.replicator.pgoutput.PgOutputMessage;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.render.MessageRenderer;
@@ -48,6 +47,7 @@ final class ChangeAssembler {
     private final BatchAssembler batches;
     private final Backfills backfills;
     private final TableVersions versions;
+    private final WholeRows wholeRows;
     private final Markers markers;
     private final CurrentContext context;
     private final BiFunction<String, QueueMessage, Map<String, String>> messageMarks;
@@ -65,6 +65,9 @@ final class ChangeAssembler {
 
     private Lsn received = Lsn.ZERO;
 
+    /** The change at {@link #at}, while it waits until queries see its transaction. */
+    private PgOutputMessage.@Nullable RowChange waiting;
+
     ChangeAssembler(
             String slot,
             CommitOrder order,
@@ -74,6 +77,7 @@ final class ChangeAssembler {
             BatchAssembler batches,
             Backfills backfills,
             TableVersions versions,
+            WholeRows wholeRows,
             Markers markers,
             CurrentContext context,
             BiFunction<String, QueueMessage, Map<String, String>> messageMarks) {
@@ -85,6 +89,7 @@ final class ChangeAssembler {
         this.batches = batches;
         this.backfills = backfills;
         this.versions = versions;
+        this.wholeRows = wholeRows;
         this.markers = markers;
         this.context = context;
         this.messageMarks = messageMarks;
@@ -120,14 +125,27 @@ final class ChangeAssembler {
 
     void accept(ChangeFeed feed, boolean isOversized, long nowNanos) throws SourceFault {
         try {
-            accept(
-                    isOversized ? feed.oversized() : PgOutputDecoder.decode(feed.bytes(), feed.start(), feed.end()),
-                    feed,
-                    nowNanos);
+            accept(feed.message(isOversized), feed, nowNanos);
         } catch (MalformedMessageException e) {
             throw undecodable(e);
         } catch (EventTooLargeException e) {
             throw tooLarge("the shape of a table", e);
+        }
+    }
+
+    /** Returns whether the next message has to wait, because the last one does. */
+    boolean isWaiting() {
+        return waiting != null;
+    }
+
+    /** Adds the change that waits, if it may follow by now. */
+    void resume(long nowNanos) throws SourceFault {
+        try {
+            if (waiting != null) {
+                add(waiting, relations.table(waiting.relation()), nowNanos);
+            }
+        } catch (MalformedMessageException e) {
+            throw undecodable(e);
         }
     }
 
@@ -144,6 +162,7 @@ final class ChangeAssembler {
             case PgOutputMessage.Commit commit -> commit(commit, nowNanos);
             case Relation relation -> {
                 partitions.announce(relation);
+                wholeRows.announced(relation);
                 relations.announce(relation, xid);
                 if (!order.isBeforeKnownMessage()) {
                     markers.announced(relations.table(relation.oid()), commitLsn, xid, nowNanos);
@@ -170,7 +189,15 @@ final class ChangeAssembler {
 
     private void row(PgOutputMessage.RowChange change, long nowNanos) throws SourceFault, MalformedMessageException {
         TableRenderer announced = relations.table(change.relation());
-        if (!advance(nowNanos)) {
+        if (advance(nowNanos)) {
+            add(change, announced, nowNanos);
+        }
+    }
+
+    private void add(PgOutputMessage.RowChange change, TableRenderer announced, long nowNanos)
+            throws SourceFault, MalformedMessageException {
+        waiting = wholeRows.mustWait(change, xid, nowNanos) ? change : null;
+        if (waiting != null) {
             return;
         }
         try {
@@ -179,10 +206,11 @@ final class ChangeAssembler {
             long asText = out.valuesAsText();
             ChangeEvent event = table.render(at, commitMicros, xid, change);
             if (suspectsTypes(out.valuesAsText() > asText, nowNanos) && relations.refresh()) {
-                TableRenderer refreshed = relations.table(change.relation());
-                versions.before(refreshed, at, commitMicros, xid, nowNanos);
-                event = refreshed.render(at, commitMicros, xid, change);
+                table = relations.table(change.relation());
+                versions.before(table, at, commitMicros, xid, nowNanos);
+                event = table.render(at, commitMicros, xid, change);
             }
+            event = wholeRows.completed(event, table, change);
             limit.report(event);
             batches.add(context.addTo(event), nowNanos);
             backfills.changed(event, table, change);

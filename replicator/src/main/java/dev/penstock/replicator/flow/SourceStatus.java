@@ -29,6 +29,7 @@ import java.util.OptionalLong;
  *     began to lead
  * @param largestEventBytes size of the largest rendered event since then, to compare with the limit of one event
  * @param yieldedSeconds time since then for which the source has paused, so that consumers get their leases
+ * @param unreadValues why events lack large values that the source should read
  */
 public record SourceStatus(
         String source,
@@ -46,7 +47,8 @@ public record SourceStatus(
         Coverage coverage,
         long valuesAsText,
         long largestEventBytes,
-        double yieldedSeconds) {
+        double yieldedSeconds,
+        List<String> unreadValues) {
 
     /** Code of a source that gets no changes although Postgres writes WAL. */
     public static final String STALLED = "stalled";
@@ -130,7 +132,8 @@ public record SourceStatus(
                 CoverageWatch.UNKNOWN,
                 0,
                 0,
-                0);
+                0,
+                List.of());
     }
 
     public boolean isStalled() {

@@ -6,6 +6,7 @@ import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.Lsn;
 import dev.penstock.storage.model.PlainTexts;
+import java.util.List;
 import java.util.Map;
 
 /** Current {@link SourceStatus}. Written by the replicator's thread, read by any. */
@@ -22,6 +23,7 @@ final class StatusBoard {
     private volatile Map<Long, BackfillWait> backfillWaits = Map.of();
 
     private double yieldedSeconds;
+    private List<String> unreadValues = List.of();
 
     StatusBoard(String source) {
         this.status = new SourceStatus(
@@ -40,7 +42,8 @@ final class StatusBoard {
                 CoverageWatch.UNKNOWN,
                 0,
                 0,
-                0);
+                0,
+                List.of());
     }
 
     SourceStatus status() {
@@ -58,6 +61,11 @@ final class StatusBoard {
     /** Counts from the next status on. */
     void yielded(long nanos) {
         yieldedSeconds += nanos / 1e9;
+    }
+
+    /** Counts from the next status on. */
+    void unreadValues(List<String> causes) {
+        unreadValues = causes;
     }
 
     void connecting() {
@@ -95,7 +103,8 @@ final class StatusBoard {
                 was.coverage(),
                 was.valuesAsText(),
                 was.largestEventBytes(),
-                yieldedSeconds);
+                yieldedSeconds,
+                unreadValues);
     }
 
     /** Records the state of the slot, whether or not it is read. */
@@ -117,7 +126,8 @@ final class StatusBoard {
                 was.coverage(),
                 was.valuesAsText(),
                 was.largestEventBytes(),
-                yieldedSeconds);
+                yieldedSeconds,
+                unreadValues);
     }
 
     /**
@@ -151,6 +161,7 @@ final class StatusBoard {
                 coverage,
                 valuesAsText,
                 largestEventBytes,
-                yieldedSeconds);
+                yieldedSeconds,
+                unreadValues);
     }
 }

@@ -46,7 +46,8 @@ final class StreamingRun {
 
     private final ReplicatedLog log;
     private final Lsn slotAtOpening;
-    private final ChangeFeed feed;
+    private final ReadAhead feed;
+    private final WholeRows wholeRows;
     private final CommitOrder order;
     private final FlushTracker flushed;
     private final PendingAppends pendingAppends;
@@ -90,7 +91,7 @@ final class StreamingRun {
         this.omissions = new AcceptedOmissions(state, opened.walEnd());
         this.log = log;
         this.slotAtOpening = opened.slotConfirmed();
-        this.feed = opened.feed();
+        this.feed = new ReadAhead(opened.feed());
         this.order = opened.order();
         this.board = board;
         this.wake = wake;
@@ -118,6 +119,7 @@ final class StreamingRun {
                 watches.migrations().requests()::add,
                 wake,
                 nowNanos);
+        this.wholeRows = new WholeRows(config.readsWholeRows(), session, feed, versions, limits.maxEventBytes());
         this.changes = new ChangeAssembler(
                 config.slot(),
                 order,
@@ -127,6 +129,7 @@ final class StreamingRun {
                 batches,
                 backfills,
                 versions,
+                wholeRows,
                 new Markers(log, batches, pendingAppends, backfills, documents, versions, migrations, opened.walEnd()),
                 new CurrentContext(),
                 log::messageMarks);
@@ -153,7 +156,7 @@ final class StreamingRun {
     /** Takes the next steps without waiting; returns the time until the next one, in nanoseconds. */
     long step(long nowNanos) throws SourceFault {
         takeOutcomes();
-        boolean readable = !pendingAppends.isFull();
+        boolean readable = resume(nowNanos);
         gotData = false;
         int taken = readable ? read(nowNanos) : 0;
         boolean drained = readable && taken < MESSAGES_PER_STEP;
@@ -209,10 +212,25 @@ final class StreamingRun {
         return restNanos(nowNanos);
     }
 
+    /** Does what the last message and the last reads of values have left to do, and returns whether the next message may follow. */
+    private boolean resume(long nowNanos) throws SourceFault {
+        wholeRows.step();
+        board.unreadValues(wholeRows.causes(nowNanos));
+        if (!pendingAppends.isFull()) {
+            changes.resume(nowNanos);
+        }
+        return isReadable();
+    }
+
+    private boolean isReadable() {
+        return !pendingAppends.isFull() && !changes.isWaiting();
+    }
+
     /** Time until the next check is due if nothing arrives. */
     private long restNanos(long nowNanos) {
         long due = Math.min(batches.restNanos(nowNanos), backfills.restNanos(nowNanos));
         due = Math.min(due, reporter.restNanos(replyRequested, lastMessageNanos, nowNanos));
+        due = Math.min(due, wholeRows.restNanos(nowNanos));
         due = Math.min(due, watches.coverage().restNanos(nowNanos));
         return Math.max(SHORTEST_REST_NANOS, Math.min(due, LONGEST_REST_NANOS));
     }
@@ -298,7 +316,7 @@ final class StreamingRun {
      */
     private int read(long nowNanos) throws SourceFault {
         int taken = 0;
-        while (taken < MESSAGES_PER_STEP && !pendingAppends.isFull()) {
+        while (taken < MESSAGES_PER_STEP && isReadable()) {
             ChangeFeed.Arrival arrival = poll(nowNanos);
             if (arrival == ChangeFeed.Arrival.NOTHING) {
                 return taken;

@@ -1,5 +1,6 @@
 package dev.penstock.replicator.pgoutput;
 
+import java.util.Map;
 import dev.penstock.storage.model.Lsn;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,46 @@ public sealed interface PgOutputMessage
 
     sealed interface RowChange extends PgOutputMessage {
         int relation();
+
+        /** Returns the row after the change, or the old one of a delete. */
+        default Tuple newRow() {
+            return switch (this) {
+                case Insert insert -> insert.row;
+                case Update update -> update.row;
+                case Delete delete -> delete.old;
+            };
+        }
+
+        default int columnCount() {
+            return newRow().size();
+        }
+
+        /** True for an unchanged large value that no old row has. An insert can lack one if it is an update that enters a row filter. */
+        default boolean lacks(int column) {
+            return newRow().isUnchanged(column) && switch (this) {
+                case Insert _ -> true;
+                case Update(_, Tuple old, _, _) -> old == null || column >= old.size() || old.isNull(column) || old.isUnchanged(column);
+                case Delete _ -> false;
+            };
+        }
+
+        default boolean lacksValues() {
+            for (int i = columnCount() - 1; i >= 0; i--) {
+                if (lacks(i)) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        /** Returns the change with these texts in its new row, by the index of their column. */
+        default RowChange with(Map<Integer, byte[]> texts) {
+            return switch (this) {
+                case Insert insert -> new Insert(insert.relation, insert.row.with(texts));
+                case Update update -> new Update(update.relation, update.old, update.oldIsKey, update.row.with(texts));
+                case Delete delete -> delete;
+            };
+        }
     }
 
     record Insert(int relation, Tuple row) implements RowChange {}

@@ -1,6 +1,7 @@
 package dev.penstock.replicator.pgoutput;
 
 import java.util.Arrays;
+import java.util.Map;
 
 /** Column values of one row image, as ranges of the message's bytes. Valid until somebody changes these bytes. */
 public final class Tuple {
@@ -78,6 +79,11 @@ public final class Tuple {
         return ranges[2 * column + 1] <= OMITTED;
     }
 
+    /** True if the bytes have the column's value. */
+    public boolean hasText(int column) {
+        return ranges[2 * column + 1] >= 0;
+    }
+
     /** Returns the size of a value's text, also if it is omitted. */
     public int textBytes(int column) {
         return isOmitted(column) ? OMITTED - ranges[2 * column + 1] : end(column) - start(column);
@@ -116,6 +122,23 @@ public final class Tuple {
         byte[] both = Arrays.copyOf(bytes, bytes.length + earlier.bytes.length);
         System.arraycopy(earlier.bytes, 0, both, bytes.length, earlier.bytes.length);
         return new Tuple(both, merged);
+    }
+
+    /** Same image with other texts in some columns. */
+    Tuple with(Map<Integer, byte[]> texts) {
+        int length = bytes.length;
+        byte[] all = Arrays.copyOf(
+                bytes,
+                length + texts.values().stream().mapToInt(text -> text.length).sum());
+        int[] merged = ranges.clone();
+        for (Map.Entry<Integer, byte[]> column : texts.entrySet()) {
+            byte[] text = column.getValue();
+            System.arraycopy(text, 0, all, length, text.length);
+            merged[2 * column.getKey()] = length;
+            merged[2 * column.getKey() + 1] = text.length;
+            length += text.length;
+        }
+        return new Tuple(all, merged);
     }
 
     /** True if the column is null in both, or is known to have the same text. */

@@ -5,6 +5,7 @@ import dev.penstock.replicator.feed.ChangeFeed;
 import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.feed.SourceSession;
+import dev.penstock.replicator.feed.ValueRequest;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.pgoutput.TypeDefinition;
 import dev.penstock.replicator.postgres.catalog.PgCatalog;
@@ -12,6 +13,7 @@ import dev.penstock.replicator.postgres.connection.PgConnections;
 import dev.penstock.replicator.postgres.connection.PgSettings;
 import dev.penstock.replicator.postgres.connection.ServerIdentity;
 import dev.penstock.replicator.postgres.publication.PgPublication;
+import dev.penstock.replicator.postgres.rows.PgValueReader;
 import dev.penstock.replicator.postgres.slot.CreationLimit;
 import dev.penstock.replicator.postgres.slot.SlotAdmin;
 import dev.penstock.replicator.postgres.slot.SlotReader;
@@ -39,6 +41,7 @@ final class PgSession implements SourceSession {
 
     private final PgPublication publication;
     private final SlotAdmin slots;
+    private final PgValueReader values;
 
     PgSession(
             PgSettings settings,
@@ -53,6 +56,7 @@ final class PgSession implements SourceSession {
         this.catalog = new PgCatalog(settings, admin);
         this.publication = new PgPublication(settings, admin);
         this.slots = new SlotAdmin(settings, admin, replication, creationLimit);
+        this.values = new PgValueReader(settings, admin);
     }
 
     /** Compares both connections: during a fail-over one address may lead to two servers. */
@@ -137,6 +141,16 @@ final class PgSession implements SourceSession {
     @Override
     public Snapshot awaitSeen(int xid, long nanos) throws SourceFault {
         return catalog.awaitSeen(xid, nanos);
+    }
+
+    @Override
+    public boolean mayBeAwaited() throws SourceFault {
+        return values.mayBeAwaited();
+    }
+
+    @Override
+    public ValueRequest.Result values(ValueRequest request) throws SourceFault, ValueRequest.Unreadable {
+        return values.read(request);
     }
 
     @Override

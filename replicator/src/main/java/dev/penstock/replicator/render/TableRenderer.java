@@ -98,6 +98,11 @@ public final class TableRenderer {
         return subject.keyColumns();
     }
 
+    /** Returns the indexes of the columns by which the stream follows a row. */
+    public List<Integer> identity() {
+        return Arrays.stream(keys.order()).boxed().toList();
+    }
+
     /** Returns the number of the table version that the next events get. */
     public int version() {
         return subject.version();
@@ -125,7 +130,8 @@ public final class TableRenderer {
         }
     }
 
-    private ChangeEvent change(SourcePosition at, long commitMicros, PgOutputMessage.RowChange change)
+    /** Renders a change of the transaction of the last {@link #render}, and leaves out no value of its row. */
+    public ChangeEvent change(SourcePosition at, long commitMicros, PgOutputMessage.RowChange change)
             throws EventTooLargeException, MalformedMessageException {
         return switch (change) {
             case PgOutputMessage.Insert insert -> insert(at, commitMicros, insert);

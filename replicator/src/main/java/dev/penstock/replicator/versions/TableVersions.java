@@ -51,6 +51,9 @@ public final class TableVersions {
     /** By oid. They get a version that comes from the catalog without a new announcement. */
     private final Map<Integer, TableRenderer> renderers = new HashMap<>();
 
+    /** By oid, for the columns of the last announcement. */
+    private final Map<Integer, List<List<Integer>>> attributes = new HashMap<>();
+
     /** @param systemId of the Postgres cluster */
     public TableVersions(ReplicatedLog log, SourceSession session, BatchAssembler batches, String systemId) {
         this.session = session;
@@ -80,10 +83,16 @@ public final class TableVersions {
             Migration migration = known.compare(seen);
             table.setVersion(apply(migration, at, commitMicros, xid, nowNanos).number());
             renderers.put(relation.oid(), table);
+            attributes.put(relation.oid(), migration.after().origin().attributes());
             known.described(relation.oid(), view);
             seen.shape().flatMap(shape -> preview(shape, view)).ifPresent(this::add);
             previewRelatives(migration);
         }
+    }
+
+    /** Returns for each column of an announced table the numbers that it may have in the catalog. It follows {@link #before}. */
+    public List<List<Integer>> attributesOf(Relation relation) {
+        return attributes.getOrDefault(relation.oid(), List.of());
     }
 
     /** Tells of a truncate in the stream, which explains the new files of the table's partitions. */
@@ -290,6 +299,7 @@ public final class TableVersions {
         TableRenderer renderer = renderers.get(version.origin().oid());
         if (version.isDropped()) {
             renderers.remove(version.origin().oid());
+            attributes.remove(version.origin().oid());
         } else if (renderer != null && !version.isPreview()) {
             renderer.setVersion(version.number());
         }

@@ -176,6 +176,7 @@ class MutatedStreamTest {
                 batches,
                 none,
                 versions,
+                new WholeRows(false, new CapturedSession(), new ReadAhead(new OneMessage(new byte[0])), versions, 0),
                 new Markers(
                         log,
                         batches,

@@ -3,6 +3,7 @@ package dev.penstock.replicator.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.replicator.feed.SourceProbe;
 import dev.penstock.replicator.feed.SourceProbe.WalSender;
 import dev.penstock.replicator.postgres.PgServer;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Cases that need a setting, a role or the slots of the whole server. */
 @Tag("slow")
@@ -151,6 +154,41 @@ class WholeServerIT extends PostgresTestBase {
             source.dropSlot("gone");
         }
         assertThat(source.lines(rows.get())).hasSize(rows.get());
+    }
+
+    /** With a star the commit may be waiting for the source itself, which must not wait for it in turn. */
+    @ParameterizedTest
+    @ValueSource(strings = {"nobody", "2 (*)"})
+    void shouldReadNoValueFromBeforeAnInvisibleChange(String standbys) throws Exception {
+        source.sql(
+                "alter table t add body text; alter table t alter body set storage external",
+                "insert into t values (1, 0, repeat('a', 4000))",
+                "create publication penstock for table t");
+        Replicator replicator = source.start(source.config().withOptions(CaptureSettings.OF_NEW_SOURCE), source.log, 1);
+        boolean waits = standbys.equals("nobody");
+        Future<?> waiting;
+        try {
+            source.sql("alter system set synchronous_standby_names = '" + standbys + "'", "select pg_reload_conf()");
+            await().atMost(Duration.ofSeconds(40))
+                    .until(() -> source.ask("show synchronous_standby_names").equals(standbys));
+            waiting = writers.submit(() -> {
+                try (Connection connection = source.connect();
+                        Statement statement = connection.createStatement()) {
+                    return statement.execute(
+                            "insert into t values (2, 0); update t set body = repeat('b', 4000); update t set v = 1 where id = 1");
+                }
+            });
+            source.events(waits ? 2 : 4);
+        } finally {
+            source.sql("alter system reset synchronous_standby_names", "select pg_reload_conf()");
+        }
+        waiting.get();
+
+        assertThat(source.lines(4).getLast())
+                .doesNotContain("aaaa")
+                .contains(waits ? "\"v\":1,\"body\":\"bbbb" : "\"unread\":[\"body\"]");
+        await().untilAsserted(
+                        () -> assertThat(replicator.status().unreadValues()).hasSize(waits ? 0 : 1));
     }
 
     /** A commit that waits for a standby is in the stream, and not visible to other sessions yet. */

@@ -49,7 +49,7 @@ public record Omissions(Map<String, Long> record, Map<String, Long> changes) {
     }
 
     /** In the stored fragment, further members of the metadata follow the names of the unparsed columns. */
-    private static JsonSlice metadata(JsonSlice unparsed) {
+    static JsonSlice metadata(JsonSlice unparsed) {
         return JsonOutput.object().put("unparsed", unparsed).finish();
     }
 

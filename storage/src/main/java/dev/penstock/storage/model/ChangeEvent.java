@@ -1,5 +1,11 @@
 package dev.penstock.storage.model;
 
+import dev.penstock.storage.json.JsonDocument;
+import dev.penstock.storage.json.JsonSlice;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Set;
+
 /**
  * Change as the replicator hands it over. The JSON fragments are final: they are stored and served unchanged. An empty
  * array stands for the fragment's default ({@code null} for record and key, <code>{}</code> for changes, {@code []} for
@@ -59,6 +65,33 @@ public record ChangeEvent(
     }
 
     public ChangeEvent withContext(byte[] newContext) {
+        return with(record, unchanged, unparsed, newContext);
+    }
+
+    public ChangeEvent withUnchanged(byte[] names) {
+        return with(record, names, unparsed, context);
+    }
+
+    /** Adds members to the metadata, each with a comma before it. */
+    public ChangeEvent withMetadata(byte[] members) {
+        byte[] before = unparsed.length == 0 ? new byte[] {'[', ']'} : unparsed;
+        byte[] all = Arrays.copyOf(before, before.length + members.length);
+        System.arraycopy(members, 0, all, before.length, members.length);
+        return members.length == 0 ? this : with(record, unchanged, all, context);
+    }
+
+    /** Returns the event without the unchanged values that its source has read from the table, which can be newer than it. */
+    public ChangeEvent asSent() {
+        if (unchanged.length == 0) {
+            return this;
+        }
+        Map<String, JsonSlice> row = JsonSlice.of(record).members();
+        return row.keySet().removeAll(Set.copyOf(JsonSlice.of(unchanged).texts()))
+                ? with(JsonDocument.object(row).bytes(), unchanged, unparsed, context)
+                : this;
+    }
+
+    private ChangeEvent with(byte[] newRecord, byte[] newUnchanged, byte[] newUnparsed, byte[] newContext) {
         return new ChangeEvent(
                 position,
                 action,
@@ -68,11 +101,11 @@ public record ChangeEvent(
                 keyHash,
                 oldKeyHash,
                 barrier,
-                record,
+                newRecord,
                 changes,
-                unchanged,
+                newUnchanged,
                 key,
-                unparsed,
+                newUnparsed,
                 sendOptions,
                 newContext);
     }

@@ -75,7 +75,7 @@ final class ChangedRow {
     }
 
     private boolean lacks(String column) {
-        return unchanged.contains(column) || omitted.contains(column);
+        return (unchanged.contains(column) && !values.containsKey(column)) || omitted.contains(column);
     }
 
     static boolean mayHave(Optional<TableVersion> table, String column) {

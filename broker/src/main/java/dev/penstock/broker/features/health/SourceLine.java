@@ -20,6 +20,7 @@ public final class SourceLine {
     private static final String PROGRESS = "source.";
     private static final String MEASURES = "measures.";
     private static final String MISSING = "missing.";
+    private static final String UNREAD = "unread.";
     private static final int VALUES = 8;
 
     /** The first of the measures, which only keeps the others in their places. */
@@ -44,6 +45,9 @@ public final class SourceLine {
         if (!missing.isEmpty()) {
             lines.put(MISSING + name, KeyValueLines.joined(missing));
         }
+        if (!source.unreadValues().isEmpty()) {
+            lines.put(UNREAD + name, KeyValueLines.joined(source.unreadValues()));
+        }
     }
 
     static Map<String, SourceReport> read(Map<String, String> lines) {
@@ -54,7 +58,8 @@ public final class SourceLine {
                         new SourceReport(
                                 decode(line, whole -> FailureLines.read(lines, PROGRESS + name, whole)),
                                 measures(lines, name),
-                                missing(lines, name))));
+                                missing(lines, name),
+                                KeyValueLines.parted(lines.getOrDefault(UNREAD + name, "")))));
         return sources;
     }
 

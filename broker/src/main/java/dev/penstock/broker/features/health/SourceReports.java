@@ -39,7 +39,8 @@ public final class SourceReports {
                     new SourceReport(
                             progress(source, disk, speed),
                             measures(source, wallMillis),
-                            missing(survey, source.source())));
+                            missing(survey, source.source()),
+                            source.unreadValues()));
         }
         return reports;
     }

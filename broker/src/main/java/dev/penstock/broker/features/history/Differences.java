@@ -52,7 +52,8 @@ public final class Differences {
         if (change.action() == Action.DELETE) {
             return Optional.empty();
         }
-        Map<String, JsonSlice> record = JsonSlice.of(change.event().record()).members();
+        Map<String, JsonSlice> record =
+                JsonSlice.of(change.event().asSent().record()).members();
         boolean isUpdate = change.action() == Action.UPDATE;
         // An update lacks the large values that it has not changed.
         Map<String, JsonSlice> row = new HashMap<>(isUpdate && previous != null ? previous : Map.of());

@@ -223,7 +223,8 @@ class FirstSourceIT {
         assertThat(said("sources", "update", "--numeric", "number")).contains("exit 0");
 
         assertThat(client.json("/v1/resources"))
-                .contains("\"bigint\":\"safe\"", "\"numeric\":\"number\"", "\"slot\":\"old\"", "\"password\":");
+                .contains("\"numeric\":\"number\"", "\"slot\":\"old\"", "\"password\":")
+                .doesNotContain("bigint", "whole_rows");
         assertThat(said("sources", "update", "neondb", url + "2")).contains("cannot change");
         assertThat(said("sources", "update", "nobody", "--bigint", "text")).contains("there is no 'nobody'");
     }

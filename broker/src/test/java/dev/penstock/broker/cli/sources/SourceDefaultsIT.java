@@ -69,23 +69,23 @@ class SourceDefaultsIT {
                 .add(new Sources.NewSource("numbers", url, null, null, null, null, List.of(), null));
 
         assertThat(run("tail ids --at earliest --limit 1").out()).contains("\"9007199254740993\"");
-        assertThat(byApi.warnings()).noneMatch(warning -> warning.contains("bigint"));
+        assertThat(byApi.warnings()).isNullOrEmpty();
         assertThat(cluster.client().json("/v1/sources/numbers")).contains("\"bigint\":\"safe\"", "\"whole_rows\":true");
 
-        run("sources update numbers --bigint number --whole-rows false");
+        run("sources update numbers --bigint number --whole-rows=false");
         run("sources add numbers " + url);
         String login = "url: '" + url + "'";
         Path file = Files.writeString(
                 home.resolve("sources.yaml"),
                 "sources: [{name: numbers, " + login + ", numeric: number}, {name: filed, " + login + "}]");
-        run("apply " + file);
+        run("apply --file " + file);
 
         assertThat(cluster.client().json("/v1/sources/filed")).contains("\"bigint\":\"safe\"", "\"whole_rows\":true");
         assertThat(run("export").out())
                 .containsOnlyOnce("bigint: number")
                 .containsOnlyOnce("whole_rows: false")
                 .doesNotContain("bigint: safe", "whole_rows: true");
-        assertThat(run("plan " + file).out()).doesNotContain("bigint", "whole_rows");
+        assertThat(run("plan --file " + file).out()).doesNotContain("bigint", "whole_rows");
     }
 
     @Test

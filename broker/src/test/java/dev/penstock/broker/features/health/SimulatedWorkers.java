@@ -185,7 +185,8 @@ final class SimulatedWorkers implements AutoCloseable {
                 new SourceSession.Coverage(List.of(), List.of()),
                 0,
                 0,
-                0));
+                0,
+                List.of()));
     }
 
     private void chunk() {

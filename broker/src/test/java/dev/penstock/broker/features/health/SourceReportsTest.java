@@ -38,7 +38,8 @@ class SourceReportsTest {
                 new SourceSession.Coverage(List.of(), List.of()),
                 0,
                 0,
-                0);
+                0,
+                List.of());
     }
 
     private static NodeHealth.Check check(DiskReport disk, DiskSpeed speed) {

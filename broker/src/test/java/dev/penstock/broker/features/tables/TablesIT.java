@@ -195,8 +195,8 @@ class TablesIT {
                         """
                 insert into order_lines values ('a', 9007199254740993, 19.9, '2026-01-02 03:04:05+00', gen_random_uuid(), 0.1, 'ok',
                     '(1,2026-01-02)', '{{1,2},{3,NULL}}', '{"a":1}', '\\xff', '1 day', repeat('x', 9000))""",
-                        "update order_lines set total = 1",
-                        "delete from order_lines",
+                        // The row is gone before the source can read its large value.
+                        "update order_lines set total = 1; delete from order_lines",
                         "insert into order_lines values ('b', 2, 0)");
         List<Event> events = events("order_lines", 4);
 
@@ -248,7 +248,8 @@ class TablesIT {
     void shouldWriteTypeScriptWithTheNumbersOfTheSourceBeforeATableHasEvents() throws Exception {
         publish("fresh", "id bigint primary key");
 
-        assertThat(output("types", "--typescript")).containsIgnoringWhitespaces("'public.fresh': { id: number; };");
+        assertThat(output("types", "--typescript"))
+                .containsIgnoringWhitespaces("'public.fresh': { id: number | string; };");
         assertThat(List.of(
                         run("types"),
                         run("types", "--java", "--package", "my.class"),

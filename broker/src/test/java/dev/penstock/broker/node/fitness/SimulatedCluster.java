@@ -176,7 +176,8 @@ final class SimulatedCluster {
                     none,
                     0,
                     0,
-                    0);
+                    0,
+                    List.of());
         }
 
         private Stream<Node> peers() {

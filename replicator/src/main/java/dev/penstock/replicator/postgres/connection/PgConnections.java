@@ -87,7 +87,7 @@ public final class PgConnections {
                         + " SET plan_cache_mode=force_generic_plan; SET jit=off;"
                         // Table versions have names of types and the text of defaults.
                         + " SET TimeZone='UTC'; SET IntervalStyle='postgres'; SET bytea_output='hex';"
-                        + " SET extra_float_digits=3; SET quote_all_identifiers=off");
+                        + " SET extra_float_digits=3; SET quote_all_identifiers=off; SET standard_conforming_strings=on");
     }
 
     /** Connection for rows of tables, written as the stream writes them. */

@@ -31,8 +31,8 @@ public record KeyOrderSql(List<Column> columns) {
      */
     record Column(String name, String type, String collation, List<String> operators) {
 
-        private String literal(String value) {
-            return "cast(" + text(value) + " as " + type + ")" + (collation.isEmpty() ? "" : " collate " + collation);
+        private String typed(String text) {
+            return "cast(" + text + " as " + type + ")" + (collation.isEmpty() ? "" : " collate " + collation);
         }
 
         private static String text(String value) {
@@ -54,13 +54,18 @@ public record KeyOrderSql(List<Column> columns) {
 
     /** Condition for the rows behind these key values. */
     public String behind(List<String> values) {
-        return compared(">", AT_LEAST, values);
+        return compared(">", AT_LEAST, texts(values));
     }
 
     /** Condition for the row with these key values. */
     String at(List<String> values) {
+        return atTexts(texts(values));
+    }
+
+    /** Condition for the row whose key has the values of these expressions of the type text. */
+    String atTexts(List<String> texts) {
         return Stream.of(AT_LEAST, AT_MOST)
-                .map(first -> compared("=", first, values))
+                .map(first -> compared("=", first, texts))
                 .distinct()
                 .collect(Collectors.joining(" and "));
     }
@@ -81,7 +86,11 @@ public record KeyOrderSql(List<Column> columns) {
 
     /** Condition for the rows up to these key values. */
     String upTo(List<String> values) {
-        return compared("<=", AT_MOST, values);
+        return compared("<=", AT_MOST, texts(values));
+    }
+
+    private static List<String> texts(List<String> values) {
+        return values.stream().map(Column::text).toList();
     }
 
     /**
@@ -91,17 +100,17 @@ public record KeyOrderSql(List<Column> columns) {
      *
      * @param first index of the first column's operator that holds for all of these rows
      */
-    private String compared(String operator, int first, List<String> values) {
+    private String compared(String operator, int first, List<String> texts) {
         StringBuilder literals = new StringBuilder();
         for (int k = 0; k < columns.size(); k++) {
-            literals.append(k == 0 ? "" : ", ").append(columns.get(k).literal(values.get(k)));
+            literals.append(k == 0 ? "" : ", ").append(columns.get(k).typed(texts.get(k)));
         }
         if (columns.stream().allMatch(column -> column.operators().equals(BUILT_IN))) {
             return "(" + sql() + ") " + operator + " (" + literals + ")";
         }
         Column leading = columns.get(0);
         return SqlFaults.quoted(leading.name()) + " " + leading.operators().get(first) + " "
-                + leading.literal(values.get(0)) + " and cast(row(" + sql() + ") as record) " + operator
+                + leading.typed(texts.get(0)) + " and cast(row(" + sql() + ") as record) " + operator
                 + " cast(row(" + literals + ") as record)";
     }
 }

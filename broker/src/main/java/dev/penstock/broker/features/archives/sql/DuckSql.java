@@ -192,11 +192,11 @@ public final class DuckSql {
                 .formatted(value, DuckValues.pointer("/record", then.get().name()), value);
     }
 
-    /** Does the same, but is NULL only if the value is unchanged. */
+    /** Does the same, but is NULL exactly if the value is unchanged, because the event may then have a newer one. */
     private String stateOf(TableVersion version, int i) {
         return version.column(columns.get(i).id())
-                .map(then -> "coalesce(%s, CASE WHEN NOT list_contains(unchanged, %s) THEN %s END)"
-                        .formatted(valueOf(version, i), DuckValues.literal(then.name()), LACKING))
+                .map(then -> "CASE WHEN NOT list_contains(unchanged, %s) THEN coalesce(%s, %s) END"
+                        .formatted(DuckValues.literal(then.name()), valueOf(version, i), LACKING))
                 .or(() -> DuckValues.ofOldRows(columns.get(i)))
                 .orElse(LACKING);
     }

@@ -33,7 +33,8 @@ public record Event(
         @Doc("The old values of changed columns, where they are known.")
         ObjectNode changes,
 
-        @Doc("The TOAST columns that did not change and are not in the record.")
+        @Doc(
+                "The TOAST columns that did not change. In the record such a value can be newer than the event, or missing.")
         List<String> unchanged,
 
         EventMetadata metadata,
@@ -68,6 +69,9 @@ public record Event(
 
             @Doc("The values that the event lacks, because it would exceed 16 MiB with them.")
             Optional<OmittedValues> omitted,
+
+            @Doc("The columns of `unchanged` whose values the source could not read from the table.")
+            Optional<List<String>> unread,
 
             @Doc("What the application has said about the transaction.")
             Optional<ObjectNode> context,

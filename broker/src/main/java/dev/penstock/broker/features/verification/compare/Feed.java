@@ -105,7 +105,7 @@ final class Feed {
             long bytes = 0;
             for (ChangeEvent event : events) {
                 gate(table(event)).delivered(event.xid());
-                for (Step step : steps(event)) {
+                for (Step step : steps(event.asSent())) {
                     steps.add(step);
                     bytes += step.state.renderedBytes();
                 }

@@ -105,7 +105,7 @@ final class RowCache implements Structure {
         }
         EventParts parts = new EventParts(event);
         // Unchanged values are read from the source, so an update lacks them only if its row is gone by now.
-        RedisCommand write = parts.get("unchanged").texts().isEmpty() ? set(key, event) : delete(key);
+        RedisCommand write = parts.lacking().isEmpty() ? set(key, event) : delete(key);
         keys.former(parts).ifPresent(former -> byKey.put(former, delete(former)));
         byKey.put(key, write);
     }

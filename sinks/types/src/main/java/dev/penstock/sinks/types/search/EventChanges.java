@@ -129,7 +129,7 @@ final class EventChanges {
     }
 
     private List<List<String>> missing(SinkEvent event, EventParts parts) {
-        List<String> columns = parts.get("unchanged").texts();
+        List<String> columns = parts.lacking();
         if (columns.isEmpty() || mapping.body().isEmpty()) {
             return columns.stream().map(List::of).toList();
         }

@@ -1,0 +1,252 @@
+package dev.penstock.replicator.flow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.penstock.base.settings.CaptureSettings;
+import dev.penstock.replicator.SourceConfig;
+import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.Omissions;
+import dev.penstock.storage.json.UnreadValues;
+import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.ChangeEvent;
+import dev.penstock.testkit.DelayRelay;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A source that reads unchanged large values. A large value is one letter many times, which the lines show as that letter in brackets. */
+@Tag("slow")
+class WholeRowsIT extends PostgresTestBase {
+
+    private static final String POSTS =
+            "create table t(id int primary key, n int, body text); alter table t alter body set storage external";
+
+    @BeforeEach
+    void prepare() throws SQLException {
+        source.sql(
+                "grant usage on schema x to public",
+                "alter default privileges in schema x grant select on tables to public",
+                "create function big(letter text) returns text immutable return repeat(letter, 4000)");
+    }
+
+    private static SourceConfig whole(SourceConfig config) {
+        return config.withOptions(CaptureSettings.OF_NEW_SOURCE);
+    }
+
+    private Replicator start() {
+        return source.start(whole(source.config()), source.log, 2);
+    }
+
+    /** Commits these statements while nobody reads the slot, so that the table is ahead of all their events. */
+    private void commitUnread(String publication, String... statements) throws SQLException {
+        source.publish(publication).close();
+        source.awaitInactive();
+        source.sql(statements);
+    }
+
+    private List<ChangeEvent> changes(int count) {
+        return await().atMost(Duration.ofSeconds(60))
+                .pollInterval(Duration.ofMillis(10))
+                .until(
+                        () -> source.log.events().stream()
+                                .filter(event -> event.action() != Action.SCHEMA)
+                                .toList(),
+                        events -> events.size() >= count);
+    }
+
+    private List<String> rows(int count) {
+        return changes(count).stream()
+                .map(event -> event.action().word() + " "
+                        + JsonSlice.of(event.record()).written()
+                        + (event.unchanged().length == 0
+                                ? ""
+                                : " " + JsonSlice.of(event.unchanged()).texts()))
+                .map(line -> line.replaceAll("([a-z])\\1{3999}", "<$1>").replace("\"", ""))
+                .toList();
+    }
+
+    private static List<String> unread(ChangeEvent event) {
+        return UnreadValues.stored(JsonSlice.of(event.unparsed()));
+    }
+
+    private static void awaitCauses(Replicator replicator, String... causes) {
+        await().atMost(Duration.ofSeconds(40))
+                .untilAsserted(
+                        () -> assertThat(replicator.status().unreadValues()).containsExactly(causes));
+    }
+
+    @Test
+    void shouldRenderWhatItReadsAsTheStreamDoesWhateverTheKey() throws SQLException {
+        source.sql("create type mood as enum ('calm')", "create type pair as (a int, b text)", """
+                create table t(k text collate "POSIX", n int, c char(3), b bytea, m mood, at timestamptz, ids int[], p pair, cash money,
+                    body text, doc jsonb, raw bytea, list timestamptz[], nested pair, primary key (at, k, c, b, m, ids, p, cash))""");
+        for (String column : List.of("body", "doc", "raw", "list", "nested")) {
+            source.sql("alter table t alter " + column + " set storage external");
+        }
+        source.sql("create publication penstock for table t");
+        start();
+
+        source.sql("""
+                insert into t values (E'it''s \\\\ "ä", ?', 0, 'a', '\\x00ff', 'calm', now(), '{1,2}', (1, 'a b'), 1.5, big('ä'),
+                    jsonb_build_object('a', big('a')), cast(big('b') as bytea), array_fill(now(), '{500}'), (1, big('c')))""", "update t set n = 0");
+
+        List<ChangeEvent> events = changes(2);
+        assertThat(events.get(1).record()).isEqualTo(events.get(0).record());
+        assertThat(JsonSlice.of(events.get(1).unchanged()).texts())
+                .containsExactly("body", "doc", "raw", "list", "nested");
+    }
+
+    @Test
+    void shouldGiveNoValueOfAnotherRowThatHasTakenTheKey() throws SQLException {
+        source.sql(POSTS, "insert into t select id, 0, big('a') from generate_series(1, 5) id");
+        commitUnread(
+                "for table t",
+                "update t set n = 1",
+                "delete from t where id in (1, 2)",
+                "update t set id = 6 where id = 3",
+                "update t set body = big('c') where id = 4",
+                "insert into t values (1, 7, big('b')), (3, 7, big('b'))",
+                "update t set n = 8 where id = 1");
+
+        start();
+
+        assertThat(rows(12))
+                .filteredOn(row -> row.startsWith("update"))
+                .containsExactly(
+                        "update {id:1,n:1} [body]",
+                        "update {id:2,n:1} [body]",
+                        "update {id:3,n:1} [body]",
+                        "update {id:4,n:1,body:<c>} [body]",
+                        "update {id:5,n:1,body:<a>} [body]",
+                        "update {id:6,n:1,body:<a>} [body]",
+                        "update {id:4,n:1,body:<c>}",
+                        "update {id:1,n:8,body:<b>} [body]");
+    }
+
+    @Test
+    void shouldFindColumnsByTheirNumbersAndLeaveOutThoseThatAreRetypedDroppedOrExcluded() throws SQLException {
+        source.needs(15, "lists of columns");
+        source.sql("create table t(id int primary key, n int, a text, b text, c text, d text, e text)");
+        for (String column : List.of("a", "b", "c", "d", "e")) {
+            source.sql("alter table t alter " + column + " set storage external");
+        }
+        source.sql(
+                "insert into t values (1, 0, big('a'), big('b'), big('c'), big('d'), big('e'))",
+                "create publication penstock for table t");
+        Replicator first = start();
+        source.sql("update t set n = 1");
+        changes(1);
+        first.close();
+        source.awaitInactive();
+        source.sql(
+                "update t set n = 2",
+                "alter table t rename a to was_a; alter table t rename id to key; alter table t rename to u",
+                "alter table u alter c type bytea using cast(c as bytea), drop d",
+                "alter publication penstock set table u (key, n, was_a, b, c)");
+
+        source.start(whole(source.config()), source.log, 3);
+
+        assertThat(rows(2)).last().isEqualTo("update {id:1,n:2,a:<a>,b:<b>} [a, b, c, d, e]");
+        assertThat(changes(2)).map(WholeRowsIT::unread).containsExactly(List.of(), List.of("c"));
+    }
+
+    @Test
+    void shouldFollowAMigrationOfATableThatItHasRead() throws SQLException {
+        source.sql(POSTS, "insert into t values (1, 0, big('a'))", "create publication penstock for table t");
+        start();
+        source.sql("update t set n = 1");
+        changes(1);
+
+        source.sql(
+                "update t set n = 2; alter table t rename body to was; alter table t add body text default 'hidden'");
+        changes(2);
+        source.sql("update t set n = 3; alter table t rename to u");
+
+        assertThat(rows(3))
+                .endsWith("update {id:1,n:2,body:<a>} [body]", "update {id:1,n:3,was:<a>,body:hidden} [was]");
+    }
+
+    @Test
+    void shouldReadPartitionsAndRowsThatEnterARowFilter() throws SQLException {
+        source.needs(15, "row filters");
+        source.sql(
+                "create table t(id int primary key, n int, body text) partition by hash (id)",
+                "alter table t alter body set storage external",
+                "create table t0 partition of t for values with (modulus 2, remainder 0)",
+                "create table t1 partition of t for values with (modulus 2, remainder 1)",
+                "insert into t values (1, 0, big('a')), (20, 0, big('b'))",
+                "create publication penstock for table t where (id < 10) with (publish_via_partition_root)");
+        start();
+
+        source.sql("update t set n = 1", "update t set id = 2 where id = 20");
+
+        assertThat(rows(2)).first().isEqualTo("update {id:1,n:1,body:<a>} [body]");
+        assertThat(rows(2).get(1)).startsWith("insert {id:2,n:1,body:<b>}");
+    }
+
+    @Test
+    void shouldGoOnWithoutTheValueAndNameTheCauseUntilItEnds() throws SQLException {
+        source.sql(POSTS, "insert into t values (1, 0, big('a'))");
+        commitUnread("for table t", "update t set n = 1");
+        Replicator replicator;
+        try (Connection other = source.connect();
+                Statement migration = other.createStatement()) {
+            migration.execute("begin; lock table t");
+            replicator = start();
+            changes(1);
+            awaitCauses(replicator, "x.t cannot be read, because it is locked");
+        }
+        source.sql("alter table t enable row level security", "update t set n = 2");
+        changes(2);
+        awaitCauses(
+                replicator,
+                "x.t cannot be read, because the role penstock_reader needs SELECT on it, USAGE on its schema, and BYPASSRLS if it has policies");
+
+        source.sql("alter table t disable row level security");
+        awaitCauses(replicator);
+        source.sql("update t set n = 3");
+
+        assertThat(rows(3))
+                .containsExactly(
+                        "update {id:1,n:1} [body]", "update {id:1,n:2} [body]", "update {id:1,n:3,body:<a>} [body]");
+    }
+
+    @Test
+    void shouldLeaveOutOnlyWhatDoesNotFitAndReadLargeRowsInSeveralQueries() throws SQLException {
+        source.sql(
+                POSTS,
+                "alter table t add huge text",
+                "insert into t select id, 0, big('a'), repeat('-', 3 << 20) from generate_series(1, 6) id",
+                "insert into t values (7, 0, big('a'), repeat('-', 17 << 20)), (8, 0, big('a'), repeat('\"', 9 << 20))");
+        commitUnread("for table t", "update t set n = 1");
+
+        start();
+
+        List<ChangeEvent> events = changes(8);
+        assertThat(events)
+                .allMatch(event -> JsonSlice.of(event.record()).members().containsKey("body")
+                        && Omissions.of(event).isEmpty());
+        assertThat(events).map(event -> event.record().length >> 20).containsExactly(3, 3, 3, 3, 3, 3, 0, 0);
+    }
+
+    @Test
+    void shouldReadManyRowsWithFewQueries() throws Exception {
+        source.sql(POSTS, "insert into t select id, 0, big('a') from generate_series(1, 1000) id");
+        commitUnread(
+                "for table t",
+                "do $$ begin for i in 1..1000 loop update t set n = 1 where id = i; commit; end loop; end $$");
+
+        try (DelayRelay relay = source.relay()) {
+            source.start(whole(source.configThrough(relay)), source.log, 2);
+
+            assertThat(rows(1000)).allMatch(row -> row.contains("body:<a>"));
+            assertThat(relay.roundTrips()).isLessThan(200);
+        }
+    }
+}
