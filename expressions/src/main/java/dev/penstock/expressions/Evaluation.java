@@ -127,13 +127,13 @@ final class Evaluation {
         return event.names().column(name);
     }
 
-    /** Whether the row's value of this column did not change and is therefore not in the event (TOAST). */
+    /** Whether the row's value of this column did not change and is not in the event (TOAST). */
     boolean isUnchanged(String column) {
         List<String> names = unchanged;
         if (names == null) {
             JsonSlice json = event.fragment(Fragment.UNCHANGED);
             try {
-                names = json.texts();
+                names = lacking(json.texts());
             } catch (MalformedJsonException notJson) {
                 names = List.of();
             }
@@ -141,6 +141,13 @@ final class Evaluation {
             bytesRead += json.length();
         }
         return names.contains(column(column));
+    }
+
+    private List<String> lacking(List<String> columns) {
+        Set<String> present = columns.isEmpty()
+                ? Set.of()
+                : event.fragment(Fragment.RECORD).members().keySet();
+        return columns.stream().filter(column -> !present.contains(column)).toList();
     }
 
     /** Returns the columns of a fragment whose values are too large for the event. */

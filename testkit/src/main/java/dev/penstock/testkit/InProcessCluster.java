@@ -57,8 +57,9 @@ public final class InProcessCluster extends TestCluster implements AutoCloseable
             throws IOException, SQLException {
         schema.create(postgres);
         List<String> lines = new ArrayList<>(List.of(settings));
-        lines.add("source: { url: '%s', password: { file: source.password }, slot: %s, publication: %s }"
-                .formatted(postgres.url(ROLE, TestPostgres.DATABASE), schema.slot(), PUBLICATION));
+        lines.add(
+                "source: { url: '%s', password: { file: source.password }, slot: %s, publication: %s, bigint: number }"
+                        .formatted(postgres.url(ROLE, TestPostgres.DATABASE), schema.slot(), PUBLICATION));
         return new InProcessCluster(new InProcessNodes(nodes, lines), postgres, false);
     }
 

@@ -1,5 +1,8 @@
 package dev.penstock.broker.engine.events;
 
+import dev.penstock.base.kinds.Ability;
+import dev.penstock.base.kinds.ConsumerKind;
+import dev.penstock.base.ports.Risk;
 import dev.penstock.base.text.Offsets;
 import dev.penstock.base.text.Timestamps;
 import dev.penstock.base.text.Ulid;
@@ -8,6 +11,7 @@ import dev.penstock.broker.engine.planning.LogBatch;
 import dev.penstock.broker.engine.planning.Removals;
 import dev.penstock.expressions.formats.MessageContext;
 import dev.penstock.expressions.lineage.ColumnNames;
+import dev.penstock.expressions.settings.AcceptedRisks;
 import dev.penstock.expressions.transforms.ColumnRewriter;
 import dev.penstock.expressions.transforms.ContextRule;
 import dev.penstock.expressions.transforms.EventBody;
@@ -104,6 +108,9 @@ public final class EventRenderer {
     /** Turns the event of a row that has left the filter into a delete. */
     private final UnaryOperator<GroupEvent> delivered;
 
+    /** True if an update fails whose message cannot say that it lacks a value. A sink would wait at it for ever. */
+    private final boolean requiresValues;
+
     private final ByteWriter out = new ByteWriter(1_024);
     private @Nullable SubjectText lastSubject;
     private @Nullable CommitText lastCommit;
@@ -115,7 +122,7 @@ public final class EventRenderer {
 
     /** @param transforms their rules for columns apply in this order, and the last format or body among them counts */
     EventRenderer(String stream, List<BoundTransform> transforms) {
-        this(stream, "", transforms, deadLetter -> List.of(), event -> event);
+        this(stream, "", transforms, deadLetter -> List.of(), event -> event, false);
     }
 
     private EventRenderer(
@@ -123,7 +130,8 @@ public final class EventRenderer {
             String group,
             List<BoundTransform> bound,
             Function<DeadLetter, List<BoundTransform>> ofEarlierGroups,
-            UnaryOperator<GroupEvent> delivered) {
+            UnaryOperator<GroupEvent> delivered,
+            boolean requiresValues) {
         List<Transform> all = written(bound);
         this.stream = StreamName.parse(stream).origin();
         this.group = group;
@@ -132,6 +140,7 @@ public final class EventRenderer {
         this.contextRule = ContextRule.UNSTATED.and(all);
         this.ofEarlierGroups = ofEarlierGroups;
         this.delivered = delivered;
+        this.requiresValues = requiresValues;
         Transform last = Transform.NONE;
         for (Transform transform : all) {
             last = transform.isShaped() ? transform : last;
@@ -154,7 +163,9 @@ public final class EventRenderer {
                 deadLetter -> stored.ofEarlierGroups(view, group, deadLetter),
                 event -> removals.isEmpty() || event.deadLetter().isPresent()
                         ? event
-                        : removals.get().delivered(event));
+                        : removals.get().delivered(event),
+                ConsumerKind.ofConfig(group.config()).can(Ability.LEASE)
+                        && !AcceptedRisks.of(group.config()).contains(Risk.MISSING_LARGE_VALUES));
     }
 
     /** Throws {@link TransformFailed}. */
@@ -201,6 +212,9 @@ public final class EventRenderer {
         Optional<TableVersion> version = columns.shown(subject, event.version());
         // SQS delivers a message to a queue as it was sent.
         boolean isSent = subject.kind() == EventSubject.Type.MESSAGE && QueueConfig.isPrefix(subject.name());
+        if (requiresValues && shaping.isShaped() && !isSent) {
+            shaping.requireValues(json, context(event, version));
+        }
         byte[] message = isSent || !shaping.isShaped() ? json : shaping.message(json, context(event, version));
         // An archive leaves a part of a hidden key in its events, but no columns of the key in their subject.
         boolean lacksKey = hidesKey

@@ -14,6 +14,7 @@ import dev.penstock.replicator.flow.Replicator;
 import dev.penstock.replicator.postgres.rows.LargeValueReader;
 import dev.penstock.replicator.postgres.rows.SourceTableReader;
 import dev.penstock.sinks.BatchMemory;
+import dev.penstock.sinks.EventParts;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Sink;
 import dev.penstock.sinks.SinkBatch;
@@ -158,10 +159,11 @@ final class CompletingSink implements Sink {
         SinkEvent of(SinkEvent event) throws NotCompleted {
             // The transform may hide the only large value, which the filter still reads.
             boolean showsLack = JsonSlice.of(event.json())
-                    .member("unchanged")
-                    .elements()
-                    .findAny()
-                    .isPresent();
+                            .member("unchanged")
+                            .elements()
+                            .findAny()
+                            .isPresent()
+                    && !new EventParts(event).lacking().isEmpty();
             GroupEvent stored = event.version().isPresent()
                             && (showsLack || transforms.of(group).columns().hides())
                     ? stored(event)

@@ -89,7 +89,8 @@ class FiltersAgainstSqlIT {
 
     /** The row 0 has only large values, and its first update changes none of them. */
     private static List<String> lifeOfRow(String table, int id, Random random) {
-        List<String> sql = new ArrayList<>();
+        // In one transaction, so that the row is gone before the source can read the values that its updates lack.
+        List<String> sql = new ArrayList<>(List.of("begin"));
         String logged = "with c as (%s returning *) insert into history select '" + table + " ' || %s, * from c";
         String values = String.join(", ", values(random, id == 0));
         sql.add(logged.formatted("insert into shop." + table + " values (" + id + ", default, " + values + ")", "n"));
@@ -100,6 +101,7 @@ class FiltersAgainstSqlIT {
             sql.add(logged.formatted("update shop." + table + " set n = default, " + set + " where id = " + id, "n"));
         }
         sql.add(logged.formatted("delete from shop." + table + " where id = " + id, "'delete ' || id"));
+        sql.add("commit");
         return sql;
     }
 

@@ -248,8 +248,7 @@ class TablesIT {
     void shouldWriteTypeScriptWithTheNumbersOfTheSourceBeforeATableHasEvents() throws Exception {
         publish("fresh", "id bigint primary key");
 
-        assertThat(output("types", "--typescript"))
-                .containsIgnoringWhitespaces("'public.fresh': { id: number | string; };");
+        assertThat(output("types", "--typescript")).containsIgnoringWhitespaces("'public.fresh': { id: number; };");
         assertThat(List.of(
                         run("types"),
                         run("types", "--java", "--package", "my.class"),

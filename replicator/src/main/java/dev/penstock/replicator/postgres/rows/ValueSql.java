@@ -92,7 +92,9 @@ record ValueSql(
     }
 
     private static String hex(ByteBuffer text) {
-        return '"' + HexFormat.of().formatHex(text.array(), text.position(), text.limit()) + '"';
+        byte[] bytes = new byte[text.remaining()];
+        text.get(text.position(), bytes);
+        return '"' + HexFormat.of().formatHex(bytes) + '"';
     }
 
     private static String array(List<ValueRequest.Row> rows, Function<ValueRequest.Row, String> element) {
