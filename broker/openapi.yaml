@@ -9360,7 +9360,7 @@ components:
           type: array
           items:
             type: string
-          description: The TOAST columns that did not change and are not in the record.
+          description: "The TOAST columns that did not change. In the record such a value can be newer than the event, or missing."
         metadata:
           $ref: "#/components/schemas/EventMetadata"
         cut:
@@ -9426,6 +9426,11 @@ components:
         omitted:
           $ref: "#/components/schemas/OmittedValues"
           description: "The values that the event lacks, because it would exceed 16 MiB with them."
+        unread:
+          type: array
+          items:
+            type: string
+          description: The columns of `unchanged` whose values the source could not read from the table.
         context:
           type: object
           additionalProperties: true
