@@ -327,8 +327,8 @@ export const deleteDocuments = (name) => request('DELETE', ['documents', name], 
 export const deleteTimer = (name) => request('DELETE', ['timers', name], words('timers delete', [name], {yes: true}));
 
 /** @param {string} stream @param {Api.TimerRule} rule */
-const timerOptions = (stream, {time_zone: zone, max_overdue: limit, ...rest}) =>
-    ({stream, ...rest, 'time-zone': zone, 'max-overdue': limit});
+const timerOptions = (stream, {time_zone: zone, max_overdue: limit, late_rows: late, ...rest}) =>
+    ({stream, ...rest, 'time-zone': zone, 'max-overdue': limit, 'late-rows': late});
 
 /** @type {(stream: string, rule: Api.TimerRule) => Api.Action<Api.TimerCheck>} */
 export const checkTimer = (stream, rule) =>

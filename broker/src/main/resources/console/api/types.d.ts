@@ -47,7 +47,7 @@ declare namespace Api {
     type Recipients = Schema<'BackfillRecipients'>;
 
     type Timer = Schema<'DescribedTimer'>;
-    type TimerRule = Pick<Timer, 'table' | 'due' | 'where' | 'time_zone' | 'max_overdue'>;
+    type TimerRule = Pick<Timer, 'table' | 'due' | 'where' | 'time_zone' | 'max_overdue' | 'late_rows'>;
     type TimerCheck = Schema<'TimerCheck'>;
     type Documents = Schema<'DescribedDocuments'>;
     type DocumentPreview = Schema<'DocumentPreview'>;

@@ -16,6 +16,9 @@ import {card, loaded, PageHead, problem} from '../ui/layout.js';
 import {useRunner} from '../ui/runner.js';
 import {nextRows} from './timer.js';
 
+/** @type {Api.TimerRule & {name: string}} */
+const DEFAULTS = {name: '', table: '', due: '', where: '', time_zone: 'UTC', max_overdue: '7d'};
+
 /** @param {Api.TimerRule} rule @param {(change: Partial<Api.TimerRule>) => void} set */
 const ruleFields = (rule, set) => [
     Field({label: 'Due', code: true, required: true, value: rule.due, onInput: (due) => set({due}), placeholder: 'created_at + 30m',
@@ -24,7 +27,9 @@ const ruleFields = (rule, set) => [
         hint: 'A row fires only if this is true when it is due. Leave it empty for all rows.'}),
     fieldRow(
         Field({label: 'Limit for overdue rows', value: rule.max_overdue, onInput: (text) => set({max_overdue: text}),
-            hint: 'A row that is more overdue when it is written, as in an import, is held back until you decide.'}),
+            hint: 'A row that is more overdue when it is written, as in an import, is late.'}),
+        Select({label: 'Late rows', value: rule.late_rows ?? 'hold', onChange: (word) => set({late_rows: word === 'skip' ? word : 'hold'}),
+            options: [['hold', 'Hold back until I decide'], ['skip', 'Skip']]}),
         Field({label: 'Time zone', required: true, value: rule.time_zone, onInput: (text) => set({time_zone: text}),
             hint: 'It applies to a column of the type timestamp or date.'})),
 ];
@@ -35,7 +40,7 @@ const preview = (check) => [nextRows(check),
 
 /** @type {Component<{stream: string, choice?: Child}>} */
 const NewTimer = component(({stream, choice}) => {
-    const [{name, ...rule}, set] = useForm({name: '', table: '', due: '', where: '', time_zone: 'UTC', max_overdue: '1d'});
+    const [{name, ...rule}, set] = useForm(DEFAULTS);
     const isComplete = rule.table !== '' && rule.due !== '';
     const published = useQuery(queries.tables(stream));
     const check = useQuery(useSettled(isComplete && actions.checkTimer(stream, rule)), {keep: true});

@@ -35,6 +35,7 @@ const summary = (timer) => card({title: 'Definition'}, facts([
     ['Due', mono(timer.due)],
     ['Time zone', timer.time_zone],
     ['Limit for overdue rows', timer.max_overdue || 'None'],
+    timer.max_overdue !== '' && ['Late rows', timer.late_rows === 'skip' ? 'Skipped' : 'Held back'],
     timer.with.length > 0 && ['Joined tables', timer.with.map((entry) => h('div', mono(entry)))],
     ['Lag', seconds(timer.lag_seconds)],
 ]));

@@ -17,7 +17,9 @@ public final class Timers {
      *
      * @param due a column and perhaps an offset, such as {@code created_at + 30m}
      * @param fireOverdue is not kept by an update
-     * @param maxOverdue a duration such as {@code 1d}, or empty for no limit. A row that is more overdue when it is written is held back.
+     * @param maxOverdue a duration such as {@code 1d}, or empty for no limit. A row that is more overdue when it is written is late. The default is
+     *     seven days.
+     * @param lateRows {@code hold}, which is the default, or {@code skip}
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Rule(
@@ -28,10 +30,28 @@ public final class Timers {
             @Nullable Boolean fireOverdue,
             @Nullable List<String> columns,
             @Nullable List<String> with,
-            @Nullable String maxOverdue) {
+            @Nullable String maxOverdue,
+            @Nullable String lateRows) {
+
+        public Rule(
+                @Nullable String table,
+                @Nullable String due,
+                @Nullable String where,
+                @Nullable String timeZone,
+                @Nullable Boolean fireOverdue,
+                @Nullable List<String> columns,
+                @Nullable List<String> with,
+                @Nullable String maxOverdue) {
+            this(table, due, where, timeZone, fireOverdue, columns, with, maxOverdue, null);
+        }
+
+        /** Late rows then never fire, instead of being held back. */
+        public Rule skippingLateRows() {
+            return new Rule(table, due, where, timeZone, fireOverdue, columns, with, maxOverdue, "skip");
+        }
 
         public Rule withMaxOverdue(Duration limit) {
-            return new Rule(table, due, where, timeZone, fireOverdue, columns, with, limit.toMillis() + "ms");
+            return new Rule(table, due, where, timeZone, fireOverdue, columns, with, limit.toMillis() + "ms", lateRows);
         }
 
         /** @param where empty for all rows */
@@ -48,6 +68,7 @@ public final class Timers {
      * @param overdue the number of overdue rows, if the timer is new
      * @param held the number of rows that {@code maxOverdue} holds back
      * @param heldKeys those of up to ten of them
+     * @param lateRows whether late rows are held back or skipped, as in {@link Rule}
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Timer(
@@ -70,12 +91,14 @@ public final class Timers {
             List<String> warnings,
             String maxOverdue,
             long held,
-            List<String> heldKeys) {
+            List<String> heldKeys,
+            String lateRows) {
         public Timer {
             oversized = Objects.requireNonNullElse(oversized, List.of());
             warnings = Objects.requireNonNullElse(warnings, List.of());
             maxOverdue = Objects.requireNonNullElse(maxOverdue, "");
             heldKeys = Objects.requireNonNullElse(heldKeys, List.of());
+            lateRows = Objects.requireNonNullElse(lateRows, "hold");
         }
 
         @Override

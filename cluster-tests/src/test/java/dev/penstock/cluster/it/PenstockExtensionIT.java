@@ -63,7 +63,7 @@ class PenstockExtensionIT {
     @RepeatedTest(2)
     void shouldForgetFiringsLeasesAndDeadLetters(ThrowawayNode node) throws Exception {
         assertThat(node.client().group("changes").deadLetters()).isZero();
-        postgres.execute("insert into orders values (1, '2020-01-01')");
+        postgres.execute("insert into orders values (1, now() - interval '1 day')");
 
         assertThat(ids(node.drain("reminders", SUCCEED))).containsExactly(1);
         MessageHandler fail = message -> {
@@ -74,7 +74,7 @@ class PenstockExtensionIT {
         assertThat(node.drain("changes", fail)).isEmpty();
         assertThat(node.client().group("changes").deadLetters()).isOne();
 
-        postgres.execute("insert into orders values (2, '2020-01-01'), (3, null)");
+        postgres.execute("insert into orders values (2, now() - interval '1 day'), (3, null)");
         assertThat(node.client()
                         .receive("changes", ReceiveOptions.upTo(1).waiting(Duration.ofSeconds(30)))
                         .messages())

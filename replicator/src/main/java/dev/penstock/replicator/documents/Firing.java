@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isAlarming whether it is sent only because the timer has no limit for overdue rows
  * @param state to store for the row. Its digest is the time in the column, so that another offset repeats no firing. Its record is empty if the
- *     row has fired or was dismissed, one byte if it was left out as overdue, and the number of the round if it is held back.
+ *     row has fired or was dismissed or skipped, one byte if it was left out as overdue, and the number of the round if it is held back.
  */
 record Firing(boolean isSent, boolean isAlarming, SentDocument state) {
     private static final long QUARTER_HOUR_MICROS = 900_000_000;
@@ -39,7 +39,9 @@ record Firing(boolean isSent, boolean isAlarming, SentDocument state) {
         if (dueMicros <= progress.silence().rekeyed()) {
             return row.recorded(FIRED);
         }
-        return dueMicros <= progress.silence().overdue() ? row.overdue() : row.arrived();
+        return dueMicros <= progress.silence().overdue()
+                ? row.overdue()
+                : row.arrived(timer.control().skipsLate() ? row.recorded(FIRED) : row.held());
     }
 
     static boolean isHeld(@Nullable SentDocument state, TimerControl control) {
@@ -62,20 +64,20 @@ record Firing(boolean isSent, boolean isAlarming, SentDocument state) {
             if (isHeld(was, timer.control())) {
                 return held();
             }
-            return isBuilding ? sent() : arrived();
+            return isBuilding ? sent() : arrived(held());
         }
 
         Firing overdue() {
             return timer.settings().firesOverdue() ? sent() : recorded(LEFT_OUT);
         }
 
-        Firing arrived() {
+        Firing arrived(Firing ifLate) {
             long overdueMillis = progress.settled() == 0 ? 0 : (progress.settled() - dueMicros) / 1_000;
             long limitMillis = timer.control().maxOverdueMillis();
             if (limitMillis == 0) {
                 return new Firing(true, overdueMillis > ALARMING_MILLIS, sent().state());
             }
-            return overdueMillis > limitMillis ? held() : sent();
+            return overdueMillis > limitMillis ? ifLate : sent();
         }
 
         Firing held() {

@@ -15,6 +15,11 @@ final class TimerCodec {
 
     static final int FLAGS = TIMER | EXTENDED;
 
+    /** The switches of a control. The second one has feature level 11. */
+    private static final int PAUSED = 1;
+
+    private static final int SKIPS_LATE = 2;
+
     private TimerCodec() {}
 
     static int flags(Timer timer) {
@@ -32,7 +37,8 @@ final class TimerCodec {
         out.i64(timer.sinceMicros());
         if (flags(timer) != TIMER) {
             TimerControl control = timer.control();
-            out.varint(control.maxOverdueMillis()).flag(control.paused());
+            out.varint(control.maxOverdueMillis())
+                    .u8((control.paused() ? PAUSED : 0) | (control.skipsLate() ? SKIPS_LATE : 0));
             out.varint(control.round()).varint(control.dismissedBelow());
         }
     }
@@ -58,12 +64,17 @@ final class TimerCodec {
     }
 
     static Timer readTimer(ByteReader in, int flags) {
-        return new Timer(
-                readSettings(in),
-                in.i64(),
-                (flags & EXTENDED) == 0
-                        ? TimerControl.NONE
-                        : new TimerControl(in.varint(), in.flag("paused"), in.varint(), in.varint()));
+        return new Timer(readSettings(in), in.i64(), (flags & EXTENDED) == 0 ? TimerControl.NONE : readControl(in));
+    }
+
+    private static TimerControl readControl(ByteReader in) {
+        long limitMillis = in.varint();
+        int switches = in.u8();
+        if ((switches & ~(PAUSED | SKIPS_LATE)) != 0) {
+            throw new UnknownFormatException("the switches of a timer", switches, "0 to 3");
+        }
+        return new TimerControl(
+                limitMillis, (switches & PAUSED) != 0, in.varint(), in.varint(), (switches & SKIPS_LATE) != 0);
     }
 
     private static Timer.Settings readSettings(ByteReader in) {

@@ -6,23 +6,28 @@ package dev.penstock.storage.model;
  * @param maxOverdueMillis a row that is more overdue when it arrives is held back; 0 for no limit
  * @param round counts the decisions about held rows. Each row records the round in which it was held, so a decision never covers later ones.
  * @param dismissedBelow the rows of the rounds below this one never fire, and those of the other past rounds do
+ * @param skipsLate whether a row above the limit is dismissed at once instead of being held back
  */
-public record TimerControl(long maxOverdueMillis, boolean paused, long round, long dismissedBelow) {
-    public static final TimerControl NONE = new TimerControl(0, false, 0, 0);
+public record TimerControl(long maxOverdueMillis, boolean paused, long round, long dismissedBelow, boolean skipsLate) {
+    public static final TimerControl NONE = new TimerControl(0, false, 0, 0, false);
 
     public TimerControl withMaxOverdue(long millis) {
-        return new TimerControl(millis, paused, round, dismissedBelow);
+        return new TimerControl(millis, paused, round, dismissedBelow, skipsLate);
+    }
+
+    public TimerControl withSkipsLate(boolean skips) {
+        return new TimerControl(maxOverdueMillis, paused, round, dismissedBelow, skips);
     }
 
     public TimerControl withPaused(boolean isPaused) {
-        return new TimerControl(maxOverdueMillis, isPaused, round, dismissedBelow);
+        return new TimerControl(maxOverdueMillis, isPaused, round, dismissedBelow, skipsLate);
     }
 
     public TimerControl firingHeld() {
-        return new TimerControl(maxOverdueMillis, paused, round + 1, dismissedBelow);
+        return new TimerControl(maxOverdueMillis, paused, round + 1, dismissedBelow, skipsLate);
     }
 
     public TimerControl dismissingHeld() {
-        return new TimerControl(maxOverdueMillis, paused, round + 1, round + 1);
+        return new TimerControl(maxOverdueMillis, paused, round + 1, round + 1, skipsLate);
     }
 }

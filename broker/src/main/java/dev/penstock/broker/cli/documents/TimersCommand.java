@@ -82,11 +82,11 @@ public final class TimersCommand extends ParentCommand {
             description = "Adds a timer, and returns when it has started.",
             footer = {
                 "",
-                "Example: penstock timers add trial_ends --table accounts --due 'ends_at - 3d' --max-overdue 3d"
+                "Example: penstock timers add trial_ends --table accounts --due 'ends_at - 3d' --late-rows skip"
             })
     static final class Add extends Named implements Callable<Integer> {
         @Mixin
-        private final SettingOptions settings = SettingOptions.withDefaults(TimerSettings.ALL);
+        private final SettingOptions settings = SettingOptions.withDefaults(TimerSettings.AS_NEW);
 
         @Option(names = "--stream", paramLabel = "NAME", description = DocumentsCommand.STREAM)
         private @Nullable String stream;
@@ -116,7 +116,7 @@ public final class TimersCommand extends ParentCommand {
         private @Nullable String name;
 
         @Mixin
-        private final SettingOptions settings = SettingOptions.withDefaults(TimerSettings.ALL);
+        private final SettingOptions settings = SettingOptions.withDefaults(TimerSettings.AS_NEW);
 
         @Option(names = "--stream", paramLabel = "NAME", description = DocumentsCommand.STREAM)
         private @Nullable String stream;

@@ -80,6 +80,9 @@ final class TimersOutput {
         line(out, "due", timer.due());
         line(out, "time zone", timer.timeZone());
         line(out, "max overdue", timer.maxOverdue().isEmpty() ? "no limit" : timer.maxOverdue());
+        if (!timer.maxOverdue().isEmpty()) {
+            line(out, "late rows", timer.lateRows());
+        }
         if (timer.held() > 0) {
             line(
                     out,

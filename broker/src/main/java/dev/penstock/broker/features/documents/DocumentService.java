@@ -17,6 +17,7 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentState;
 import dev.penstock.storage.model.DocumentTree;
+import dev.penstock.storage.model.Timer;
 import dev.penstock.storage.model.TimerControl;
 import java.time.Clock;
 import java.util.Collection;
@@ -232,7 +233,7 @@ public final class DocumentService implements AutoCloseable {
         DocumentDefinition definition = wanted.request().stored(wanted.name(), tree);
         long index = execute(
                 () -> new DocumentCommand.PutDocuments(
-                        streamId(wanted.stream()), withStoredControl(definition), rebuild),
+                        streamId(wanted.stream()), withStoredControl(definition, wanted.request()), rebuild),
                 wanted.name(),
                 List.of(present, Optional.of(wanted)));
         return new Stored(
@@ -244,11 +245,15 @@ public final class DocumentService implements AutoCloseable {
     }
 
     /** A change of a timer neither resumes it nor decides about its held rows. */
-    private DocumentDefinition withStoredControl(DocumentDefinition changed) {
-        long limit = changed.root().control().maxOverdueMillis();
+    private DocumentDefinition withStoredControl(DocumentDefinition changed, DocumentRequest request) {
+        TimerControl asked = request.timer().map(Timer::control).orElse(TimerControl.NONE);
         return find(changed.name())
-                .map(one -> changed.controlledBy(
-                        one.stored().definition().root().control().withMaxOverdue(limit)))
+                .map(one -> changed.controlledBy(one.stored()
+                        .definition()
+                        .root()
+                        .control()
+                        .withMaxOverdue(asked.maxOverdueMillis())
+                        .withSkipsLate(asked.skipsLate())))
                 .orElse(changed);
     }
 

@@ -10,6 +10,8 @@ import dev.penstock.base.text.Excerpt;
 import dev.penstock.broker.engine.resources.Member;
 import dev.penstock.expressions.SqlCondition;
 import dev.penstock.storage.model.DocumentTree;
+import dev.penstock.storage.model.Feature;
+import dev.penstock.storage.model.OverdueRows;
 import dev.penstock.storage.model.Timer;
 import dev.penstock.storage.model.TimerControl;
 import java.time.Duration;
@@ -20,6 +22,7 @@ import java.util.Optional;
 /** The settings of a timer. A new one is a {@link Setting#tagged} constant in {@link #ALL}: CONTRIBUTING.md has the recipe. Stateless. */
 public final class TimerSettings {
     private static final String DEFAULT_ZONE = "UTC";
+    private static final String NEW_LIMIT = OverdueRows.ALARMING_DAYS + "d";
 
     static final Setting<String> TABLE = DocumentSettings.table("table", "Table whose rows fire, as schema.table.");
 
@@ -54,12 +57,37 @@ public final class TimerSettings {
     private static final Setting<String> MAX_OVERDUE = Setting.released(
                     "max_overdue",
                     Member.text(text -> limitText(limitMillis(text))).withLabel("DURATION"),
-                    "Hold back a row that is more overdue than this when it is written, such as 1d.")
-            .byDefault("", "no limit")
+                    "A row that is more overdue than this when it is written is late, and does not fire by itself. An empty text means no limit.")
+            .byDefault("", "but a new timer gets " + NEW_LIMIT)
+            .safe();
+
+    private static final String HOLD = "hold";
+    private static final String SKIP = "skip";
+
+    private static final Setting<String> LATE_ROWS = Setting.tagged(
+                    1,
+                    Feature.SKIPPED_LATE_ROWS,
+                    "late_rows",
+                    ValueType.words(HOLD, SKIP),
+                    "Whether a late row is held back until you fire or dismiss it, or is skipped without an alert.")
+            .byDefault(HOLD)
             .safe();
 
     public static final List<Setting<?>> ALL = List.of(
-            TABLE, WHERE, DUE, TIME_ZONE, FIRE_OVERDUE, MAX_OVERDUE, DocumentSettings.COLUMNS, DocumentSettings.WITH);
+            TABLE,
+            WHERE,
+            DUE,
+            TIME_ZONE,
+            FIRE_OVERDUE,
+            MAX_OVERDUE,
+            LATE_ROWS,
+            DocumentSettings.COLUMNS,
+            DocumentSettings.WITH);
+
+    /** The settings with the defaults of a new timer, as a resource file and the help of a command have them. */
+    public static final List<Setting<?>> AS_NEW = ALL.stream()
+            .<Setting<?>>map(setting -> setting.equals(MAX_OVERDUE) ? MAX_OVERDUE.byDefault(NEW_LIMIT) : setting)
+            .toList();
 
     /** The values that a change sets unless it names others. */
     public static final SettingValues NOT_KEPT = SettingValues.NONE.with(FIRE_OVERDUE, false);
@@ -84,11 +112,23 @@ public final class TimerSettings {
                 due.offset().toMillis(),
                 values.json(TIME_ZONE).asText(),
                 values.json(FIRE_OVERDUE).asBoolean());
+        long limitMillis = limitMillis(values.json(MAX_OVERDUE).asText());
+        boolean skips = values.getOrDefault(LATE_ROWS).equals(SKIP);
+        if (skips && limitMillis == 0) {
+            throw new Refused(
+                    ErrorCode.INVALID_REQUEST,
+                    "expected a max_overdue with late_rows 'skip', because no row is late without a limit");
+        }
         return new Timer(
-                settings,
-                0,
-                TimerControl.NONE.withMaxOverdue(
-                        limitMillis(values.json(MAX_OVERDUE).asText())));
+                settings, 0, TimerControl.NONE.withMaxOverdue(limitMillis).withSkipsLate(skips));
+    }
+
+    /** Returns the values of a creation. If it is repeated and names no limit, it finds a timer that was created without one. */
+    public static SettingValues ofCreation(SettingValues given, Optional<DocumentRequest> present) {
+        boolean hasNoLimit = present.filter(
+                        timer -> timer.values().json(MAX_OVERDUE).asText().isEmpty())
+                .isPresent();
+        return given.get(MAX_OVERDUE).isPresent() ? given : given.with(MAX_OVERDUE, hasNoLimit ? "" : NEW_LIMIT);
     }
 
     private static String limitText(long millis) {

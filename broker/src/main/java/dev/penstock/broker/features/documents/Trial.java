@@ -42,9 +42,6 @@ public record Trial(
 
     private static final int NEXT_ROWS = 10;
 
-    private static final String NO_LIMIT =
-            "the timer has no limit for overdue rows, so an import or an update of old rows fires all of them at once. Set --max-overdue, or max_overdue in a file, for example to 1d";
-
     static Trial of(SourceConfig source, String name, DocumentRequest request, List<String> key) {
         return of(
                         source,
@@ -186,11 +183,9 @@ public record Trial(
                             : was.filter(old -> timer.settings().offsetMillis()
                                             < old.settings().offsetMillis())
                                     .map(old -> "the rows that the smaller offset makes due fire at once"
-                                            + (hasLimit() ? ", unless max_overdue holds them back" : ""));
+                                            + (hasLimit() ? ", unless they are more overdue than max_overdue" : ""));
                 });
-        Optional<String> ofLimit =
-                tree.timer().filter(timer -> before.isEmpty() && !hasLimit()).map(timer -> NO_LIMIT);
-        return Stream.concat(findings.stream().map(DocumentFinding::sentence), ofChange.or(() -> ofLimit).stream())
+        return Stream.concat(findings.stream().map(DocumentFinding::sentence), ofChange.stream())
                 .toList();
     }
 

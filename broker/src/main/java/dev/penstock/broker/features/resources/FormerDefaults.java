@@ -18,6 +18,8 @@ final class FormerDefaults {
     private static final List<Former> ALL = List.of(
             new Former(Kind.GROUP, "ordering", TextNode.valueOf("none")),
             new Former(Kind.WEBHOOK, "ordering", TextNode.valueOf("none")),
+            new Former(Kind.QUEUE, "message_retention", TextNode.valueOf("345600s")),
+            new Former(Kind.TIMER, "max_overdue", TextNode.valueOf("")),
             new Former(Kind.SINK, "max_deliveries", IntNode.valueOf(SinkSettings.RELEASED_MAX_DELIVERIES)));
 
     private FormerDefaults() {}

@@ -60,7 +60,7 @@ public record TimerApi(DocumentService timers, DefaultStream defaultStream, Read
             @As(GroupNames.OfStream.class) Optional<String> stream,
             @JsonUnwrapped @As(NewSettings.class) SettingValues settings) {
         DocumentRequest request() {
-            return DocumentRequest.ofTimer(settings);
+            return DocumentRequest.ofTimer(TimerSettings.ofCreation(settings, Optional.empty()));
         }
     }
 
@@ -201,8 +201,11 @@ public record TimerApi(DocumentService timers, DefaultStream defaultStream, Read
 
     private CompletableFuture<Reply<DescribedTimer>> create(NewTimer body) {
         return stream(body.rule())
-                .thenCompose(stream -> timers.create(
-                        new Wanted(body.name(), stream, body.rule().request())))
+                .thenCompose(stream -> timers.create(new Wanted(
+                        body.name(),
+                        stream,
+                        DocumentRequest.ofTimer(
+                                TimerSettings.ofCreation(body.rule().settings(), timers.presentRequest(body.name()))))))
                 .thenApply(TimerApi::stored);
     }
 

@@ -18,7 +18,7 @@ import java.util.List;
 /** The section {@code timers} of a resource file. */
 public record TimerResources(DocumentService timers, SourceResources sources) implements ResourceStore {
     public static final ResourceDefinition DEFINITION = DocumentResources.definition(
-            "The firings are inserts into the derived table timers.NAME.", TimerSettings.ALL);
+            "The firings are inserts into the derived table timers.NAME.", TimerSettings.AS_NEW);
 
     @Override
     public List<ObjectNode> read() {
