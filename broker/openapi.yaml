@@ -8502,7 +8502,7 @@ components:
           - dead
         reason:
           type: string
-          description: "It is `max_deliveries`, `filter_failed`, `transform_failed`, or `rejected` by a sink."
+          description: "It is `max_deliveries`, `retention` of a queue, `filter_failed`, `transform_failed`, or `rejected` by a sink."
         delivery_count:
           type: integer
           format: int32
@@ -8971,7 +8971,13 @@ components:
           description: "Also fire the rows that are overdue when the timer is added or changed, and have not fired. Each change has to ask for that."
         max_overdue:
           type: string
-          description: "Hold back a row that is more overdue than this when it is written, such as 1d."
+          description: "A row that is more overdue than this when it is written is late, and does not fire by itself. An empty text means no limit."
+        late_rows:
+          type: string
+          enum:
+          - hold
+          - skip
+          description: "Whether a late row is held back until you fire or dismiss it, or is skipped without an alert."
         columns:
           type: array
           items:
@@ -12274,7 +12280,13 @@ components:
           description: "Also fire the rows that are overdue when the timer is added or changed, and have not fired. Each change has to ask for that. Default: false."
         max_overdue:
           type: string
-          description: "Hold back a row that is more overdue than this when it is written, such as 1d. Default: '', no limit."
+          description: "A row that is more overdue than this when it is written is late, and does not fire by itself. An empty text means no limit. Default: '', but a new timer gets 7d."
+        late_rows:
+          type: string
+          enum:
+          - hold
+          - skip
+          description: "Whether a late row is held back until you fire or dismiss it, or is skipped without an alert. Default: hold."
         columns:
           type: array
           items:
@@ -15449,7 +15461,16 @@ components:
           description: "Also fire the rows that are overdue when the timer is added or changed, and have not fired. Each change has to ask for that."
         max_overdue:
           type: string
-          description: "Hold back a row that is more overdue than this when it is written, such as 1d."
+          description: "A row that is more overdue than this when it is written is late, and does not fire by itself. An empty text means no limit."
+        late_rows:
+          type:
+          - string
+          - "null"
+          enum:
+          - hold
+          - skip
+          - null
+          description: "Whether a late row is held back until you fire or dismiss it, or is skipped without an alert. Null restores the default."
         columns:
           type: array
           items:
@@ -15516,7 +15537,13 @@ components:
           description: "Also fire the rows that are overdue when the timer is added or changed, and have not fired. Each change has to ask for that. Default: false."
         max_overdue:
           type: string
-          description: "Hold back a row that is more overdue than this when it is written, such as 1d. Default: '', no limit."
+          description: "A row that is more overdue than this when it is written is late, and does not fire by itself. An empty text means no limit. Default: '', but a new timer gets 7d."
+        late_rows:
+          type: string
+          enum:
+          - hold
+          - skip
+          description: "Whether a late row is held back until you fire or dismiss it, or is skipped without an alert. Default: hold."
         columns:
           type: array
           items:

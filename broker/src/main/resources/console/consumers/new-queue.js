@@ -58,8 +58,8 @@ const NewQueue = component(({stream, choice}) => {
                 pattern: '\\d+', placeholder: '30', hint: 'A message that is not acknowledged in this time comes again.'}),
             Field({label: 'Delay in seconds', value: fields.delay, onInput: (delay) => set({delay}), pattern: '\\d+', placeholder: '0',
                 hint: 'A new message waits this long, at most 900 seconds.'}),
-            Field({label: 'Retention in days', value: fields.days, onInput: (days) => set({days}), pattern: '\\d+', placeholder: '4',
-                hint: 'An older message is deleted, even if nobody has received it.'})),
+            Field({label: 'Retention in days', value: fields.days, onInput: (days) => set({days}), pattern: '\\d+', placeholder: 'none',
+                hint: 'An older message is deleted if nobody has received it, and becomes a dead letter if it has failed.'})),
         equivalent(action), problem(error),
         h('div.actions', adminButton({label: 'Create the queue', look: 'primary', icon: 'arrow', busy}))));
 });

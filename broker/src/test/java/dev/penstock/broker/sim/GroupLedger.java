@@ -290,23 +290,39 @@ final class GroupLedger {
         return config.maxDeliveries() > 0 && message.deliveries >= config.maxDeliveries();
     }
 
+    /** A queue does not deliver it again after a failure, because it has reached the end of the retention. */
+    boolean isTooOld(long offset, Moment moment) {
+        return config.queue().isPresent()
+                && !RedrivenOffset.isRedriven(offset)
+                && moment.clockMillis() - stream.appendedMillis(offset)
+                        >= config.queue().get().retriedMillis();
+    }
+
+    /** The queue's own retention makes a dead letter of it, as long as the log has its event. */
+    boolean diesOfRetention(MessageFate message, long offset) {
+        return config.queue().isPresent() && message.deliveries > 0 && offset >= stream.earliest();
+    }
+
     /** What died since the entry before: no more than once, after its last delivery failed, and with its own event. */
-    void buried(MachineView view, long index, long nowNanos) {
-        if (config.maxDeliveries() == 0) {
+    void buried(MachineView view, Moment moment) {
+        if (config.maxDeliveries() == 0 && config.queue().isEmpty()) {
             return;
         }
-        deadLetters.newlyKept(view, id, index).forEach((offset, deadLetter) -> {
+        deadLetters.newlyKept(view, id, moment.index()).forEach((offset, deadLetter) -> {
             MessageFate message = messages.get(offset);
             if (message == null || message.isGone()) {
                 throw new AssertionError(at(offset) + " is a dead letter, but it was "
                         + (message == null ? "never granted" : message.settled ? "settled" : "lost"));
             }
             if (!message.free && !message.exhausted) {
-                requireEnded(message, offset, "is dead", nowNanos);
+                requireEnded(message, offset, "is dead", moment.stampedNanos());
             }
-            assertThat(message.deliveries)
-                    .as("deliveries of the dead %s", at(offset))
-                    .isEqualTo(config.maxDeliveries());
+            if (!isTooOld(offset, moment) || message.deliveries == 0) {
+                assertThat(message.deliveries)
+                        .as("deliveries of the dead %s", at(offset))
+                        .isPositive()
+                        .isEqualTo(config.maxDeliveries());
+            }
             String line = LetterLedger.line(view, deadLetter);
             if (!line.equals(stream.line(deadLetter.offset()))) {
                 throw new AssertionError("the dead letter of " + at(offset) + " has the event " + line);

@@ -147,7 +147,7 @@ final class History {
             one(envelope.commands().get(i), applied.replies().get(i), moment);
         }
         try (MachineView view = machine.openView()) {
-            groups.values().forEach(group -> group.buried(view, entry.index(), entry.stampedNanos()));
+            groups.values().forEach(group -> group.buried(view, moment));
             groups.values().forEach(group -> group.counted(view));
         }
         if (applied.replies().stream().anyMatch(History::endedSomething)) {

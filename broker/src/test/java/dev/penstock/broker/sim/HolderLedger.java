@@ -66,10 +66,14 @@ final class HolderLedger {
             assertThat(result).as("%s of %s", command, group.at(lease.offset())).isEqualTo(ItemResult.SETTLED);
         } else if (result == ItemResult.OK) {
             givenBack(command, message, lease, moment);
-        } else if (lease.offset() >= group.earliest() && !group.isLast(message)) {
+        } else if (lease.offset() >= group.earliest() && !isLast(message, lease, moment)) {
             // Its last delivery may have failed in this very entry.
             assertThat(result).as("%s of %s", command, group.at(lease.offset())).isEqualTo(ItemResult.LEASE_LOST);
         }
+    }
+
+    private boolean isLast(MessageFate message, LeaseRef lease, Moment moment) {
+        return group.isLast(message) || (message.deliveries > 0 && group.isTooOld(lease.offset(), moment));
     }
 
     private void acked(MessageFate message, LeaseRef lease, ItemResult result, Moment moment) {
@@ -82,7 +86,7 @@ final class HolderLedger {
         } else if (result == ItemResult.OK && lease.offset() < group.earliest()) {
             // Its lease ended, and retention took it: it was counted then.
             message.lost = true;
-        } else if (!group.isLast(message)) {
+        } else if (!isLast(message, lease, moment)) {
             assertThat(result).as("an ack by a receipt that is void").isEqualTo(ItemResult.LEASE_LOST);
         }
     }
@@ -117,7 +121,7 @@ final class HolderLedger {
         if (message.exhausted) {
             return;
         }
-        message.exhausted = group.isLast(message) && !extended;
+        message.exhausted = isLast(message, lease, moment) && !extended;
         message.free = millis == 0 || message.exhausted;
         message.leased = extended;
         message.exclusiveUntilNanos = moment.stampedNanos() + TimeUnit.MILLISECONDS.toNanos(millis);

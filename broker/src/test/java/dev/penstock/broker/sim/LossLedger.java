@@ -39,7 +39,12 @@ final class LossLedger {
     }
 
     void loseIfTrimmed(MessageFate message, long offset) {
-        if (offset < group.earliest() && !message.isGone()) {
+        if (offset >= group.earliest() || message.isGone()) {
+            return;
+        }
+        if (group.diesOfRetention(message, offset)) {
+            message.exhausted = true;
+        } else {
             message.lost = true;
             lost++;
             world.totals.lost++;

@@ -34,6 +34,8 @@ final class StreamLedger {
     private final List<SeenEvent> events = new ArrayList<>();
     /** True time at which each was appended. */
     private final List<Long> appendedNanos = new ArrayList<>();
+    /** The same in log time. */
+    private final List<Long> appendedMillis = new ArrayList<>();
 
     StreamLedger(World world, SimulatedSource source) {
         this.world = world;
@@ -55,6 +57,10 @@ final class StreamLedger {
 
     long appendedNanos(long offset) {
         return appendedNanos.get(Math.toIntExact(offset));
+    }
+
+    long appendedMillis(long offset) {
+        return appendedMillis.get(Math.toIntExact(offset));
     }
 
     /** A message to a queue that repeats an earlier one. */
@@ -141,8 +147,9 @@ final class StreamLedger {
         SeenEvent event = SeenEvent.of(line(offset));
         events.add(event);
         appendedNanos.add(moment.stampedNanos());
-        OptionalLong start = event.repetition().isEmpty() ? OptionalLong.empty() : starts.apply(event);
-        if (start.isPresent() && repetitions.appended(event, offset, start.getAsLong(), moment.clockMillis())) {
+        appendedMillis.add(moment.clockMillis());
+        if (!event.repetition().isEmpty()
+                && repetitions.appended(event, offset, starts.apply(event), moment.clockMillis())) {
             world.totals.repetitions++;
         }
     }

@@ -36,7 +36,8 @@ public sealed interface RetentionCommand extends Command {
 
     /**
      * Removes messages below an offset from a queue: they exceed the queue's own retention. They count as lost, and
-     * stay in the log. Refused for another generation or read position, and if one of them is younger.
+     * stay in the log. From feature level 11 on, those that have failed are exhausted instead.
+     * Refused for another generation or read position, and if one of them is younger.
      * Repeated: refused, because the queue begins there already.
      *
      * @param lost number of messages below the offset that were never delivered, as the leader counted them

@@ -15,18 +15,21 @@ import java.util.List;
 
 /**
  * Compare-and-append: stores a batch only directly behind the source's last event, as a whole or not at all. Never
- * reads a body. Touches at most four rows and the batch, and the rows of messages to queues ({@link Deduplication}).
+ * reads a body. Touches at most four rows and the batch, and the rows of messages to queues ({@link Deduplication},
+ * {@link QueueClaims}).
  */
 final class AppendHandler {
 
     private final MachineState state;
     private final HistoryHandler histories;
     private final Deduplication deduplication;
+    private final QueueClaims claims;
 
     AppendHandler(MachineState state, Deduplication deduplication, HistoryHandler histories) {
         this.state = state;
         this.histories = histories;
         this.deduplication = deduplication;
+        this.claims = new QueueClaims(state);
     }
 
     Reply append(ApplyContext entry, Command.Append c) {
@@ -104,6 +107,7 @@ final class AppendHandler {
         }
         List<Integer> duplicates =
                 deduplication.duplicates(entry, stream.id(), stream.end(), header, verified.columns());
+        claims.record(entry, stream, header, verified.columns());
         StreamState grown = storeAtEnd(entry, stream, header, batch, duplicates);
         state.put(grown);
         state.put(source.movedTo(

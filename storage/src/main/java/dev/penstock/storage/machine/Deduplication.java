@@ -9,12 +9,13 @@ import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.SendOptions;
 import dev.penstock.storage.model.SqsAttributes;
 import dev.penstock.storage.model.StreamState;
+import dev.penstock.storage.model.UnclaimedMessages;
 import dev.penstock.storage.table.BatchMetadata;
 import dev.penstock.storage.table.RecentTable.Recent;
+import dev.penstock.storage.table.UnclaimedTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds duplicates among the messages to queues when a batch is appended: same queue and deduplication id within five
@@ -29,10 +30,12 @@ final class Deduplication {
 
     private final MachineState state;
     private final DeduplicationWindow recent;
+    private final QueueClaims claims;
 
     Deduplication(MachineState state, DeduplicationWindow recent) {
         this.state = state;
         this.recent = recent;
+        this.claims = new QueueClaims(state);
     }
 
     /** Places in the batch of duplicates of earlier messages, in this batch or before. */
@@ -40,31 +43,41 @@ final class Deduplication {
             ApplyContext entry, int streamId, long base, BatchHeader header, EventBatch.Columns columns) {
         List<Integer> duplicates = new ArrayList<>();
         MessageColumns messages = columns.messages();
-        int remembered = 0;
+        int checked = 0;
         for (int at = 0; at < messages.count(); at++) {
             SendOptions options = messages.optionsAt(at);
-            int event = messages.events()[at];
-            Group queue = options.hasDeduplication()
-                    ? queueOf(header.subjects().get(columns.subject(event)), streamId)
-                    : null;
-            if (queue == null) {
+            if (!options.hasDeduplication()) {
                 continue;
             }
-            long high = highOf(options, queue.name);
-            long low = lowOf(options, columns.keyHash(event), queue.attributes);
-            Recent before = recent.find(entry, high, low);
-            if (before != null
-                    && entry.clockMillis < before.untilMillis()
-                    && offsetOf(before) >= queue.startOffset
-                    && isOf(entry, streamId, base, before)) {
+            int event = messages.events()[at];
+            EventSubject subject = header.subjects().get(columns.subject(event));
+            Group queue = claims.queueOf(subject, streamId);
+            if (queue == null && !claims.isUnclaimed(subject, streamId)) {
+                continue;
+            }
+            checked++;
+            long keyHash = columns.keyHash(event);
+            if (queue == null
+                    ? repeatsUnclaimed(entry, streamId, base, base + event, subject.name(), options, keyHash)
+                    : repeats(entry, queue, base, base + event, options, keyHash)) {
                 duplicates.add(event);
-            } else {
-                recent.remember(entry, before, high, low, base + event);
-                remembered++;
             }
         }
-        recent.forget(entry, remembered * 2 + SWEPT_PER_APPEND);
+        recent.forget(entry, (checked - duplicates.size()) * 2 + SWEPT_PER_APPEND);
         return duplicates;
+    }
+
+    /** Checks a message, and remembers it unless it is a duplicate. */
+    private boolean repeats(
+            ApplyContext entry, Group queue, long base, long offset, SendOptions options, long keyHash) {
+        long high = highOf(options, queue.name);
+        long low = lowOf(options, keyHash, queue.attributes);
+        Recent before = recent.find(entry, high, low);
+        boolean repeats = before != null && isRecent(entry, queue.streamId, base, before, queue.startOffset);
+        if (!repeats) {
+            recent.remember(entry, before, high, low, offset);
+        }
+        return repeats;
     }
 
     /** Second half of the deduplication key. */
@@ -91,21 +104,39 @@ final class Deduplication {
                         .isPresent();
     }
 
-    private @Nullable Group queueOf(EventSubject subject, int streamId) {
-        if (subject.kind() != EventSubject.Type.MESSAGE || !QueueConfig.isPrefix(subject.name())) {
-            return null;
+    /**
+     * Checks a message whose queue does not exist, and remembers it unless it is a duplicate. The scope of that queue is unknown, so only
+     * a message of the same message group, and with the same form of the name, counts.
+     */
+    private boolean repeatsUnclaimed(
+            ApplyContext entry,
+            int streamId,
+            long base,
+            long offset,
+            String prefix,
+            SendOptions options,
+            long keyHash) {
+        long high = highOf(options, QueueConfig.groupOf(prefix));
+        long low = options.deduplicationLow();
+        long messageGroup = (keyHash ^ QueueConfig.queueOf(prefix).hashCode()) >>> 1;
+        long first = UnclaimedTable.get(entry.tx, streamId, QueueConfig.queueOf(prefix))
+                .map(UnclaimedMessages::firstOffset)
+                .orElse(base);
+        Recent before = recent.find(entry, high, low);
+        boolean repeats = before != null
+                && isRecent(entry, streamId, base, before, first)
+                && before.kept().length > 1
+                && before.kept()[1] == messageGroup;
+        if (!repeats) {
+            recent.remember(entry, before, high, low, offset, messageGroup);
         }
-        for (String name : new String[] {QueueConfig.groupOf(subject.name()), QueueConfig.queueOf(subject.name())}) {
-            Group group = state.group(name);
-            boolean receives = group != null
-                    && group.streamId == streamId
-                    && group.config.queue().isPresent()
-                    && QueueConfig.isPrefixOf(subject.name(), name, group.ordered());
-            if (receives) {
-                return group;
-            }
-        }
-        return null;
+        return repeats;
+    }
+
+    private boolean isRecent(ApplyContext entry, int streamId, long base, Recent seen, long startOffset) {
+        return entry.clockMillis < seen.untilMillis()
+                && offsetOf(seen) >= startOffset
+                && isOf(entry, streamId, base, seen);
     }
 
     /**
@@ -115,7 +146,7 @@ final class Deduplication {
         return GroupName.hasSuffix(group) ? ~options.deduplicationHigh() : options.deduplicationHigh();
     }
 
-    /** Offset of the first message with the deduplication key, the only value stored of it. */
+    /** Offset of the first message with the deduplication key. */
     static long offsetOf(Recent seen) {
         return seen.kept()[0];
     }

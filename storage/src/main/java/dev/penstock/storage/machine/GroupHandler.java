@@ -38,10 +38,12 @@ final class GroupHandler {
 
     private final MachineState state;
     private final PassedGroups passed;
+    private final QueueClaims claims;
 
     GroupHandler(MachineState state) {
         this.state = state;
         this.passed = new PassedGroups(state);
+        this.claims = new QueueClaims(state);
     }
 
     Reply create(ApplyContext entry, GroupCommand.CreateGroup c) {
@@ -94,15 +96,19 @@ final class GroupHandler {
         if (start.isEmpty()) {
             return outOfRange(stream);
         }
-        return add(entry, c, start.getAsLong(), tags, attributes);
+        QueueClaims.Claim claim = c.config().queue().isPresent()
+                ? claims.claim(entry, stream, c.name(), isOrdered(c.config()), start.getAsLong())
+                : new QueueClaims.Claim(start.getAsLong(), 0);
+        return add(entry, c, claim, tags, attributes);
     }
 
     private Reply add(
             ApplyContext entry,
             GroupCommand.CreateGroup c,
-            long start,
+            QueueClaims.Claim claim,
             SortedMap<String, String> tags,
             SortedMap<String, String> attributes) {
+        long start = claim.startOffset();
         MetaTable.Counters counters = state.counters();
         int id = counters.nextGroupId();
         state.counters(new MetaTable.Counters(
@@ -110,6 +116,7 @@ final class GroupHandler {
         GroupState created = GroupState.created(
                 id, c.name(), c.streamId(), entry.index, start, c.config(), c.start(), entry.wallMillis);
         Group group = new Group(new GroupTable.Row(created, start));
+        group.losses = group.losses.plus(claim.lost(), entry.wallMillis);
         group.followsTables = counters.supports(Feature.FOLLOWED_TABLES);
         group.updateOrder(counters.featureLevel(), entry.index);
         SortedMap<String, String> kept = SqsAttributes.changed(group.attributes, attributes);
@@ -143,6 +150,9 @@ final class GroupHandler {
         AttributeTable.change(entry.tx, group.id, group.attributes, new TreeMap<>());
         SettingsTable.change(entry.tx, SettingsTable.ofGroup(group.id), group.config.settings(), TaggedFields.NONE);
         passed.keepTransform(entry, group);
+        if (group.config.queue().isPresent()) {
+            claims.forget(entry, group);
+        }
         MoveTable.delete(entry.tx, group.id);
         WebhookTable.delete(entry.tx, group.id);
         SinkRecordTable.delete(entry.tx, group.id);
@@ -281,11 +291,11 @@ final class GroupHandler {
             return "expected columns to order by only of a group that is ordered by key, and not of a queue for messages";
         }
         String fault =
-                config.queue().isPresent() ? faultOf(config, config.queue().get()) : null;
+                config.queue().isPresent() ? faultOf(config, config.queue().get(), featureLevel) : null;
         return fault != null ? fault : config.settings().fault();
     }
 
-    private static @Nullable String faultOf(GroupConfig config, QueueConfig queue) {
+    private static @Nullable String faultOf(GroupConfig config, QueueConfig queue, int featureLevel) {
         if (!config.filter().equals(EventFilter.ALL) || config.mode() != GroupConfig.Mode.CHANGES) {
             return "expected a queue that is sent to without a filter and in mode changes: it receives its own messages";
         }
@@ -294,8 +304,8 @@ final class GroupHandler {
             return "expected messages of at most " + QueueConfig.MIN_MESSAGE_BYTES + " to "
                     + QueueConfig.MAX_MESSAGE_BYTES + " bytes";
         }
-        if (queue.retentionMillis() < QueueConfig.MIN_RETENTION_MILLIS
-                || queue.retentionMillis() > QueueConfig.MAX_RETENTION_MILLIS) {
+        long retentionMillis = Feature.KEPT_JOBS.isIn(featureLevel) ? queue.periodMillis() : queue.retentionMillis();
+        if (retentionMillis < QueueConfig.MIN_RETENTION_MILLIS || retentionMillis > QueueConfig.MAX_RETENTION_MILLIS) {
             return "expected a retention of " + QueueConfig.MIN_RETENTION_MILLIS + " to "
                     + QueueConfig.MAX_RETENTION_MILLIS + " ms";
         }

@@ -30,6 +30,7 @@ import dev.penstock.storage.model.StoredBatch;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.StreamTables;
 import dev.penstock.storage.model.Takeover;
+import dev.penstock.storage.model.UnclaimedMessages;
 import dev.penstock.storage.model.UnsettledMessage;
 import dev.penstock.storage.model.WebhookState;
 import dev.penstock.storage.table.AddedSourceTable;
@@ -62,6 +63,7 @@ import dev.penstock.storage.table.StreamTable;
 import dev.penstock.storage.table.SweepTable;
 import dev.penstock.storage.table.TagTable;
 import dev.penstock.storage.table.TakeoverTable;
+import dev.penstock.storage.table.UnclaimedTable;
 import dev.penstock.storage.table.UnsettledKeyTable;
 import dev.penstock.storage.table.WebhookTable;
 import java.util.List;
@@ -251,6 +253,10 @@ public final class MachineView implements AutoCloseable, FeatureSupport {
     /** Tables that the publication of the stream's source has or had, {@code schema.table} each, as last recorded. */
     public List<String> publishedTables(int streamId) {
         return PublishedTable.get(view, streamId);
+    }
+
+    public List<UnclaimedMessages> unclaimed(int streamId) {
+        return UnclaimedTable.all(view, streamId);
     }
 
     public LargeValues largeValues(int streamId) {

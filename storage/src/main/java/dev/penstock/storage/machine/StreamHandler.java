@@ -21,6 +21,7 @@ import dev.penstock.storage.table.PausedSourceTable;
 import dev.penstock.storage.table.PublishedTable;
 import dev.penstock.storage.table.TakeoverTable;
 import dev.penstock.storage.table.TrimmedTimeTable;
+import dev.penstock.storage.table.UnclaimedTable;
 import java.util.List;
 
 /**
@@ -74,6 +75,7 @@ final class StreamHandler {
             TakeoverTable.setClaim(entry.tx, stream.name(), SlotClaim.NONE);
             DiskShareTable.set(entry.tx, stream.id(), DiskShare.NONE);
             TrimmedTimeTable.delete(entry.tx, stream.id());
+            UnclaimedTable.deleteAll(entry.tx, stream.id());
             state.remove(entry.tx, stream);
         }
         return new Reply.Trimmed(to, batches.size(), List.of(), more);

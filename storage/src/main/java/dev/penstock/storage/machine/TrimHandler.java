@@ -130,7 +130,7 @@ final class TrimHandler {
         if (c.lost() < 0 || !isOver(entry, group, c.to())) {
             return Refusal.malformed("expected messages that are over the retention of a queue below " + c.to());
         }
-        if (messages.loseReady(entry, group, c.to(), MAX_ROWS) < MAX_ROWS) {
+        if (messages.retireReady(entry, group, c.to(), MAX_ROWS) < MAX_ROWS) {
             group.startOffset = c.to();
             group.readPosition = Math.max(group.readPosition, c.to());
             group.losses = group.losses.plus(c.lost(), entry.wallMillis);
@@ -146,7 +146,7 @@ final class TrimHandler {
         }
         long keptMillis = group.config.queue().get().keptMillis();
         return BatchMetadata.floor(entry.tx, group.streamId, to - 1)
-                .filter(last -> last.endOffset() >= to && last.stampMillis() + keptMillis <= entry.clockMillis)
+                .filter(last -> last.endOffset() >= to && entry.clockMillis - last.stampMillis() >= keptMillis)
                 .isPresent();
     }
 

@@ -13,8 +13,10 @@ import dev.penstock.storage.model.KeyOrder;
 import dev.penstock.storage.model.KeyPlan;
 import dev.penstock.storage.model.LeaseRef;
 import dev.penstock.storage.model.RedrivenOffset;
+import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.UnsettledMessage;
 import dev.penstock.storage.model.UnsettledMessage.State;
+import dev.penstock.storage.table.BatchMetadata;
 import dev.penstock.storage.table.BlockedKeyTable;
 import dev.penstock.storage.table.DueTable;
 import dev.penstock.storage.table.ErrorTable;
@@ -26,6 +28,7 @@ import dev.penstock.storage.table.UnsettledTable.Stored;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,13 +92,17 @@ final class UnsettledMessages {
 
     /**
      * Replaces a message's row. A message whose event was trimmed during its lease cannot be delivered again: released,
-     * it is lost.
+     * it is {@linkplain #retire retired}.
      */
     void replace(ApplyContext entry, Group group, Stored prior, UnsettledMessage next) {
         if (next.state() != State.LEASED && next.offset() < state.earliest(group)) {
-            lose(entry, group, prior);
-            return;
+            retire(entry, group, prior, next);
+        } else {
+            update(entry, group, prior, next);
         }
+    }
+
+    private void update(ApplyContext entry, Group group, Stored prior, UnsettledMessage next) {
         leave(entry, group, prior.message());
         UnsettledTable.update(entry.tx, group.id, group.generation, prior, next);
         enter(entry, group, next);
@@ -108,10 +115,35 @@ final class UnsettledMessages {
      * @param next message as it would wait for its next delivery
      */
     void failDelivery(ApplyContext entry, Group group, Stored prior, UnsettledMessage next) {
-        if (!group.isLastDelivery(next.deliveries())) {
-            replace(entry, group, prior, backedOff(entry, group, next));
-        } else {
+        if (group.isLastDelivery(next.deliveries())) {
             exhaust(entry, group, prior, next, DeadLetter.MAX_DELIVERIES);
+        } else if (isTooOldToRetry(entry, group, next.offset())) {
+            retire(entry, group, prior, next);
+        } else {
+            replace(entry, group, prior, backedOff(entry, group, next));
+        }
+    }
+
+    private boolean isTooOldToRetry(ApplyContext entry, Group group, long offset) {
+        return keepsFailedJobs(group)
+                && !RedrivenOffset.isRedriven(offset)
+                && BatchMetadata.floor(entry.tx, group.streamId, offset)
+                        .filter(batch -> entry.clockMillis - batch.stampMillis()
+                                >= group.config.queue().orElseThrow().retriedMillis())
+                        .isPresent();
+    }
+
+    private boolean keepsFailedJobs(Group group) {
+        return group.config.queue().isPresent() && state.counters().supports(Feature.KEPT_JOBS);
+    }
+
+    /** Exhausts a message above the retention if it has failed in a queue and its event is still stored. Any other is lost. */
+    private void retire(ApplyContext entry, Group group, Stored prior, UnsettledMessage next) {
+        StreamState stream = state.stream(group.streamId);
+        if (keepsFailedJobs(group) && next.deliveries() > 0 && stream != null && next.offset() >= stream.earliest()) {
+            update(entry, group, prior, with(next, State.EXHAUSTED, 0));
+        } else {
+            lose(entry, group, prior);
         }
     }
 
@@ -161,7 +193,9 @@ final class UnsettledMessages {
         Optional<ErrorTable.Row> error = exhausted.hasError()
                 ? ErrorTable.row(entry.tx, ErrorTable.key(group.id, group.generation, dead.offset()))
                 : Optional.empty();
-        String reason = error.flatMap(ErrorTable.Row::reason).orElse(dead.reason());
+        boolean isRetired = keepsFailedJobs(group)
+                && !group.isLastDelivery(exhausted.message().deliveries());
+        String reason = error.flatMap(ErrorTable.Row::reason).orElse(isRetired ? DeadLetter.RETENTION : dead.reason());
         takeOut(entry, group, exhausted);
         DeadLetter deadLetter = deadLetters.store(entry, group, exhausted.message(), dead.batch(), header, reason);
         error.ifPresent(row -> ErrorTable.put(entry.tx, ErrorTable.key(deadLetter), row.error()));
@@ -238,6 +272,15 @@ final class UnsettledMessages {
 
     /** Removes at most {@code max} ready messages below the offset as lost, and returns their number. */
     int loseReady(ApplyContext entry, Group group, long below, int max) {
+        return takeReady(entry, group, below, max, row -> lose(entry, group, row));
+    }
+
+    /** Does the same for a queue's own retention, after which the events stay in the log. */
+    int retireReady(ApplyContext entry, Group group, long below, int max) {
+        return takeReady(entry, group, below, max, row -> retire(entry, group, row, row.message()));
+    }
+
+    private int takeReady(ApplyContext entry, Group group, long below, int max, Consumer<Stored> end) {
         List<Long> offsets = new ArrayList<>();
         if (group.ready > 0 && group.lowWatermark < below && max > 0) {
             try (Cursor cursor = entry.tx.cursor(
@@ -257,7 +300,7 @@ final class UnsettledMessages {
                 throw new BrokenStateException("expected a message for the ready row of group " + group.id
                         + ", generation " + group.generation + ", offset " + offset);
             }
-            lose(entry, group, row);
+            end.accept(row);
         }
         return offsets.size();
     }

@@ -28,6 +28,9 @@ public record DeadLetter(
 
     public static final String MAX_DELIVERIES = "max_deliveries";
 
+    /** The message has failed, and has reached the end of its queue's retention. */
+    public static final String RETENTION = "retention";
+
     public static final String TRANSFORM_FAILED = "transform_failed";
 
     /** The group's filter cannot decide whether the event matches. Such a dead letter is kept, and goes to no dead-letter group. */

@@ -5,7 +5,8 @@ package dev.penstock.storage.model;
  * them; the leader and the protocols apply them.
  *
  * @param maxMessageBytes limit for body and attributes of a message sent through the API
- * @param retentionMillis age at which messages leave the queue, received or not
+ * @param retentionMillis age at which a message that has failed becomes a dead letter, and any other is deleted. With
+ *     {@link #NO_RETENTION} none is deleted.
  * @param contentBasedDeduplication a message without a deduplication id has the digest of its body
  */
 public record QueueConfig(int maxMessageBytes, long retentionMillis, boolean contentBasedDeduplication) {
@@ -18,6 +19,9 @@ public record QueueConfig(int maxMessageBytes, long retentionMillis, boolean con
     public static final long MAX_RETENTION_MILLIS = 1_209_600_000;
     private static final long DEFAULT_RETENTION_MILLIS = 345_600_000;
 
+    /** Nobody has chosen a retention. A message then stays until it is settled, or fails at the age of the default one. */
+    public static final long NO_RETENTION = 0;
+
     /** Deduplication interval of SQS, from the first message on. */
     public static final long DEDUPLICATION_MILLIS = 300_000;
 
@@ -29,13 +33,33 @@ public record QueueConfig(int maxMessageBytes, long retentionMillis, boolean con
 
     private static final String FIFO_SUFFIX = ".fifo";
 
+    /** Returns the defaults of SQS. */
     public static QueueConfig defaults() {
         return new QueueConfig(MAX_MESSAGE_BYTES, DEFAULT_RETENTION_MILLIS, false);
     }
 
-    /** Effective retention: at least the deduplication interval. */
+    public QueueConfig withRetention(long millis) {
+        return new QueueConfig(maxMessageBytes, millis, contentBasedDeduplication);
+    }
+
+    /** Returns these settings as a cluster of this feature level can store them. */
+    public QueueConfig atLevel(int featureLevel) {
+        return Feature.KEPT_JOBS.isIn(featureLevel) ? this : withRetention(periodMillis());
+    }
+
+    /** Returns the retention that users see. */
+    public long periodMillis() {
+        return retentionMillis == NO_RETENTION ? DEFAULT_RETENTION_MILLIS : retentionMillis;
+    }
+
+    /** Returns the age from which a failed message is not delivered again. It is at least the deduplication interval. */
+    public long retriedMillis() {
+        return Math.max(periodMillis(), DEDUPLICATION_MILLIS);
+    }
+
+    /** Returns the age at which every message leaves the queue, or {@link Long#MAX_VALUE}. */
     public long keptMillis() {
-        return Math.max(retentionMillis, DEDUPLICATION_MILLIS);
+        return retentionMillis == NO_RETENTION ? Long.MAX_VALUE : retriedMillis();
     }
 
     /** True if messages with the prefix belong to queues, whether or not the queue exists. */

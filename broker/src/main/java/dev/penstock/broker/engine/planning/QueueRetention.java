@@ -41,7 +41,7 @@ public final class QueueRetention {
             long nowMillis) {
         QueueConfig queue = group.config().queue().orElse(null);
         StreamState stream = view.stream(group.streamId()).orElse(null);
-        if (queue == null || stream == null) {
+        if (queue == null || queue.retentionMillis() == QueueConfig.NO_RETENTION || stream == null) {
             return Optional.empty();
         }
         long lowWatermark = view.lowWatermark(group);
@@ -53,7 +53,7 @@ public final class QueueRetention {
         long lost = 0;
         while (to < Math.min(stream.end(), from + UnorderedGrantPlanner.READ_BUDGET)) {
             LogBatch batch = batches.at(view, group.streamId(), to).orElse(null);
-            if (batch == null || batch.stampMillis() + queue.keptMillis() > nowMillis) {
+            if (batch == null || nowMillis - batch.stampMillis() < queue.keptMillis()) {
                 break;
             }
             lost += waiting.in(batch, to);

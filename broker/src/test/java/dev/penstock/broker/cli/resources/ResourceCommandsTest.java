@@ -13,6 +13,7 @@ import dev.penstock.broker.cli.node.ApplyAtStart;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.broker.http.route.OwnRequests;
+import dev.penstock.storage.model.QueueConfig;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -317,6 +319,23 @@ class ResourceCommandsTest {
                 .contains("more than 250000 values");
         assertThat(cluster.with("groups:\n" + "- 1\n".repeat(20_001), "plan").err())
                 .contains("has 1 problem;", "at most 20000 resources");
+    }
+
+    @Test
+    void shouldGiveOnlyANewQueueNoRetention() throws IOException {
+        cluster.apply("queues: [{name: old, message_retention: 4d}, {name: short, message_retention: 1d}]");
+
+        cluster.apply("queues: [{name: old}, {name: short}, {name: new}]");
+
+        assertThat(Stream.of("old", "short", "new"))
+                .extracting(name -> cluster.node
+                        .groups
+                        .state(name)
+                        .config()
+                        .queue()
+                        .orElseThrow()
+                        .retentionMillis())
+                .containsExactly(TimeUnit.DAYS.toMillis(4), QueueConfig.NO_RETENTION, QueueConfig.NO_RETENTION);
     }
 
     /** The next attempt may succeed without saying, for example, that a backfill was not started. */

@@ -3,7 +3,6 @@ package dev.penstock.broker.engine.delivery;
 import dev.penstock.base.ports.LocalLog;
 import dev.penstock.storage.codec.BatchCodec;
 import dev.penstock.storage.command.DeadLetterCommand;
-import dev.penstock.storage.machine.Machine;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.DeadLetter;
 import dev.penstock.storage.model.EventBatch;
@@ -13,16 +12,16 @@ import dev.penstock.storage.model.StoredBatch;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Does the work of the leader's task for the group "g". */
+/** Does the work of the leader's task for one group. */
 final class ExhaustedMessages {
 
     private ExhaustedMessages() {}
 
-    static void moveToDeadLetters(Machine machine, LocalLog log) {
+    static void moveToDeadLetters(LocalLog log, String name) {
         List<DeadLetterCommand.Dead> exhausted = new ArrayList<>();
         GroupState group;
-        try (MachineView view = machine.openView()) {
-            group = view.group("g").orElseThrow();
+        try (MachineView view = log.openView()) {
+            group = view.group(name).orElseThrow();
             view.deadLetters()
                     .exhausted(1_000)
                     .forEach(one -> exhausted.add(new DeadLetterCommand.Dead(

@@ -208,7 +208,7 @@ class KeyOrderSimulation {
     /** Does the work of the leader task, and of operators. */
     private void handleDeadLetters(SteppedGroups groups, boolean buries, boolean putsBack) {
         if (buries) {
-            ExhaustedMessages.moveToDeadLetters(machine, log);
+            ExhaustedMessages.moveToDeadLetters(log, "g");
         }
         noteDeadLetters();
         if (putsBack) {

@@ -399,10 +399,15 @@ class QueueDeliveryTest {
         // then
         assertThat(backlog("jobs")).isEqualTo(1);
         stepped = stepped();
-        assertThat(receive("jobs")).containsExactly("young");
+        CompletableFuture<ReceiveResult> later = waiting("jobs");
+        rounds();
+        ExhaustedMessages.moveToDeadLetters(log, "jobs");
+        rounds();
+        assertThat(contents(later)).containsExactly("young");
         assertThat(stepped.service().describe("jobs").group())
-                .satisfies(group -> assertThat(group.losses().atMost()).isEqualTo(2))
-                .satisfies(group -> assertThat(group.unsettledRows()).isZero());
+                .satisfies(group -> assertThat(group.losses().atMost()).isOne())
+                .satisfies(group -> assertThat(group.deadLetters()).isOne())
+                .satisfies(group -> assertThat(group.unsettledRows()).isOne());
     }
 
     private void sendToTenGroups() {

@@ -36,8 +36,7 @@ public record GroupResources(Kind kind, GroupService groups, ConsumerResources c
     private static final Setting<Long> MESSAGE_RETENTION = Member.of(
                     "message_retention",
                     ValueType.duration(QueueConfig.MIN_RETENTION_MILLIS, QueueConfig.MAX_RETENTION_MILLIS),
-                    "The age at which a message leaves the queue.")
-            .byDefault(QueueConfig.defaults().retentionMillis())
+                    "The age at which a message becomes a dead letter if it has failed, and is deleted if nobody has received it. Without it none is deleted, and one that fails after four days becomes a dead letter.")
             .safe();
     private static final Setting<Boolean> DEDUPLICATION = Member.of(
                     "content_based_deduplication",
@@ -75,11 +74,13 @@ public record GroupResources(Kind kind, GroupService groups, ConsumerResources c
             members.put("receive_wait", DurationText.ofMillis(group.config().receiveWaitMillis()));
             members.set("tags", Member.object(view.tags(group)));
             members.set("attributes", Member.object(view.attributes(group)));
-            group.config()
-                    .queue()
-                    .ifPresent(queue -> members.put(MESSAGE_SIZE.name(), queue.maxMessageBytes())
-                            .put(MESSAGE_RETENTION.name(), DurationText.ofMillis(queue.retentionMillis()))
-                            .put(DEDUPLICATION.name(), queue.contentBasedDeduplication()));
+            group.config().queue().ifPresent(queue -> {
+                members.put(MESSAGE_SIZE.name(), queue.maxMessageBytes());
+                if (queue.retentionMillis() != QueueConfig.NO_RETENTION) {
+                    members.put(MESSAGE_RETENTION.name(), DurationText.ofMillis(queue.retentionMillis()));
+                }
+                members.put(DEDUPLICATION.name(), queue.contentBasedDeduplication());
+            });
         });
     }
 
@@ -121,7 +122,10 @@ public record GroupResources(Kind kind, GroupService groups, ConsumerResources c
     @Override
     public List<String> effects(Change change) {
         return ConsumerResources.effects(
-                change, Map.of(MESSAGE_RETENTION.name(), "Messages that are older than this leave the queue."));
+                change,
+                Map.of(
+                        MESSAGE_RETENTION.name(),
+                        "If it has a retention, messages that are older than this leave the queue."));
     }
 
     @Override
@@ -166,9 +170,10 @@ public record GroupResources(Kind kind, GroupService groups, ConsumerResources c
         if (kind == Kind.QUEUE) {
             SettingValues queue = SettingValues.read(OF_QUEUE, group.members());
             change.queue(new QueueConfig(
-                    queue.get(MESSAGE_SIZE).orElseThrow(),
-                    queue.get(MESSAGE_RETENTION).orElseThrow(),
-                    queue.get(DEDUPLICATION).orElseThrow()));
+                            queue.get(MESSAGE_SIZE).orElseThrow(),
+                            queue.get(MESSAGE_RETENTION).orElse(QueueConfig.NO_RETENTION),
+                            queue.get(DEDUPLICATION).orElseThrow())
+                    .atLevel(consumers.state().featureLevel()));
         }
     }
 

@@ -89,7 +89,7 @@ record GroupSetup(
                         .map(queue -> new QueueSettings(
                                 Duration.ofMillis(config.delayMillis()),
                                 queue.maxMessageBytes(),
-                                Duration.ofMillis(queue.retentionMillis()),
+                                Duration.ofMillis(queue.periodMillis()),
                                 queue.contentBasedDeduplication())),
                 Instant.ofEpochMilli(group.createdWallMillis()),
                 kind.delivery(),

@@ -47,9 +47,7 @@ public final class QueueAttributes {
                         .orElse(MAX_MESSAGE_BYTES));
         attributes.put(
                 "MessageRetentionPeriod",
-                config.queue()
-                        .map(settings -> seconds(settings.retentionMillis()))
-                        .orElse(RETENTION_SECONDS));
+                config.queue().map(settings -> seconds(settings.periodMillis())).orElse(RETENTION_SECONDS));
         attributes.put("QueueArn", arn);
         attributes.put("ReceiveMessageWaitTimeSeconds", seconds(config.receiveWaitMillis()));
         attributes.put("VisibilityTimeout", seconds(config.visibilityMillis()));

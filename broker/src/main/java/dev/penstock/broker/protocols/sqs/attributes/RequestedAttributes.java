@@ -41,7 +41,7 @@ public final class RequestedAttributes {
      * @param deadLetterGroup of the requested redrive policy, if there is one
      */
     public static GroupConfig config(boolean fifo, Map<String, String> wanted, Optional<String> deadLetterGroup) {
-        QueueConfig defaults = QueueConfig.defaults();
+        QueueConfig defaults = QueueConfig.defaults().withRetention(QueueConfig.NO_RETENTION);
         GroupConfig made = new GroupConfig.Builder()
                 .ordering(fifo ? GroupConfig.Ordering.KEY : GroupConfig.Ordering.NONE)
                 .queue(defaults)

@@ -1,0 +1,31 @@
+package dev.penstock.storage.model;
+
+/**
+ * The messages in a stream that were sent to a queue while it did not exist. The queue gets them when it is created.
+ *
+ * @param queue the name in their prefix, or {@link #OTHERS}
+ * @param firstOffset the stored offset of the first one
+ * @param lastOffset that of the last one
+ * @param lastWallMillis when the last one was stored, for people
+ */
+public record UnclaimedMessages(String queue, long firstOffset, long lastOffset, long count, long lastWallMillis) {
+
+    /** Stands for each name that no queue can have, and for those above {@link #MAX_QUEUES}. No queue gets these messages. */
+    public static final String OTHERS = "";
+
+    /** The limit for one stream, because every role of the database can send to any name. */
+    public static final int MAX_QUEUES = 1_000;
+
+    public UnclaimedMessages followedBy(UnclaimedMessages later) {
+        return new UnclaimedMessages(
+                queue,
+                Math.min(firstOffset, later.firstOffset),
+                Math.max(lastOffset, later.lastOffset),
+                count + later.count,
+                later.lastWallMillis);
+    }
+
+    public UnclaimedMessages amongOthers() {
+        return new UnclaimedMessages(OTHERS, firstOffset, lastOffset, count, lastWallMillis);
+    }
+}

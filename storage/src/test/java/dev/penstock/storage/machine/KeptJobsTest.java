@@ -1,0 +1,175 @@
+package dev.penstock.storage.machine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.penstock.storage.command.Command;
+import dev.penstock.storage.command.GroupCommand;
+import dev.penstock.storage.command.Reply;
+import dev.penstock.storage.command.RetentionCommand;
+import dev.penstock.storage.machine.QueueFixture.Sent;
+import dev.penstock.storage.model.DeadLetter;
+import dev.penstock.storage.model.Feature;
+import dev.penstock.storage.model.GroupChange;
+import dev.penstock.storage.model.GroupConfig.Ordering;
+import dev.penstock.storage.model.GroupState;
+import dev.penstock.storage.model.LeaseRef;
+import dev.penstock.storage.model.QueueConfig;
+import dev.penstock.storage.model.Retention;
+import dev.penstock.storage.model.SendOptions;
+import dev.penstock.storage.model.UnclaimedMessages;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A queue gets the messages from before its creation, and keeps those that still fail at the end of its retention. */
+class KeptJobsTest {
+
+    private static final long FOUR_DAYS = TimeUnit.DAYS.toMillis(4);
+
+    private final MachineFixture f = new MachineFixture();
+    private long lsn = 100;
+
+    @BeforeEach
+    void upgrade() {
+        f.apply(new Command.RaiseFeatureLevel(Feature.KEPT_JOBS.level()));
+    }
+
+    private void send(String... queues) {
+        send(Stream.of(queues).map(queue -> Sent.of(queue, 0)).toArray(Sent[]::new));
+    }
+
+    /** Returns the places of the duplicates. */
+    private List<Integer> send(Sent... messages) {
+        lsn += 10;
+        Reply.Appended appended =
+                (Reply.Appended) f.apply(QueueFixture.append(f.source().last(), lsn, messages));
+        try (MachineView view = f.machine.openView()) {
+            return view.batchAt(1, appended.baseOffset()).orElseThrow().duplicates();
+        }
+    }
+
+    private GroupState create(String name, Ordering ordering) {
+        f.apply(QueueFixture.queue(name, ordering));
+        return f.group(name);
+    }
+
+    private void delete(String name) {
+        f.apply(new GroupCommand.DeleteGroup(f.group(name).id(), f.group(name).generation()));
+    }
+
+    private List<UnclaimedMessages> unclaimed() {
+        try (MachineView view = f.machine.openView()) {
+            return view.unclaimed(1);
+        }
+    }
+
+    @Test
+    void shouldBeginAQueueWithTheFirstMessageThatWasSentToIt() {
+        send("other", "jobs", "line.fifo");
+        send("jobs", "line");
+        assertThat(unclaimed()).contains(new UnclaimedMessages("jobs", 1, 3, 2, f.wallMillis));
+
+        assertThat(create("jobs", Ordering.NONE).readPosition()).isEqualTo(1);
+        assertThat(create("line", Ordering.KEY).readPosition()).isEqualTo(2);
+        assertThat(create("idle", Ordering.NONE).readPosition()).isEqualTo(5);
+
+        assertThat(unclaimed()).extracting(UnclaimedMessages::queue).containsExactly("other");
+        assertThat(((Reply.GroupCreated) f.apply(QueueFixture.queue("jobs", Ordering.NONE))).existed())
+                .isTrue();
+    }
+
+    @Test
+    void shouldGiveAQueueNothingOfItsEarlierLife() {
+        send("jobs", "jobs.fifo");
+        create("jobs", Ordering.NONE);
+        send("jobs");
+        delete("jobs");
+        send("jobs");
+
+        assertThat(create("jobs", Ordering.KEY).readPosition()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldCountAsLostWhatTheStreamHasDeletedBeforeTheQueueCame() {
+        send("jobs", "jobs");
+        f.apply(new RetentionCommand.SetRetention(1, new Retention(1_000, 0, 0)));
+        f.stampMillis += 2_000;
+        send("jobs");
+        f.apply(new RetentionCommand.Trim(1, 10));
+
+        GroupState queue = create("jobs", Ordering.NONE);
+
+        assertThat(queue.readPosition()).isEqualTo(2);
+        assertThat(queue.losses().atMost()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldFindDuplicatesBeforeAndAcrossTheCreation() {
+        Sent ofAnotherGroup = new Sent("penstock:m:jobs", 7, SendOptions.NO_DELAY, 1234);
+
+        assertThat(send(Sent.of("jobs", 7), Sent.of("jobs", 7), ofAnotherGroup)).containsExactly(1);
+        create("jobs", Ordering.NONE);
+
+        assertThat(send(Sent.of("jobs", 7))).containsExactly(0);
+    }
+
+    @Test
+    void shouldKeepOneRowForInvalidNamesAndForThoseAboveTheLimit() {
+        send(IntStream.range(0, UnclaimedMessages.MAX_QUEUES + 2)
+                .mapToObj(i -> "q" + i)
+                .toArray(String[]::new));
+        send("no name", "");
+
+        assertThat(unclaimed()).hasSize(UnclaimedMessages.MAX_QUEUES + 1);
+        assertThat(unclaimed().getFirst().count()).isEqualTo(4);
+    }
+
+    @Test
+    void shouldMakeDeadLettersOfTheFailedMessagesAtTheEndOfAChosenRetention() {
+        // given: one message is ready, one is delayed and one is leased after a delivery, and one was never delivered
+        create("jobs", Ordering.NONE);
+        send("jobs", "jobs", "jobs", "jobs");
+        List<LeaseRef> leases = f.grant("jobs", 3, 2 * FOUR_DAYS);
+        f.nack("jobs", leases.subList(0, 1), 0);
+        f.nack("jobs", leases.subList(1, 2), FOUR_DAYS + 1);
+        f.stampMillis += FOUR_DAYS + 1;
+
+        GroupState queue = f.group("jobs");
+        f.apply(new RetentionCommand.TrimQueue(queue.id(), queue.generation(), queue.readPosition(), 4, 1));
+        f.expire();
+        f.nack("jobs", leases.subList(2, 3), 0);
+        f.moveToDeadLetters("jobs", 0, 1, 2);
+
+        assertThat(f.deadLetters("jobs"))
+                .extracting(DeadLetter::reason)
+                .hasSize(3)
+                .containsOnly(DeadLetter.RETENTION);
+        assertThat(f.group("jobs").losses().atMost()).isEqualTo(1);
+        assertThat(f.group("jobs").unsettledRows()).isZero();
+    }
+
+    @Test
+    void shouldDeleteNothingWithoutAChosenRetentionAndStopRetryingAfterFourDays() {
+        create("jobs", Ordering.NONE);
+        QueueConfig unchosen = QueueConfig.defaults().withRetention(QueueConfig.NO_RETENTION);
+        f.apply(f.update("jobs", new GroupChange.Builder().queue(unchosen).build()));
+        send("jobs", "jobs");
+        f.stampMillis += FOUR_DAYS - 1;
+        f.nack("jobs", f.grant("jobs", 1, 1_000), 0);
+        assertThat(f.group("jobs").ready()).isEqualTo(1);
+        f.stampMillis += 1;
+
+        GroupState queue = f.group("jobs");
+        Reply trim = f.apply(new RetentionCommand.TrimQueue(queue.id(), queue.generation(), 1, 2, 1));
+        f.nack("jobs", f.retry("jobs", 1_000, 0), 0);
+        f.moveToDeadLetters("jobs", 0);
+
+        assertThat(trim).isInstanceOf(Reply.Rejected.class);
+        assertThat(f.deadLetters("jobs")).extracting(DeadLetter::reason).containsExactly(DeadLetter.RETENTION);
+        assertThat(f.group("jobs").readPosition()).isEqualTo(1);
+        assertThat(f.group("jobs").losses().atMost()).isZero();
+    }
+}
