@@ -7,6 +7,8 @@ import dev.penstock.base.status.DocumentStatus;
 import dev.penstock.storage.model.BackfillWait;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.LargeValues;
+import dev.penstock.storage.model.PublicationFacts;
+import dev.penstock.storage.model.UnclaimedMessages;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +24,8 @@ import java.util.concurrent.TimeUnit;
  * @param backups empty unless this node leads and has a schedule of backups
  * @param paused whether the cluster is paused after a restore
  * @param omitted the columns of which values were left out, by the name of their source
- * @param laterColumns by source and table, the columns that are newer than the list of published ones
+ * @param publications by the name of their source
+ * @param unclaimed by stream, the messages to queues that do not exist
  */
 public record StateSurvey(
         List<String> unlimitedStreams,
@@ -32,7 +35,8 @@ public record StateSurvey(
         boolean paused,
         List<DocumentStatus> documents,
         Map<String, List<LargeValues.Omitted>> omitted,
-        Map<String, Map<String, List<String>>> laterColumns,
+        Map<String, PublicationFacts> publications,
+        Map<String, List<UnclaimedMessages>> unclaimed,
         DueWork.Survey work) {
 
     public static final StateSurvey EMPTY = new StateSurvey(List.of(), List.of(), List.of());
@@ -56,37 +60,106 @@ public record StateSurvey(
                 List.of(),
                 Map.of(),
                 Map.of(),
+                Map.of(),
                 DueWork.Survey.NONE);
     }
 
     public StateSurvey withBackups(Optional<BackupStatus> status) {
         return new StateSurvey(
-                unlimitedStreams, failedBackfills, groups, status, paused, documents, omitted, laterColumns, work);
+                unlimitedStreams,
+                failedBackfills,
+                groups,
+                status,
+                paused,
+                documents,
+                omitted,
+                publications,
+                unclaimed,
+                work);
     }
 
     public StateSurvey withPause(boolean isPaused) {
         return new StateSurvey(
-                unlimitedStreams, failedBackfills, groups, backups, isPaused, documents, omitted, laterColumns, work);
+                unlimitedStreams,
+                failedBackfills,
+                groups,
+                backups,
+                isPaused,
+                documents,
+                omitted,
+                publications,
+                unclaimed,
+                work);
     }
 
     public StateSurvey withDocuments(List<DocumentStatus> all) {
         return new StateSurvey(
-                unlimitedStreams, failedBackfills, groups, backups, paused, all, omitted, laterColumns, work);
+                unlimitedStreams,
+                failedBackfills,
+                groups,
+                backups,
+                paused,
+                all,
+                omitted,
+                publications,
+                unclaimed,
+                work);
     }
 
     public StateSurvey withOmitted(Map<String, List<LargeValues.Omitted>> bySource) {
         return new StateSurvey(
-                unlimitedStreams, failedBackfills, groups, backups, paused, documents, bySource, laterColumns, work);
+                unlimitedStreams,
+                failedBackfills,
+                groups,
+                backups,
+                paused,
+                documents,
+                bySource,
+                publications,
+                unclaimed,
+                work);
     }
 
-    public StateSurvey withLaterColumns(Map<String, Map<String, List<String>>> bySource) {
+    public StateSurvey withPublications(Map<String, PublicationFacts> bySource) {
         return new StateSurvey(
-                unlimitedStreams, failedBackfills, groups, backups, paused, documents, omitted, bySource, work);
+                unlimitedStreams,
+                failedBackfills,
+                groups,
+                backups,
+                paused,
+                documents,
+                omitted,
+                bySource,
+                unclaimed,
+                work);
+    }
+
+    public StateSurvey withUnclaimed(Map<String, List<UnclaimedMessages>> byStream) {
+        return new StateSurvey(
+                unlimitedStreams,
+                failedBackfills,
+                groups,
+                backups,
+                paused,
+                documents,
+                omitted,
+                publications,
+                byStream,
+                work);
     }
 
     public StateSurvey withWork(DueWork.Survey due) {
         return new StateSurvey(
-                unlimitedStreams, failedBackfills, groups, backups, paused, documents, omitted, laterColumns, due);
+                unlimitedStreams,
+                failedBackfills,
+                groups,
+                backups,
+                paused,
+                documents,
+                omitted,
+                publications,
+                unclaimed,
+                due);
     }
 
     /** @param waiting is present if it still runs, and only makes no progress */

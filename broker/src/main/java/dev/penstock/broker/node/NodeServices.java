@@ -247,7 +247,7 @@ final class NodeServices {
                 backfills.filterCheck()::lacksFullIdentity,
                 sinks.stored()::seen,
                 backfills::wait,
-                backfills.filterCheck()::laterColumns,
+                backfills.filterCheck()::publication,
                 new GroupStalls(groups, turn, OwnStatus::nowMillis)::of,
                 new UnusedQueues(groups.activities(), ports, turn, OwnStatus::nowMillis)::of,
                 new WorkSurveyor(

@@ -1,5 +1,6 @@
 package dev.penstock.replicator.doctor;
 
+import dev.penstock.storage.model.PublicationFacts.Unlogged;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TablePattern;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
  *
  * @param publication empty if there is none of its name
  * @param tables requested and published tables, and the partitions of both
+ * @param unlogged the tables that the publication or the source would cover if they were logged
  * @param slot empty if there is none of its name
  * @param openTransactions transactions older than a few seconds, and prepared ones
  * @param otherSlots logical slots of other names
@@ -27,6 +29,7 @@ public record DatabaseState(
         Optional<Publication> publication,
         WantedTables wanted,
         List<Table> tables,
+        List<Unlogged> unlogged,
         Optional<Slot> slot,
         List<OpenTransaction> openTransactions,
         List<OtherSlot> otherSlots,
@@ -35,6 +38,7 @@ public record DatabaseState(
 
     public DatabaseState {
         tables = List.copyOf(tables);
+        unlogged = List.copyOf(unlogged);
         openTransactions = List.copyOf(openTransactions);
         otherSlots = List.copyOf(otherSlots);
         standbySlots = List.copyOf(standbySlots);

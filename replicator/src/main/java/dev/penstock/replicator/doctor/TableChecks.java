@@ -9,6 +9,7 @@ import dev.penstock.replicator.render.NumberForms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Checks that publishing the tables does not harm the application, and that events have all changes. Pure. */
 final class TableChecks {
@@ -27,11 +28,12 @@ final class TableChecks {
     }
 
     static List<Finding> evaluate(Target target, DatabaseState database) {
-        if (database.tables().isEmpty()) {
+        if (database.tables().isEmpty() && database.unlogged().isEmpty()) {
             return List.of(Finding.skipped(Check.TABLES, "no tables are named or published"));
         }
         List<Finding> findings = new ArrayList<>();
         kinds(database, findings);
+        unlogged(database, findings);
         identity(database, findings);
         unsent(database, findings);
         partitions(database, findings);
@@ -61,14 +63,41 @@ final class TableChecks {
                     "only such have changes in the WAL; views, foreign tables and sequences have not",
                     Fix.byHand("name the tables behind them")));
         }
-        List<Table> unlogged = where(database, Table::unlogged);
-        if (!unlogged.isEmpty()) {
-            findings.add(Finding.fail(
-                    Check.TABLES,
-                    "unlogged: " + ListText.some(names(unlogged)),
-                    "their changes are not in the WAL",
-                    new Fix("rewrites the table under a lock", alter(unlogged, " SET LOGGED"), false)));
+    }
+
+    /** A whole table that only a schema or a pattern covers may be unlogged on purpose, so it is no failure. */
+    private static void unlogged(DatabaseState database, List<Finding> findings) {
+        List<String> needed = Stream.concat(
+                        names(where(database, Table::unlogged)).stream(),
+                        database.unlogged().stream()
+                                .filter(one -> !one.ancestors().isEmpty())
+                                .map(one -> one.table().text()))
+                .distinct()
+                .toList();
+        List<String> others = database.unlogged().stream()
+                .map(one -> one.table().text())
+                .filter(name -> !needed.contains(name))
+                .toList();
+        String why = "their changes are not in the WAL";
+        if (!needed.isEmpty()) {
+            findings.add(Finding.fail(Check.TABLES, "unlogged: " + ListText.some(needed), why, setLogged(needed)));
         }
+        if (!others.isEmpty()) {
+            findings.add(Finding.warn(
+                    Check.TABLES,
+                    "left out because they are unlogged: " + ListText.some(others),
+                    why,
+                    setLogged(others)));
+        }
+    }
+
+    private static Fix setLogged(List<String> tables) {
+        return new Fix(
+                "rewrites the table under a lock",
+                tables.stream()
+                        .map(table -> "ALTER TABLE " + SqlText.table(table) + " SET LOGGED")
+                        .toList(),
+                false);
     }
 
     private static void identity(DatabaseState database, List<Finding> findings) {

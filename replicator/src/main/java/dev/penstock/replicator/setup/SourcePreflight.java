@@ -13,6 +13,7 @@ import dev.penstock.replicator.postgres.connection.PgSettings;
 import dev.penstock.replicator.postgres.inspection.FactFinder;
 import dev.penstock.replicator.postgres.publication.UnpublishedChanges;
 import dev.penstock.storage.model.Failure;
+import dev.penstock.storage.model.PublicationFacts.Unlogged;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,11 +24,13 @@ public final class SourcePreflight {
      * @param problems empty if the source can be set up and read
      * @param slotExists true if the server has a slot of the source's name; false if there are problems
      * @param warnings what will not be as the source was described
+     * @param unlogged the tables that it would cover if they were logged
      */
-    public record Result(List<SetupProblem> problems, boolean slotExists, List<String> warnings) {
+    public record Result(
+            List<SetupProblem> problems, boolean slotExists, List<String> warnings, List<Unlogged> unlogged) {
 
         static Result refused(List<SetupProblem> problems) {
-            return new Result(problems, false, List.of());
+            return new Result(problems, false, List.of(), List.of());
         }
     }
 
@@ -61,7 +64,8 @@ public final class SourcePreflight {
                         .map(finding -> new Refusal(finding.code(), Failure.foreign(finding.sentence())));
             }
             return refusal.map(SourcePreflight::refused)
-                    .orElseGet(() -> new Result(List.of(), database.slot().isPresent(), warnings(target, database)));
+                    .orElseGet(() -> new Result(
+                            List.of(), database.slot().isPresent(), warnings(target, database), database.unlogged()));
         } catch (SourceFault fault) {
             return refused(new Refusal(fault.code(), fault.failure()));
         }

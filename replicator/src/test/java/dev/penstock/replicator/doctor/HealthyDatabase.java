@@ -115,6 +115,7 @@ final class HealthyDatabase {
                 publication,
                 new WantedTables(target.tables(), List.of(), wholeSchemas, false),
                 tables,
+                List.of(),
                 slot,
                 openTransactions,
                 otherSlots,

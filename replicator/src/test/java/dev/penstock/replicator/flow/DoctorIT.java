@@ -209,6 +209,23 @@ class DoctorIT {
     }
 
     @Test
+    void shouldNameTheUnloggedTablesOfAPublicationAndOfAPattern() throws SQLException {
+        source.sql(
+                "create table parts(id int primary key) partition by list (id)",
+                "create table logged partition of parts for values in (1)",
+                "create unlogged table fast partition of parts default",
+                "create unlogged table scratch(id int primary key)");
+        String[] expected = {"FAIL unlogged: x.fast", "WARN left out because they are unlogged: x.scratch"};
+
+        Report ofPattern = Doctor.examine(source.config("x.*"));
+        source.sql("create publication penstock for all tables");
+        Report ofPublication = Doctor.examine(source.config());
+
+        assertThat(found(ofPattern, Check.TABLES)).containsExactly(expected);
+        assertThat(found(ofPublication, Check.TABLES)).containsExactly(expected);
+    }
+
+    @Test
     void shouldKnowWhatIsPublished() throws SQLException {
         // given
         source.sql(

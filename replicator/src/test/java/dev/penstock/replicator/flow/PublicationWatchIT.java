@@ -102,6 +102,34 @@ class PublicationWatchIT extends PostgresTestBase {
                 .containsEntry("x.r1", new Unpublished(Kind.BY_ROOT, "x.r"));
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "14 | for table r | x.r2",
+                "14 | for table r with (publish_via_partition_root = true) | x.r2",
+                "14 | for all tables | x.r2, x.scratch",
+                "15 | for tables in schema x | x.r2, x.scratch"
+            })
+    void shouldKnowTheUnloggedTablesThatAppearLater(int version, String publication, String unlogged)
+            throws SQLException {
+        source.needs(version, "this publication");
+        source.sql(
+                "create table r(id int primary key) partition by list (id)",
+                "create table r1 partition of r for values in (1)");
+        Replicator replicator = source.publish(publication);
+        assertThat(refreshed(replicator).coverage().publication().unlogged()).isEmpty();
+
+        source.sql(
+                "create unlogged table r2 partition of r default",
+                "create table scratch(id int primary key)",
+                "alter table scratch set unlogged");
+
+        assertThat(refreshed(replicator).coverage().publication().unlogged())
+                .extracting(one -> one.table().text())
+                .containsExactly(unlogged.split(", ", -1));
+    }
+
     @Test
     void shouldKnowColumnsKeysAndOldValues() throws SQLException {
         source.sql(

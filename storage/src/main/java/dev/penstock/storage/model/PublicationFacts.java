@@ -2,6 +2,7 @@ package dev.penstock.storage.model;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -14,6 +15,7 @@ import java.util.stream.Collectors;
  * @param unpublished other relations by name; not all of them in a database with thousands
  * @param listed the names and patterns that create a publication of the same tables
  * @param laterColumns by table, the columns that its list leaves out and that are newer than the list
+ * @param unlogged the tables that the publication or the source's patterns would cover if they were logged
  */
 public record PublicationFacts(
         String name,
@@ -22,7 +24,8 @@ public record PublicationFacts(
         Map<String, Table> tables,
         Map<String, Unpublished> unpublished,
         List<String> listed,
-        Map<String, List<String>> laterColumns) {
+        Map<String, List<String>> laterColumns,
+        List<Unlogged> unlogged) {
     public static final PublicationFacts UNKNOWN = new PublicationFacts("", false, List.of(), Map.of(), Map.of());
 
     public PublicationFacts {
@@ -31,6 +34,7 @@ public record PublicationFacts(
         unpublished = Map.copyOf(unpublished);
         listed = List.copyOf(listed);
         laterColumns = Map.copyOf(laterColumns);
+        unlogged = List.copyOf(unlogged);
     }
 
     public PublicationFacts(
@@ -39,7 +43,11 @@ public record PublicationFacts(
             List<String> leftOut,
             Map<String, Table> tables,
             Map<String, Unpublished> unpublished) {
-        this(name, allTables, leftOut, tables, unpublished, List.of(), Map.of());
+        this(name, allTables, leftOut, tables, unpublished, List.of(), Map.of(), List.of());
+    }
+
+    public PublicationFacts withUnlogged(List<Unlogged> found) {
+        return new PublicationFacts(name, allTables, leftOut, tables, unpublished, listed, laterColumns, found);
     }
 
     /** True if a column list or a row filter keeps values out. */
@@ -73,6 +81,22 @@ public record PublicationFacts(
             generated = List.copyOf(generated);
             toastable = List.copyOf(toastable);
             types = Map.copyOf(types);
+        }
+    }
+
+    /** @param ancestors the partitioned tables above a partition, from its parent on */
+    public record Unlogged(TableName table, List<TableName> ancestors) {
+        public Unlogged {
+            ancestors = List.copyOf(ancestors);
+        }
+
+        /** Returns whether the test holds for the table or for one above it. */
+        public boolean isPartOf(Predicate<TableName> test) {
+            return test.test(table) || ancestors.stream().anyMatch(test);
+        }
+
+        public String cure() {
+            return "ALTER TABLE " + table.sql() + " SET LOGGED";
         }
     }
 

@@ -71,6 +71,7 @@ final class TreeChecks {
     private List<DocumentFinding> all() {
         return unusable()
                 .map(text -> List.of(failure(Check.TABLE, text)))
+                .or(() -> unloggedPartition().map(List::of))
                 .orElseGet(() -> Stream.of(
                                 unpublished().stream(),
                                 partlyPublished(),
@@ -96,6 +97,17 @@ final class TreeChecks {
                 .filter(column -> !known.contains(column))
                 .findFirst()
                 .map(column -> name + " has no column " + column);
+    }
+
+    private Optional<DocumentFinding> unloggedPartition() {
+        return publication.unlogged().stream()
+                .filter(one -> one.ancestors().contains(table.name()))
+                .findFirst()
+                .map(one -> failure(
+                        Check.TABLE,
+                        "the partition " + one.table().text() + " of " + name + " is unlogged, so the " + root.noun()
+                                + " would miss its changes",
+                        one.cure()));
     }
 
     /** Returns the lists of columns by which rows are looked up: downward to build a document, and upward to find it, which no timer does. */

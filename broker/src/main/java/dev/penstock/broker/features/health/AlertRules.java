@@ -10,9 +10,11 @@ import dev.penstock.broker.features.destinations.SinkRules;
 import dev.penstock.broker.features.documents.DocumentRules;
 import dev.penstock.broker.features.documents.TimerRules;
 import dev.penstock.broker.features.groups.GroupRules;
+import dev.penstock.broker.features.groups.UnclaimedRules;
 import dev.penstock.broker.features.members.FitnessRules;
 import dev.penstock.broker.features.members.MemberRules;
 import dev.penstock.broker.features.sources.SourceRules;
+import dev.penstock.broker.features.sources.UnloggedRules;
 import dev.penstock.broker.features.verification.VerificationRules;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +32,8 @@ public final class AlertRules {
         findings.addAll(FitnessRules.evaluate(view));
         findings.addAll(NodeRules.evaluate(view));
         findings.addAll(SourceRules.evaluate(view, state));
+        findings.addAll(UnloggedRules.evaluate(state));
+        findings.addAll(UnclaimedRules.evaluate(state));
         findings.addAll(DocumentRules.evaluate(view, state));
         findings.addAll(TimerRules.evaluate(state));
         Stream.of(GroupRules.all(view), DeadLetterRules.all(), SinkRules.all(), VerificationRules.all())

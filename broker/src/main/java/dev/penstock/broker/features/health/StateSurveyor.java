@@ -14,6 +14,7 @@ import dev.penstock.broker.engine.delivery.HeldEvent;
 import dev.penstock.broker.features.destinations.CopyRecords;
 import dev.penstock.broker.features.destinations.SinkStatus;
 import dev.penstock.broker.features.groups.AcceptedLoss;
+import dev.penstock.broker.features.groups.UnclaimedRules;
 import dev.penstock.broker.features.sources.warnings.GroupNeeds;
 import dev.penstock.broker.features.verification.VerificationRules;
 import dev.penstock.sinks.types.spi.StoredSink;
@@ -24,6 +25,7 @@ import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.GroupState;
 import dev.penstock.storage.model.LargeValues;
 import dev.penstock.storage.model.PlainTexts;
+import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.SourceState;
 import dev.penstock.storage.model.StreamState;
 import dev.penstock.storage.model.TableName;
@@ -68,7 +70,7 @@ public final class StateSurveyor {
             BiPredicate<String, String> lacksFullIdentity,
             Function<StoredSink, SinkStatus> sinks,
             BiFunction<String, BackfillState, Optional<BackfillWait>> backfillWaits,
-            Function<String, Map<String, List<String>>> laterColumns,
+            Function<String, PublicationFacts> publications,
             BiFunction<MachineView, List<GroupState>, Map<Integer, Stall>> stalls,
             BiFunction<MachineView, List<GroupState>, Map<Integer, UnusedQueue>> unusedQueues,
             WorkSurveyor work) {}
@@ -102,9 +104,10 @@ public final class StateSurveyor {
                         .withWork(new DueWork.Survey(
                                 view.appliedTerm(), began, leader.work.survey(view, groups, documents, wallMillis)))
                         .withOmitted(omitted(view))
-                        .withLaterColumns(view.sources().stream()
+                        .withUnclaimed(UnclaimedRules.survey(view, wallMillis))
+                        .withPublications(view.sources().stream()
                                 .map(SourceState::name)
-                                .collect(Collectors.toMap(name -> name, leader.laterColumns)))
+                                .collect(Collectors.toMap(name -> name, leader.publications)))
                         .withPause(view.takeover().paused());
             }
             last = survey;

@@ -245,9 +245,8 @@ public final class FilterCheck {
         return sources.published(source).oldValues().containsKey(table);
     }
 
-    /** See {@link PublicationFacts#laterColumns}. */
-    public Map<String, List<String>> laterColumns(String source) {
-        return sources.published(source).facts().laterColumns();
+    public PublicationFacts publication(String source) {
+        return sources.published(source).facts();
     }
 
     public boolean knowsTables(String source) {

@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.sources;
 
+import dev.penstock.base.alerts.Words;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.replicator.SourceConfig;
@@ -8,8 +9,12 @@ import dev.penstock.replicator.doctor.Finding;
 import dev.penstock.replicator.setup.SetupProblem;
 import dev.penstock.replicator.setup.SourcePreflight;
 import dev.penstock.storage.model.AddedSource;
+import dev.penstock.storage.model.PublicationFacts.Unlogged;
 import dev.penstock.storage.model.SourceSetup;
+import dev.penstock.storage.model.TableFilter;
+import dev.penstock.storage.model.TableName;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -20,6 +25,8 @@ import java.util.stream.Stream;
  * Thread-safe; blocks, and throws {@link Refused}.
  */
 record SourceAdmission(ClusterSources sources, Databases databases) {
+
+    private static final int MAX_UNLOGGED = 10;
 
     /**
      * @param adoption the warning that the source takes over a slot that exists
@@ -62,6 +69,9 @@ record SourceAdmission(ClusterSources sources, Databases databases) {
                         + "; each source needs a slot of its own");
             });
         }
+        if (sources.find(source.name()).isEmpty()) {
+            requireLogged(config, result.unlogged());
+        }
         List<String> advice = sources.find(source.name()).isEmpty() ? advice(config, result) : List.of();
         // Asked again, because a source whose addition is repeated may have created its slot during the check.
         if (!result.slotExists() || sources.ownsSlot(source.name())) {
@@ -75,6 +85,19 @@ record SourceAdmission(ClusterSources sources, Databases databases) {
                 "slot '" + setup.slot() + "' exists and is adopted: the stream begins with the changes that it"
                         + " holds, and nobody else may read it from now on";
         return new Admitted(Optional.of(adoption), result.warnings(), advice);
+    }
+
+    /** Refuses a source that names an unlogged table, or a table with such a partition. */
+    private static void requireLogged(SourceConfig config, List<Unlogged> unlogged) {
+        Collection<TableName> named = new TableFilter(config.tables()).named();
+        List<Unlogged> needed =
+                unlogged.stream().filter(one -> one.isPartOf(named::contains)).toList();
+        if (!needed.isEmpty()) {
+            throw conflict("Postgres sends no changes of "
+                    + Words.names(needed.stream().map(one -> one.table().text()).toList())
+                    + ", because they are unlogged; name only logged tables and partitions, or run "
+                    + needed.stream().map(Unlogged::cure).collect(Collectors.joining("; ")));
+        }
     }
 
     /** Names the failures that the doctor will report although the source can be read, and an accepted risk. */
@@ -92,6 +115,11 @@ record SourceAdmission(ClusterSources sources, Databases databases) {
                 advice.add(finding.sentence());
             }
         }
+        checked.unlogged().stream()
+                .filter(one -> one.ancestors().isEmpty())
+                .limit(MAX_UNLOGGED)
+                .forEach(one -> advice.add("table " + one.table().text()
+                        + " has no events, because it is unlogged; if you need them, run " + one.cure()));
         return advice;
     }
 

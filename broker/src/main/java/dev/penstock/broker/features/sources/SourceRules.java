@@ -43,8 +43,9 @@ public final class SourceRules {
         List<Finding> findings = new ArrayList<>(failedBackfills(view, state));
         state.unlimitedStreams().forEach(stream -> findings.add(unlimited(stream)));
         state.omitted().forEach((name, columns) -> omitted(name, columns, view).ifPresent(findings::add));
-        state.laterColumns()
-                .forEach((name, tables) -> laterColumns(name, tables).ifPresent(findings::add));
+        state.publications()
+                .forEach((name, facts) ->
+                        laterColumns(name, facts.laterColumns()).ifPresent(findings::add));
         if (state.paused()) {
             findings.add(clusterPaused(view));
             return findings;

@@ -230,6 +230,19 @@ class FirstSourceIT {
     }
 
     @Test
+    void shouldRefuseASourceThatNamesATableWithAnUnloggedPartition() throws Exception {
+        sql(
+                "create table visits(id int primary key) partition by list (id)",
+                "create unlogged table visits_rest partition of visits default");
+        Sources.NewSource source =
+                new Sources.NewSource("visits", url, "first", null, null, "visits", List.of("public.visits"), "safe");
+
+        assertThatThrownBy(() -> client.sources().add(source))
+                .hasMessageContainingAll("no changes of public.visits_rest", "SET LOGGED");
+        sql("drop table visits");
+    }
+
+    @Test
     void shouldPublishTheTablesOfAFileAndNoticeWhenOneLeaves(@TempDir Path directory) throws Exception {
         sql("create table items(id int primary key)", "reset role", "create table locked(id int primary key)");
         Path file = directory.resolve("resources.yaml");

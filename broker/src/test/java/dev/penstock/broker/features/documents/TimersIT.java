@@ -55,7 +55,7 @@ class TimersIT {
                 .get(0)
                 .sql()
                 .get(0);
-        assertThat(added.err()).contains("CREATE INDEX", "--max-overdue");
+        assertThat(added.err()).contains("CREATE INDEX");
         cluster.postgres().execute(index);
         CliRun shown = run("timers show unpaid");
         assertThat(shown.out()).containsPattern("next: 2999-01-01T00:30:00\\S*Z  id=3");
@@ -67,7 +67,7 @@ class TimersIT {
         assertThat(run("backfill start timers.unpaid").err()).contains("for one group");
         assertThat(run("documents add unpaid --root orders").err()).contains("cannot both have the name");
         assertThat(cluster.client().documents().list()).isEmpty();
-        loseSlot("insert into orders values (4, 'new', '2020-01-01Z')");
+        loseSlot("insert into orders values (4, 'new', now() - interval '1 day')");
 
         assertThat(next("mails")).containsExactly("insert 4");
         assertThat(run("timers update unpaid --fire-overdue").exitCode()).isZero();
@@ -78,14 +78,14 @@ class TimersIT {
 
         assertThat(run("timers update unpaid --where=").err())
                 .containsIgnoringWhitespaces("are overdue, and do not fire");
-        cluster.postgres().execute("insert into orders values (5, 'paid', '2020-01-01Z')");
+        cluster.postgres().execute("insert into orders values (5, 'paid', now() - interval '1 day')");
         assertThat(next("mails")).containsExactly("insert 5");
     }
 
     @Test
     void shouldExportTodaysNamesAndAlertWhenAColumnIsGone() throws Exception {
         Path file = Files.writeString(home.resolve("timers.yaml"), """
-                timers: [{name: ends, table: trials, where: plan = 'free', due: '"ends on" - 72h', time_zone: Asia/Tokyo, max_overdue: 168h}]
+                timers: [{name: ends, table: trials, where: plan = 'free', due: '"ends on" - 72h', time_zone: Asia/Tokyo, max_overdue: 192h}]
                 groups: [{name: ends, filter: {tables: [timers.ends]}}]""");
         assertThat(run("apply -f " + file).exitCode()).isZero();
         assertThat(run("timers show ends").out()).contains("next: 2998-12-31T15:00:00");
@@ -93,7 +93,7 @@ class TimersIT {
         cluster.postgres()
                 .execute("alter table trials rename \"ends on\" to ends_on; alter table trials rename plan to tariff");
         cluster.client().waitFor("ends", TestCluster.TIMEOUT);
-        assertThat(run("export").out()).contains("ends_on - 3d", "tariff = 'free'", "Asia/Tokyo", "7d");
+        assertThat(run("export").out()).contains("ends_on - 3d", "tariff = 'free'", "Asia/Tokyo", "8d");
 
         cluster.postgres().execute("alter table trials drop tariff");
         await().atMost(TestCluster.TIMEOUT)
@@ -129,6 +129,57 @@ class TimersIT {
         assertThat(next("welcomes")).containsExactly("insert 2");
         await().atMost(TestCluster.TIMEOUT)
                 .until(() -> !cluster.get(0, "/v1/alerts").contains("timer welcome"));
+    }
+
+    @Test
+    void shouldHoldBackOrSkipAnImportUnlessTheTimerHasNoLimit() throws Exception {
+        publish("leads (id int primary key, at timestamptz unique)");
+        Timers timers = cluster.client().timers();
+        Timers.Rule rule = Timers.Rule.of("leads", "at", "");
+        timers.add("holds", null, rule);
+        timers.add("skips", null, rule.skippingLateRows());
+        run("timers add takes --table leads --due at --max-overdue=");
+        List.of("holds", "skips", "takes").forEach(name -> run("groups create " + name + " --table timers." + name));
+
+        cluster.postgres().execute("insert into leads values (1, '2020-01-01Z')");
+        assertThat(next("takes")).containsExactly("insert 1");
+        cluster.postgres().execute("insert into leads values (2, now() - interval '6 days')");
+
+        assertThat(next("holds")).containsExactly("insert 2");
+        assertThat(next("skips")).containsExactly("insert 2");
+        assertThat(timers.describe("holds").held()).isEqualTo(1);
+        assertThat(timers.describe("skips").held()).isZero();
+        assertThat(run("timers update skips --max-overdue=").err()).contains("no row is late without a limit");
+        run("timers update holds --late-rows skip");
+        cluster.postgres().execute("insert into leads values (3, '2020-01-03Z'), (4, now())");
+        assertThat(next("holds")).containsExactly("insert 4");
+        assertThat(timers.describe("holds").held()).isEqualTo(1);
+
+        // A timer without a limit is what earlier releases have created by default.
+        Path file = Files.writeString(home.resolve("takes.yaml"), "timers: [{name: takes, table: leads, due: at}]");
+        assertThat(timers.add("takes", null, rule).maxOverdue()).isEmpty();
+        assertThat(run("apply -f " + file).exitCode()).isZero();
+        assertThat(timers.describe("takes").maxOverdue()).isEmpty();
+        assertThat(run("export").out()).containsPattern("max_overdue: [\"']{2}").contains("late_rows: skip");
+    }
+
+    @Test
+    void shouldRefuseATableWithAnUnloggedPartition() throws Exception {
+        publish("parcels (id int primary key, at timestamptz) partition by list (id)");
+        cluster.postgres()
+                .execute(
+                        "create table parcels_1 partition of parcels for values in (1)",
+                        "create unlogged table parcels_rest partition of parcels default");
+
+        assertThat(run("timers add parcels --table parcels --due at").err())
+                .containsIgnoringWhitespaces("public.parcels_rest of public.parcels is unlogged", "SET LOGGED");
+        awaitAlert("partitions_unlogged");
+        assertThat(run("groups create parcels --table public.parcels").err())
+                .containsIgnoringWhitespaces("partition public.parcels_rest of public.parcels", "missed_events");
+        CliRun ofAll = run("groups create everything");
+        assertThat(ofAll.exitCode()).isZero();
+        assertThat(ofAll.err()).containsIgnoringWhitespaces("public.parcels_rest has no events");
+        cluster.postgres().execute("drop table parcels");
     }
 
     @Test

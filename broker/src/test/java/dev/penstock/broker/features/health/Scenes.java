@@ -36,10 +36,12 @@ import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.LargeValues;
 import dev.penstock.storage.model.OverdueRows;
+import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.Timer;
 import dev.penstock.storage.model.TimerControl;
 import dev.penstock.storage.model.TimerProgress;
+import dev.penstock.storage.model.UnclaimedMessages;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -105,8 +107,28 @@ public final class Scenes {
                 well.state(StateSurvey.EMPTY.withOmitted(Map.of(
                         "shop", List.of(new LargeValues.Omitted("public.files", "body", 18 << 20, Long.MAX_VALUE)))));
             case COLUMNS_UNPUBLISHED ->
-                well.state(StateSurvey.EMPTY.withLaterColumns(
-                        Map.of("shop", Map.of("public.users", List.of("opted_out")))));
+                well.state(StateSurvey.EMPTY.withPublications(Map.of(
+                        "shop",
+                        new PublicationFacts(
+                                "p",
+                                false,
+                                List.of(),
+                                Map.of(),
+                                Map.of(),
+                                List.of(),
+                                Map.of("public.users", List.of("opted_out")),
+                                List.of()))));
+            case TABLES_UNLOGGED, PARTITIONS_UNLOGGED ->
+                well.state(StateSurvey.EMPTY.withPublications(Map.of(
+                        "shop",
+                        PublicationFacts.UNKNOWN.withUnlogged(List.of(new PublicationFacts.Unlogged(
+                                TableName.parse("public.fast"),
+                                code == AlertCode.TABLES_UNLOGGED
+                                        ? List.of()
+                                        : List.of(TableName.parse("public.visits"))))))));
+            case QUEUE_MISSING ->
+                well.state(StateSurvey.EMPTY.withUnclaimed(
+                        Map.of("shop", List.of(new UnclaimedMessages("emails", 3, 9, 2, NOW_MILLIS)))));
             case TABLES_UNPUBLISHED -> uncovered("public.items");
             case BACKFILL_FAILED, BACKFILL_FAILING, BACKFILL_WAITING ->
                 well.state(new StateSurvey(

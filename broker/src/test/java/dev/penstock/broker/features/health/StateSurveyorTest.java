@@ -23,6 +23,7 @@ import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.GroupChange;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.QueueConfig;
 import dev.penstock.storage.model.Retention;
 import dev.penstock.storage.model.StartPosition;
@@ -62,7 +63,7 @@ class StateSurveyorTest {
                         ? served.sinks.seen(sink)
                         : new SinkStatus("", Failure.NONE, Failure.of("it is down"), Optional.empty(), false, 0),
                 (source, backfill) -> Optional.empty(),
-                source -> Map.of(),
+                source -> PublicationFacts.UNKNOWN,
                 (view, groups) -> Map.of(),
                 new UnusedQueues(served.groups.activities(), served.log, new LargeEventTurn(), () -> 0)::of,
                 new WorkSurveyor(

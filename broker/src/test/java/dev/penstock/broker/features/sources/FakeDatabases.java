@@ -43,7 +43,7 @@ public final class FakeDatabases implements Databases {
 
     @Override
     public SourcePreflight.Result check(SourceConfig source) {
-        return new SourcePreflight.Result(problems, slots.contains(source.slot()), List.of());
+        return new SourcePreflight.Result(problems, slots.contains(source.slot()), List.of(), List.of());
     }
 
     @Override

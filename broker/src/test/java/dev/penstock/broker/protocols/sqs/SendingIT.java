@@ -181,6 +181,22 @@ class SendingIT {
     }
 
     @Test
+    void shouldDeliverWhatWasCommittedBeforeItsQueueAndNothingOfAnEarlierLife() throws Exception {
+        String emit = "select pg_logical_emit_message(true, 'penstock:q:early', '%s')";
+        cluster.postgres().execute(emit.formatted("first"), emit.formatted("second"));
+        await().atMost(Duration.ofSeconds(40))
+                .untilAsserted(
+                        () -> assertThat(cluster.get(0, "/v1/alerts")).contains("queue_missing", "early (2 messages)"));
+
+        String url = queue("early");
+
+        assertThat(QueueReader.bodies(reader.drain(url, 2))).containsExactly("first", "second");
+        sqs.deleteQueue(request -> request.queueUrl(url));
+        cluster.postgres().execute(emit.formatted("in between"));
+        assertThat(QueueReader.bodies(reader.drain(queue("early"), 1))).containsExactly("in between");
+    }
+
+    @Test
     void shouldNotSendToAGroupOverChanges() throws Exception {
         // A group over changes is made with the native API.
         cluster.send(0, "POST", "/v1/groups", "{\"name\":\"changes\"}");

@@ -16,6 +16,7 @@ import dev.penstock.replicator.postgres.connection.ServerIdentity;
 import dev.penstock.replicator.postgres.connection.SqlFaults;
 import dev.penstock.replicator.postgres.publication.PatternFinder;
 import dev.penstock.replicator.postgres.publication.TableFinder;
+import dev.penstock.replicator.postgres.publication.UnloggedTables;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.sql.Connection;
@@ -123,6 +124,7 @@ public final class FactFinder implements AutoCloseable {
                     publication,
                     wanted,
                     TableFinder.tables(connection, target.publication(), wanted.tables()),
+                    UnloggedTables.read(connection, publication, target.tables()),
                     SlotFinder.slot(connection, target.slot()),
                     SlotFinder.openTransactions(connection),
                     SlotFinder.otherSlots(connection, target.slot()),
@@ -147,6 +149,7 @@ public final class FactFinder implements AutoCloseable {
                     publication,
                     wanted,
                     TableFinder.tables(connection, target.publication(), wanted.tables()),
+                    UnloggedTables.read(connection, publication, target.tables()),
                     SlotFinder.slot(connection, target.slot()),
                     List.of(),
                     List.of(),

@@ -17,6 +17,7 @@ import dev.penstock.replicator.postgres.connection.Queries;
 import dev.penstock.replicator.postgres.connection.SqlFaults;
 import dev.penstock.replicator.postgres.publication.PublishedTables;
 import dev.penstock.replicator.postgres.publication.TableFinder;
+import dev.penstock.replicator.postgres.publication.UnloggedTables;
 import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TableVersion;
@@ -88,7 +89,7 @@ public final class RelatedTableFinder implements AutoCloseable {
         }
     }
 
-    /** Returns the publication, without the tables that it lacks. */
+    /** Returns the publication, without the tables that it lacks, but with all unlogged ones. */
     public PublicationFacts publication() throws SourceFault {
         String name = settings.publication();
         try {
@@ -96,7 +97,8 @@ public final class RelatedTableFinder implements AutoCloseable {
                     new PublishedTables(shapes, shapes.published(Set.of())).facts();
             return TableFinder.publication(admin, name)
                     .map(found -> new PublicationFacts(name, found.allTables(), found.leftOut(), tables, Map.of()))
-                    .orElseGet(() -> new PublicationFacts(name, false, List.of(), Map.of(), Map.of()));
+                    .orElseGet(() -> new PublicationFacts(name, false, List.of(), Map.of(), Map.of()))
+                    .withUnlogged(UnloggedTables.read(admin, Optional.empty(), List.of("*.*")));
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "looking up publication '" + name + "'");
         }

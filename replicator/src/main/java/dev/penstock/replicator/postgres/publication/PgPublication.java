@@ -146,7 +146,7 @@ public final class PgPublication {
             uncovered.addAll(unsent(left));
         }
         uncovered.addAll(PatternFinder.lacking(admin, settings.publication(), oids.values(), patterns));
-        PublicationFacts facts = facts(published.facts(), UnpublishedTables.read(admin, oids.values()));
+        PublicationFacts facts = facts(published.facts(), UnpublishedTables.read(admin, oids.values()), patterns);
         return new Coverage(
                 true,
                 List.copyOf(columns.keySet()),
@@ -161,7 +161,9 @@ public final class PgPublication {
     }
 
     private PublicationFacts facts(
-            Map<String, PublicationFacts.Table> tables, Map<String, PublicationFacts.Unpublished> unpublished)
+            Map<String, PublicationFacts.Table> tables,
+            Map<String, PublicationFacts.Unpublished> unpublished,
+            List<TablePattern> patterns)
             throws SQLException {
         Optional<Publication> found = TableFinder.publication(admin, settings.publication());
         return new PublicationFacts(
@@ -173,7 +175,9 @@ public final class PgPublication {
                 found.map(Publication::listed).orElse(List.of()),
                 found.filter(Publication::isRestricted).isPresent()
                         ? ColumnList.later(admin, settings.publication())
-                        : Map.of());
+                        : Map.of(),
+                UnloggedTables.read(
+                        admin, found, patterns.stream().map(TablePattern::text).toList()));
     }
 
     private Map<String, String> children() throws SQLException {

@@ -51,7 +51,8 @@ final class UnpublishedTables {
      */
     static final String DIGEST = """
             select concat(count(*), ':', sum(hashtext(cast(
-                row(c.oid, c.relname, c.relnamespace, c.relkind, c.relpersistence, c.relreplident, exists (select %s)) as text))))
+                row(c.oid, c.relname, c.relnamespace, c.relkind, c.relpersistence, c.relispartition, c.relreplident,
+                    exists (select %s)) as text))))
             from pg_class c where c.relkind in ('r', 'p', 'v', 'm', 'f') and c.relpersistence <> 't' and c.oid >= 16384
             """.formatted(TableShapeSql.FROM_IDENTITY_INDEX);
 

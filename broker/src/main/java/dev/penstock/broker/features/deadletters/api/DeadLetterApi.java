@@ -118,7 +118,8 @@ public record DeadLetterApi(DeadLetterService deadLetters, ReaderPool readers, W
             @Safe Action action,
             @Safe @Words("dead") String state,
 
-            @Doc("It is `max_deliveries`, `retention` of a queue, `filter_failed`, `transform_failed`, or `rejected` by a sink.")
+            @Doc(
+                    "It is `max_deliveries`, `retention` of a queue, `filter_failed`, `transform_failed`, or `rejected` by a sink.")
             String reason,
 
             @Safe @Doc("All deliveries, also those before an earlier redrive.")

@@ -13,6 +13,7 @@ import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.EventFilter;
 import dev.penstock.storage.model.GroupConfig;
 import dev.penstock.storage.model.KeyColumns;
+import dev.penstock.storage.model.TableFilter;
 import dev.penstock.storage.model.TableName;
 import dev.penstock.storage.model.TablePattern;
 import java.util.ArrayList;
@@ -66,6 +67,8 @@ public final class FilterWarnings {
                                 + (filter.oldValues().isEmpty() ? "" : "; only an update has changes")));
             }
         }
+        UnloggedWarnings.of(new TableFilter(config.filter().tables()), published.facts())
+                .forEach(warnings::add);
         if (namesSeveralTables(config) && ConsumerKind.ofConfig(config).can(Ability.LEASE)) {
             warnings.add(Warning.of(
                     Risk.UNORDERED_TABLES,
