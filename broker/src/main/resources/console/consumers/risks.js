@@ -13,6 +13,9 @@ const MEANINGS = {
     unknown_names: 'It gets nothing for these names until they are published.',
     missed_events: 'It does not get all events that it seems to select.',
     unordered_tables: 'Changes of different tables do not wait for each other.',
+    shared_target: 'Rows of different tables replace each other if they have the same key.',
+    unordered_destination: 'An old state of a row can arrive after a newer one.',
+    destination_rules: 'The copy can differ from its source.',
 };
 
 /** @param {string} stream @param {Api.RefusedRisk[]} risks */

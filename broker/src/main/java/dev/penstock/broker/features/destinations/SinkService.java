@@ -6,7 +6,9 @@ import dev.penstock.base.ports.AppliedState;
 import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.GroupCommandExecutor;
+import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.Refused;
+import dev.penstock.base.ports.Risk;
 import dev.penstock.base.ports.SourceView.Published;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.engine.delivery.HeldEvents;
@@ -138,6 +140,14 @@ public final class SinkService {
                 find(sink.name)
                         .filter(known -> known.type().equals(sink.type.name()))
                         .map(this::config));
+    }
+
+    /** Returns the risks that the settings of a stored sink run, whether it has accepted them or not. */
+    public List<Risk> risksOfSettings(String name) {
+        return find(name).stream()
+                .flatMap(sink -> destinations.type(sink.type()).hazards(config(sink)).stream())
+                .map(Hazard::risk)
+                .toList();
     }
 
     /** Refuses a new sink as {@link #check} does, and also if its destination would silently lose or change what it gets. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.DefaultStream;
+import dev.penstock.base.ports.Risk;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.base.settings.ValueType;
@@ -17,6 +18,7 @@ import dev.penstock.broker.engine.resources.ResourceStore;
 import dev.penstock.broker.features.destinations.SinkService;
 import dev.penstock.broker.features.groups.api.ConsumerDefinition;
 import dev.penstock.broker.features.groups.api.ConsumerResources;
+import dev.penstock.expressions.settings.AcceptedRisks;
 import dev.penstock.expressions.settings.KindSettings;
 import dev.penstock.sinks.types.SinkTypes;
 import dev.penstock.sinks.types.settings.SinkSettings;
@@ -25,10 +27,12 @@ import dev.penstock.sinks.types.spi.StoredSink;
 import dev.penstock.storage.model.GroupConfig;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The sections {@code sinks} and {@code webhooks} of a resource file. An entry of the second is a sink that needs no {@code type}. */
 public record SinkResources(Kind kind, SinkService sinks, DefaultStream defaultStream, ConsumerResources consumers)
@@ -97,7 +101,19 @@ public record SinkResources(Kind kind, SinkService sinks, DefaultStream defaultS
 
     @Override
     public Resource exported(Resource stored) {
-        return consumers.exported(stored, SinkTypes::expressions);
+        Resource exported = consumers.exported(stored, SinkTypes::expressions);
+        Set<Risk> risks = new HashSet<>(sinks.risksOfSettings(stored.name()));
+        if (risks.isEmpty()) {
+            return exported;
+        }
+        // A new cluster would refuse what this one has kept running.
+        String accept = AcceptedRisks.SETTING.name();
+        risks.addAll(AcceptedRisks.named(exported.members()
+                .path(accept)
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList()));
+        return exported.with(exported.members().deepCopy().set(accept, AcceptedRisks.write(risks)));
     }
 
     @Override

@@ -73,7 +73,7 @@ class SinkHazardsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             'type':'postgres','database':'postgres://me@127.0.0.1:1/a','target_table':'`t`'                      | shared_target
-            'type':'postgres','database':'postgres://me@127.0.0.1:1/a','target_table':'`t`','write_mode':'audit' | ""
+            'type':'postgres','database':'postgres://me@127.0.0.1:1/a','target_table':'`t`','write_mode':'audit','accept':['missing_old_values'] | ""
             'type':'redis','endpoint':'redis://127.0.0.1:1','structure':'cache','key':'`user:` + record.id'      | shared_target
             'type':'redis','endpoint':'redis://127.0.0.1:1','key':'feed'                                         | ""
             'type':'sns','endpoint':'http://127.0.0.1:1','topic_arn':'arn:aws:sns:eu-west-1:123456789012:t'      | unordered_destination
