@@ -2492,7 +2492,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/DescribedTimer"
         "400":
-          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+          $ref: "#/components/responses/Problem.INVALID_REQUEST.RISK_NOT_ACCEPTED"
         "401":
           $ref: "#/components/responses/Problem.UNAUTHENTICATED"
         "403":
@@ -2608,7 +2608,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/DescribedTimer"
         "400":
-          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+          $ref: "#/components/responses/Problem.INVALID_REQUEST.RISK_NOT_ACCEPTED"
         "401":
           $ref: "#/components/responses/Problem.UNAUTHENTICATED"
         "403":
@@ -8348,6 +8348,7 @@ components:
             - shared_target
             - unordered_destination
             - destination_rules
+            - time_zone
           description: "The risks to run on purpose, which are otherwise refused."
       additionalProperties: false
     Database:
@@ -8742,7 +8743,8 @@ components:
             - shared_target
             - unordered_destination
             - destination_rules
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules."
+            - time_zone
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone."
         filter:
           $ref: "#/components/schemas/Filter"
         ordering:
@@ -8978,6 +8980,21 @@ components:
           - hold
           - skip
           description: "Whether a late row is held back until you fire or dismiss it, or is skipped without an alert."
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - unknown_names
+            - missed_events
+            - unordered_tables
+            - shared_target
+            - unordered_destination
+            - destination_rules
+            - time_zone
+          description: "Risks to run on purpose, which are otherwise refused. A timer has only time_zone."
         columns:
           type: array
           items:
@@ -9866,7 +9883,8 @@ components:
             - shared_target
             - unordered_destination
             - destination_rules
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules."
+            - time_zone
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone."
         filter:
           $ref: "#/components/schemas/Filter"
         ordering:
@@ -10129,7 +10147,8 @@ components:
             - shared_target
             - unordered_destination
             - destination_rules
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Null restores the default."
+            - time_zone
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Null restores the default."
         ordering:
           type: string
           enum:
@@ -10729,7 +10748,8 @@ components:
             - shared_target
             - unordered_destination
             - destination_rules
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
+            - time_zone
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
         type:
           type: string
           enum:
@@ -10888,7 +10908,8 @@ components:
             - shared_target
             - unordered_destination
             - destination_rules
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
+            - time_zone
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
         until:
           $ref: "#/components/schemas/Start"
           description: "The group gets only the events before this position. Until it has finished them, its `retention` is `hold` by default."
@@ -11079,7 +11100,8 @@ components:
             - shared_target
             - unordered_destination
             - destination_rules
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
+            - time_zone
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
         type:
           type: string
           enum:
@@ -11222,7 +11244,8 @@ components:
             - shared_target
             - unordered_destination
             - destination_rules
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
+            - time_zone
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
         type:
           type: string
           enum:
@@ -11364,7 +11387,8 @@ components:
             - shared_target
             - unordered_destination
             - destination_rules
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
+            - time_zone
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
         type:
           type: string
           enum:
@@ -11513,7 +11537,8 @@ components:
             - shared_target
             - unordered_destination
             - destination_rules
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
+            - time_zone
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
         type:
           type: string
           enum:
@@ -11668,7 +11693,8 @@ components:
             - shared_target
             - unordered_destination
             - destination_rules
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
+            - time_zone
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
         type:
           type: string
           enum:
@@ -11807,7 +11833,8 @@ components:
             - shared_target
             - unordered_destination
             - destination_rules
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
+            - time_zone
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
         type:
           type: string
           enum:
@@ -11984,7 +12011,8 @@ components:
             - shared_target
             - unordered_destination
             - destination_rules
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
+            - time_zone
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
         type:
           type: string
           enum:
@@ -12120,7 +12148,8 @@ components:
             - shared_target
             - unordered_destination
             - destination_rules
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
+            - time_zone
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
         type:
           type: string
           enum:
@@ -12241,7 +12270,8 @@ components:
             - shared_target
             - unordered_destination
             - destination_rules
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
+            - time_zone
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
         type:
           type: string
           enum:
@@ -12287,6 +12317,21 @@ components:
           - hold
           - skip
           description: "Whether a late row is held back until you fire or dismiss it, or is skipped without an alert. Default: hold."
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - unknown_names
+            - missed_events
+            - unordered_tables
+            - shared_target
+            - unordered_destination
+            - destination_rules
+            - time_zone
+          description: "Risks to run on purpose, which are otherwise refused. A timer has only time_zone. Default: [], none."
         columns:
           type: array
           items:
@@ -12431,7 +12476,8 @@ components:
             - shared_target
             - unordered_destination
             - destination_rules
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
+            - time_zone
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
         type:
           type: string
           enum:
@@ -12615,7 +12661,8 @@ components:
             - shared_target
             - unordered_destination
             - destination_rules
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
+            - time_zone
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
       additionalProperties: false
       required:
       - name
@@ -12781,7 +12828,8 @@ components:
             - shared_target
             - unordered_destination
             - destination_rules
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Default: [], none."
+            - time_zone
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
         type:
           type: string
           enum:
@@ -13333,6 +13381,7 @@ components:
           - shared_target
           - unordered_destination
           - destination_rules
+          - time_zone
           description: The name with which `accept` allows it.
         cause:
           type: string
@@ -14151,6 +14200,7 @@ components:
             - shared_target
             - unordered_destination
             - destination_rules
+            - time_zone
           description: The risks that it runs on purpose.
         warnings:
           type: array
@@ -14326,7 +14376,8 @@ components:
             - shared_target
             - unordered_destination
             - destination_rules
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Null restores the default."
+            - time_zone
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Null restores the default."
       additionalProperties: true
       description: It may also have the settings of the sink's type. Null restores the default of one.
     SinkGap:
@@ -15471,6 +15522,23 @@ components:
           - skip
           - null
           description: "Whether a late row is held back until you fire or dismiss it, or is skipped without an alert. Null restores the default."
+        accept:
+          type:
+          - array
+          - "null"
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - unknown_names
+            - missed_events
+            - unordered_tables
+            - shared_target
+            - unordered_destination
+            - destination_rules
+            - time_zone
+          description: "Risks to run on purpose, which are otherwise refused. A timer has only time_zone. Null restores the default."
         columns:
           type: array
           items:
@@ -15544,6 +15612,21 @@ components:
           - hold
           - skip
           description: "Whether a late row is held back until you fire or dismiss it, or is skipped without an alert. Default: hold."
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - unknown_names
+            - missed_events
+            - unordered_tables
+            - shared_target
+            - unordered_destination
+            - destination_rules
+            - time_zone
+          description: "Risks to run on purpose, which are otherwise refused. A timer has only time_zone. Default: [], none."
         columns:
           type: array
           items:
@@ -16324,6 +16407,7 @@ components:
             - shared_target
             - unordered_destination
             - destination_rules
+            - time_zone
           description: The risks that it runs on purpose.
         warnings:
           type: array
@@ -16588,7 +16672,8 @@ components:
             - shared_target
             - unordered_destination
             - destination_rules
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules. Null restores the default."
+            - time_zone
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Null restores the default."
       additionalProperties: false
     Webhooks:
       type: object

@@ -8,6 +8,7 @@ timers:
     table: public.Order
     where: paid = false
     due: '"createdAt" + 30m'
+    accept: [time_zone] # Prisma writes UTC, whatever zone the database has.
     max_overdue: 1h
 groups:
   - name: welcome

@@ -16,11 +16,12 @@ const MEANINGS = {
     shared_target: 'Rows of different tables replace each other if they have the same key.',
     unordered_destination: 'An old state of a row can arrive after a newer one.',
     destination_rules: 'The copy can differ from its source.',
+    time_zone: 'Rows fire at the wrong hour, unless the column has times in UTC.',
 };
 
 /** @param {string} stream @param {Api.RefusedRisk[]} risks */
 const causes = (stream, risks) => [
-    notice('bad', 'Nothing was saved, because the consumer would get wrong results.'),
+    notice('bad', 'Nothing was saved, because the results would be wrong.'),
     warningsOf(stream, {
         warnings: risks.map(({cause, alternative}) => (alternative ? `${cause}. ${alternative}.` : cause)),
         needs_full_identity: risks.flatMap((one) => one.needs_full_identity),

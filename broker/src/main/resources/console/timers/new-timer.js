@@ -3,6 +3,7 @@ import * as actions from '../api/actions.js';
 import {useForm, useQuery, useSettled} from '../api/hooks.js';
 import {send} from '../api/http.js';
 import * as queries from '../api/queries.js';
+import {useRisks} from '../consumers/risks.js';
 import {checks} from '../documents/preview.js';
 import {WithStream} from '../events/parts.js';
 import {href} from '../logic/address.js';
@@ -12,7 +13,7 @@ import {adminButton, announce} from '../ui/action.js';
 import {equivalent} from '../ui/code.js';
 import {Field, fieldRow, form, NAME_PATTERN, Select} from '../ui/form.js';
 import {component, h} from '../ui/h.js';
-import {card, loaded, PageHead, problem} from '../ui/layout.js';
+import {card, loaded, PageHead} from '../ui/layout.js';
 import {useRunner} from '../ui/runner.js';
 import {nextRows} from './timer.js';
 
@@ -44,7 +45,8 @@ const NewTimer = component(({stream, choice}) => {
     const isComplete = rule.table !== '' && rule.due !== '';
     const published = useQuery(queries.tables(stream));
     const check = useQuery(useSettled(isComplete && actions.checkTimer(stream, rule)), {keep: true});
-    const action = actions.createTimer(name || 'NAME', stream, rule);
+    const {accepting, failure} = useRisks(stream);
+    const action = accepting(actions.createTimer(name || 'NAME', stream, rule));
     const {busy, error, run} = useRunner();
     async function save() {
         await send(action);
@@ -61,7 +63,7 @@ const NewTimer = component(({stream, choice}) => {
         h('aside', {'aria-label': 'Preview'}, h('div.sticky', {tabIndex: 0}, card({title: 'The next rows'},
             isComplete ? loaded(check, preview) : h('p.muted', 'Choose the table and the due time to see them.')))),
         checks(check.data),
-        card({}, equivalent(action), problem(error), h('div.actions',
+        card({}, equivalent(action), failure(error), h('div.actions',
             adminButton({label: 'Add the timer', look: 'primary', busy, refusal: rule.table ? undefined : 'Choose the table.'})))));
 });
 

@@ -19,7 +19,9 @@ public enum Risk {
     /** The destination does not keep the order that the sink has. */
     UNORDERED_DESTINATION,
     /** Triggers or policies of the destination change what a copy gets. */
-    DESTINATION_RULES;
+    DESTINATION_RULES,
+    /** A timer may read local times as UTC. */
+    TIME_ZONE;
 
     public String word() {
         return name().toLowerCase(Locale.ROOT);

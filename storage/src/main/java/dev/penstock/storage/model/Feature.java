@@ -62,7 +62,7 @@ public enum Feature {
     ARCHIVES(10, "Archives and their record in `31`, filled streams (`33`), and the spans of backfills (`34`)."),
     WHOLE_ROWS(11, "The setting `whole_rows` of sources, and the mark of a source with the new defaults (`30`)."),
     FILTER_FAILURES(11, "A dead letter with the reason `filter_failed` goes to no dead-letter group."),
-    ACCEPTED_RISKS(11, "The setting `accept` of consumers."),
+    ACCEPTED_RISKS(11, "The setting `accept` of consumers and timers."),
     KEPT_JOBS(
             11,
             "Unclaimed messages (`35`), the retention 0 of a queue, and dead letters for messages that still fail at the end of a queue's retention."),

@@ -288,6 +288,10 @@ public final class DocumentService implements AutoCloseable {
                             .map(finding -> (finding.fails() ? "" : "warning: ") + finding.sentence())
                             .collect(Collectors.joining("\n")));
         }
+        ZoneCheck.requireKnownZone(
+                wanted.request(),
+                trial,
+                find(wanted.name()).map(one -> today(one).root()));
         return trial;
     }
 

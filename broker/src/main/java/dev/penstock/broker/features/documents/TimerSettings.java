@@ -2,6 +2,7 @@ package dev.penstock.broker.features.documents;
 
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
+import dev.penstock.base.ports.Risk;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.base.settings.ValueType;
@@ -9,6 +10,7 @@ import dev.penstock.base.text.DurationText;
 import dev.penstock.base.text.Excerpt;
 import dev.penstock.broker.engine.resources.Member;
 import dev.penstock.expressions.SqlCondition;
+import dev.penstock.expressions.settings.AcceptedRisks;
 import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.Feature;
 import dev.penstock.storage.model.OverdueRows;
@@ -18,6 +20,7 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The settings of a timer. A new one is a {@link Setting#tagged} constant in {@link #ALL}: CONTRIBUTING.md has the recipe. Stateless. */
 public final class TimerSettings {
@@ -73,6 +76,16 @@ public final class TimerSettings {
             .byDefault(HOLD)
             .safe();
 
+    private static final Setting<Set<Risk>> ACCEPT = Setting.tagged(
+                    2,
+                    Feature.ACCEPTED_RISKS,
+                    AcceptedRisks.SETTING.name(),
+                    AcceptedRisks.SETTING.type(),
+                    "Risks to run on purpose, which are otherwise refused. A timer has only time_zone.")
+            .byDefault(Set.of(), "none")
+            .as(Setting.OptionForm.SPLIT)
+            .safe();
+
     public static final List<Setting<?>> ALL = List.of(
             TABLE,
             WHERE,
@@ -81,6 +94,7 @@ public final class TimerSettings {
             FIRE_OVERDUE,
             MAX_OVERDUE,
             LATE_ROWS,
+            ACCEPT,
             DocumentSettings.COLUMNS,
             DocumentSettings.WITH);
 
@@ -129,6 +143,12 @@ public final class TimerSettings {
                         timer -> timer.values().json(MAX_OVERDUE).asText().isEmpty())
                 .isPresent();
         return given.get(MAX_OVERDUE).isPresent() ? given : given.with(MAX_OVERDUE, hasNoLimit ? "" : NEW_LIMIT);
+    }
+
+    /** Returns whether nobody has said which zone the column has. */
+    static boolean assumesZone(SettingValues values) {
+        return values.getOrDefault(TIME_ZONE).equals(DEFAULT_ZONE)
+                && !values.getOrDefault(ACCEPT).contains(Risk.TIME_ZONE);
     }
 
     private static String limitText(long millis) {

@@ -204,7 +204,7 @@ class TimersIT {
     }
 
     @Test
-    void shouldWarnOfAnotherTimeZoneAndOfAnIndexThatIsDroppedLater() throws Exception {
+    void shouldRefuseAnotherTimeZoneAndWarnOfAnIndexThatIsDroppedLater() throws Exception {
         publish("visits (id int primary key, at timestamp)");
         cluster.postgres().execute("""
                 insert into visits select generate_series(1, 100000), '2999-01-01';
@@ -214,7 +214,11 @@ class TimersIT {
         assertThat(run("timers check --table visits --due at --time-zone Europe/Paris")
                         .err())
                 .isEmpty();
-        assertThat(run("timers add visit --table visits --due at").err())
+        assertThat(cluster.send(0, "POST", "/v1/timers", "{\"name\":\"visit\",\"table\":\"visits\",\"due\":\"at\"}")
+                        .body())
+                .contains("RISK_NOT_ACCEPTED", "Europe/Berlin", "--accept time_zone");
+        assertThat(run("timers add visit --table visits --due at --accept time_zone")
+                        .err())
                 .containsIgnoringWhitespaces("the database's time zone is Europe/Berlin");
 
         cluster.postgres().execute("drop index visits_at");

@@ -2,6 +2,7 @@ package dev.penstock.broker.features.documents.api;
 
 import static dev.penstock.base.ports.ErrorCode.DOCUMENTS_CONFLICT;
 import static dev.penstock.base.ports.ErrorCode.NOT_FOUND;
+import static dev.penstock.base.ports.ErrorCode.RISK_NOT_ACCEPTED;
 import static dev.penstock.base.ports.ErrorCode.SOURCE_CONFLICT;
 import static dev.penstock.base.ports.ErrorCode.SOURCE_UNAVAILABLE;
 import static dev.penstock.base.ports.ErrorCode.UNKNOWN_STREAM;
@@ -132,6 +133,7 @@ public record TimerApi(DocumentService timers, DefaultStream defaultStream, Read
                         .fails(
                                 UNKNOWN_STREAM,
                                 DOCUMENTS_CONFLICT,
+                                RISK_NOT_ACCEPTED,
                                 SOURCE_CONFLICT,
                                 SOURCE_UNAVAILABLE,
                                 UPGRADE_UNFINISHED)
@@ -142,7 +144,13 @@ public record TimerApi(DocumentService timers, DefaultStream defaultStream, Read
                         .parameters(TimerPath.class)
                         .body(TimerChange.class)
                         .returns(200, DescribedTimer.class, "The changed timer.")
-                        .fails(NOT_FOUND, DOCUMENTS_CONFLICT, SOURCE_CONFLICT, SOURCE_UNAVAILABLE, UPGRADE_UNFINISHED)
+                        .fails(
+                                NOT_FOUND,
+                                DOCUMENTS_CONFLICT,
+                                RISK_NOT_ACCEPTED,
+                                SOURCE_CONFLICT,
+                                SOURCE_UNAVAILABLE,
+                                UPGRADE_UNFINISHED)
                         .handle(call -> update(call.parameters().timer(), call.body()))
                         .onLeader(Repeat.SAFE),
                 API.post("/v1/timers/check", Access.admin())
