@@ -8503,7 +8503,7 @@ components:
           - dead
         reason:
           type: string
-          description: "It is `max_deliveries`, `retention` of a queue, `filter_failed`, `transform_failed`, or `rejected` by a sink."
+          description: "It is `max_deliveries`, `retention` of a queue, `filter_failed`, `transform_failed`, or `rejected` by a sink or for a truncate that has blocked its table."
         delivery_count:
           type: integer
           format: int32

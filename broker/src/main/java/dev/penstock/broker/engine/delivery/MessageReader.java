@@ -1,6 +1,7 @@
 package dev.penstock.broker.engine.delivery;
 
 import dev.penstock.base.alerts.UnsentValue;
+import dev.penstock.base.kinds.ConsumerKind;
 import dev.penstock.base.ports.AppliedState;
 import dev.penstock.broker.engine.events.EventRenderer;
 import dev.penstock.broker.engine.events.RecentEvents;
@@ -67,7 +68,7 @@ final class MessageReader {
     record Surplus() implements Read {}
 
     /**
-     * The group's filter or transform fails on the event.
+     * The group's filter or transform fails on the event, or it is a {@link BlockingTruncate}.
      *
      * @param reason that of its dead letter
      * @param unsent the value that the filter has lacked
@@ -102,6 +103,7 @@ final class MessageReader {
                     throw new IllegalStateException(
                             "expected offset " + offset + " of stream '" + stream.name() + "' to be stored");
                 }
+                int deliveries = runs.granted().deliveries()[events.size()];
                 Read read = event.isEmpty()
                         ? new Missing()
                         : evaluated(
@@ -111,7 +113,8 @@ final class MessageReader {
                                 MessageVerdicts.of(view, group, filter, event.get()),
                                 origin(view, group, event.get()),
                                 orders.apply(event.get()),
-                                runs.granted().deliveries()[events.size()] > 1 && view.mayHaveExpired(group, offset));
+                                deliveries > 1 && view.mayHaveExpired(group, offset));
+                read = unlessGivenUp(view, group, read, deliveries - 1);
                 long more = read instanceof Evaluated message ? message.event().body().length : 0;
                 if (bytes > 0 && bytes + more > maxBytes) {
                     events.addAll(Collections.nCopies(offsets.length - events.size(), new Surplus()));
@@ -122,6 +125,16 @@ final class MessageReader {
             }
             return events;
         }
+    }
+
+    /** A webhook decides this itself, because it can tell a failing handler from an outage. */
+    private static Read unlessGivenUp(MachineView view, GroupState group, Read read, int failures) {
+        return read instanceof Evaluated message
+                        && BlockingTruncate.becomesDeadLetter(
+                                group, message.event().action(), failures)
+                        && ConsumerKind.of(view, group) == ConsumerKind.GROUP
+                ? new Failed(DeadLetter.REJECTED, BlockingTruncate.ERROR, Optional.empty())
+                : read;
     }
 
     private static StreamState streamOf(MachineView view, GroupState group) {

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.penstock.base.httpclient.EndpointRequest;
 import dev.penstock.base.httpclient.EndpointResponse;
 import dev.penstock.broker.engine.events.Events;
+import dev.penstock.broker.engine.events.RowChanges;
 import dev.penstock.broker.engine.sinks.SinkSpec;
+import dev.penstock.broker.engine.tasks.LeaderSteps;
 import dev.penstock.expressions.transforms.Transforms;
+import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.sinks.types.webhook.UnreliableEndpoint;
 import dev.penstock.storage.machine.MachineView;
 import dev.penstock.storage.model.Failure;
@@ -132,6 +135,32 @@ class WebhookDeliveryTest {
         try (MachineView view = webhooks.log.openView()) {
             return view.group("hook").orElseThrow();
         }
+    }
+
+    /** Promise 10: Healthy messages go on. */
+    @ParameterizedTest
+    @CsvSource({"500, true", "422, true", "503, false", "401, false", "0, false"})
+    void shouldGiveUpATruncateOnWhichTheHandlerFailsButNotInAnOutage(int status, boolean goesOn) {
+        create(new GroupConfig.Builder().ordering(GroupConfig.Ordering.KEY).build(), 1, 4);
+        RowChanges changes = new RowChanges(webhooks.log);
+        RowChanges.Table orders = changes.table("orders", Relation.Identity.DEFAULT);
+        orders.truncate();
+        orders.insert(1, "new", "");
+        changes.commit();
+        webhooks.run();
+
+        for (int second = 0;
+                second < 120 && sent.stream().allMatch(one -> one.body().contains("truncate"));
+                second++) {
+            if (!sent.isEmpty()) {
+                respond(sent.remove(), status, "");
+            }
+            LeaderSteps.makeDeadLetters(webhooks.log);
+            pass(1_000);
+        }
+
+        assertThat(sent.stream().anyMatch(one -> one.body().contains("insert"))).isEqualTo(goesOn);
+        assertThat(group().deadLetters()).isEqualTo(goesOn ? 1 : 0);
     }
 
     @ParameterizedTest

@@ -3,7 +3,9 @@ package dev.penstock.broker.features.groups.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.penstock.broker.engine.delivery.BlockingTruncate;
 import dev.penstock.broker.engine.events.RowChanges;
+import dev.penstock.broker.engine.tasks.LeaderSteps;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.http.OnTestNode;
 import dev.penstock.broker.http.RawClient;
@@ -11,9 +13,12 @@ import dev.penstock.broker.http.TestNode;
 import dev.penstock.replicator.pgoutput.Relation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The order of a group with the defaults, over the wire. */
 class OrderApiTest extends OnTestNode {
@@ -121,5 +126,76 @@ class OrderApiTest extends OnTestNode {
 
         assertThat(receive("g")).map(OrderApiTest::said).containsExactly("update1");
         assertThat(sqs("ListQueues", "{}").get("QueueUrls")).hasSize(2);
+    }
+
+    /** Acknowledges each message but those with the action, and returns what it has got in this many receives. */
+    private List<String> consumeFailingOn(String action, int receives) throws IOException {
+        List<String> got = new ArrayList<>();
+        for (int i = 0; i < receives; i++) {
+            LeaderSteps.makeDeadLetters(node.stored);
+            for (JsonNode message : receive("g")) {
+                got.add(said(message));
+                if (said(message).equals(action)) {
+                    fail("g", message);
+                } else {
+                    delete("g", message);
+                }
+            }
+        }
+        return got;
+    }
+
+    private void truncateBetweenInserts() {
+        orders.insert(1, "new", "").truncate();
+        orders.insert(2, "new", "");
+        changes.table("users", Relation.Identity.DEFAULT).insert(3, "new", "");
+        changes.commit();
+    }
+
+    /** Promise 10: Healthy messages go on. */
+    @Test
+    void shouldGoOnInOrderBehindATruncateThatAlwaysFails() throws IOException {
+        call("POST", "", "{'name':'g'}");
+        truncateBetweenInserts();
+
+        assertThat(String.join(" ", consumeFailingOn("truncate", 6)))
+                .isEqualTo("insert1 insert3" + " truncate".repeat(5));
+        // This node makes dead letters only between receives, and an empty receive would wait for that.
+        changes.table("users", Relation.Identity.DEFAULT).insert(4, "new", "");
+        changes.commit();
+        assertThat(consumeFailingOn("truncate", 3)).containsExactly("insert4", "insert2");
+
+        assertThat(call("GET", "/g/dead-letters", "").findValuesAsText("last_error"))
+                .containsExactly(BlockingTruncate.ERROR);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'filter':{'actions':['insert','truncate']}", "'max_deliveries':100"})
+    void shouldWaitForATruncateInAGroupThatAsksForThat(String setting) throws IOException {
+        call("POST", "", "{'name':'g'," + setting + "}");
+        truncateBetweenInserts();
+
+        assertThat(consumeFailingOn("truncate", 12)).contains("insert3").doesNotContain("insert2");
+        assertThat(consumeFailingOn("", 2)).containsExactly("truncate", "insert2");
+    }
+
+    @Test
+    void shouldRetryATruncateForWhichNothingWaits() throws IOException {
+        call("POST", "", "{'name':'g'}");
+        orders.truncate();
+        changes.commit();
+
+        assertThat(consumeFailingOn("truncate", 12)).hasSize(12);
+    }
+
+    /** Promise 10: Healthy messages go on. */
+    @Test
+    void shouldHoldNoRowBehindAGapThatAlwaysFails() throws IOException {
+        call("POST", "", "{'name':'g'}");
+        node.groups.events.gap();
+        node.groups.events.gap();
+        node.groups.insert(2);
+
+        assertThat(consumeFailingOn("gap", 3)).contains("gap", "insert1", "insert2");
     }
 }
