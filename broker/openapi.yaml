@@ -8693,7 +8693,7 @@ components:
           description: Failed deliveries after which a message becomes a dead letter.
         dead_letter_group:
           type: string
-          description: Group of the same stream and ordering that receives the dead letters as messages.
+          description: Group of the same stream that receives the dead letters as messages.
         mode:
           type: string
           enum:
@@ -9833,7 +9833,7 @@ components:
           description: Failed deliveries after which a message becomes a dead letter.
         dead_letter_group:
           type: string
-          description: Group of the same stream and ordering that receives the dead letters as messages.
+          description: Group of the same stream that receives the dead letters as messages.
         mode:
           type: string
           enum:
@@ -10085,7 +10085,7 @@ components:
           description: Failed deliveries after which a message becomes a dead letter.
         dead_letter_group:
           type: string
-          description: Group of the same stream and ordering that receives the dead letters as messages.
+          description: Group of the same stream that receives the dead letters as messages.
         mode:
           type: string
           enum:
@@ -10716,7 +10716,7 @@ components:
           description: "Failed deliveries after which a message becomes a dead letter. Default: 0, no limit."
         dead_letter_group:
           type: string
-          description: "Group of the same stream and ordering that receives the dead letters as messages. Default: '', dead letters are kept."
+          description: "Group of the same stream that receives the dead letters as messages. Default: '', dead letters are kept."
         mode:
           type: string
           enum:
@@ -10860,7 +10860,7 @@ components:
           description: "Failed deliveries after which a message becomes a dead letter. Default: 0, no limit."
         dead_letter_group:
           type: string
-          description: "Group of the same stream and ordering that receives the dead letters as messages. Default: '', dead letters are kept."
+          description: "Group of the same stream that receives the dead letters as messages. Default: '', dead letters are kept."
         mode:
           type: string
           enum:
@@ -11068,7 +11068,7 @@ components:
           description: "Failed deliveries after which a message becomes a dead letter. Default: 0, no limit."
         dead_letter_group:
           type: string
-          description: "Group of the same stream and ordering that receives the dead letters as messages. Default: '', dead letters are kept."
+          description: "Group of the same stream that receives the dead letters as messages. Default: '', dead letters are kept."
         mode:
           type: string
           enum:
@@ -11212,7 +11212,7 @@ components:
           description: "Failed deliveries after which a message becomes a dead letter. Default: 0, no limit."
         dead_letter_group:
           type: string
-          description: "Group of the same stream and ordering that receives the dead letters as messages. Default: '', dead letters are kept."
+          description: "Group of the same stream that receives the dead letters as messages. Default: '', dead letters are kept."
         mode:
           type: string
           enum:
@@ -11355,7 +11355,7 @@ components:
           description: "Failed deliveries after which a message becomes a dead letter. Default: 0, no limit."
         dead_letter_group:
           type: string
-          description: "Group of the same stream and ordering that receives the dead letters as messages. Default: '', dead letters are kept."
+          description: "Group of the same stream that receives the dead letters as messages. Default: '', dead letters are kept."
         mode:
           type: string
           enum:
@@ -11505,7 +11505,7 @@ components:
           description: "Failed deliveries after which a message becomes a dead letter. Default: 0, no limit."
         dead_letter_group:
           type: string
-          description: "Group of the same stream and ordering that receives the dead letters as messages. Default: '', dead letters are kept."
+          description: "Group of the same stream that receives the dead letters as messages. Default: '', dead letters are kept."
         mode:
           type: string
           enum:
@@ -11661,7 +11661,7 @@ components:
           description: "Failed deliveries after which a message becomes a dead letter. Default: 0, no limit."
         dead_letter_group:
           type: string
-          description: "Group of the same stream and ordering that receives the dead letters as messages. Default: '', dead letters are kept."
+          description: "Group of the same stream that receives the dead letters as messages. Default: '', dead letters are kept."
         mode:
           type: string
           enum:
@@ -11801,7 +11801,7 @@ components:
           description: "Failed deliveries after which a message becomes a dead letter. Default: 0, no limit."
         dead_letter_group:
           type: string
-          description: "Group of the same stream and ordering that receives the dead letters as messages. Default: '', dead letters are kept."
+          description: "Group of the same stream that receives the dead letters as messages. Default: '', dead letters are kept."
         mode:
           type: string
           enum:
@@ -11979,7 +11979,7 @@ components:
           description: "Failed deliveries after which a message becomes a dead letter. Default: 0, no limit."
         dead_letter_group:
           type: string
-          description: "Group of the same stream and ordering that receives the dead letters as messages. Default: '', dead letters are kept."
+          description: "Group of the same stream that receives the dead letters as messages. Default: '', dead letters are kept."
         mode:
           type: string
           enum:
@@ -12116,7 +12116,7 @@ components:
           description: "Failed deliveries after which a message becomes a dead letter. Default: 0, no limit."
         dead_letter_group:
           type: string
-          description: "Group of the same stream and ordering that receives the dead letters as messages. Default: '', dead letters are kept."
+          description: "Group of the same stream that receives the dead letters as messages. Default: '', dead letters are kept."
         mode:
           type: string
           enum:
@@ -12238,7 +12238,7 @@ components:
           description: "Failed deliveries after which a message becomes a dead letter. Default: 0, no limit."
         dead_letter_group:
           type: string
-          description: "Group of the same stream and ordering that receives the dead letters as messages. Default: '', dead letters are kept."
+          description: "Group of the same stream that receives the dead letters as messages. Default: '', dead letters are kept."
         mode:
           type: string
           enum:
@@ -12444,7 +12444,7 @@ components:
           description: "Failed deliveries after which a message becomes a dead letter. Default: 0, no limit."
         dead_letter_group:
           type: string
-          description: "Group of the same stream and ordering that receives the dead letters as messages. Default: '', dead letters are kept."
+          description: "Group of the same stream that receives the dead letters as messages. Default: '', dead letters are kept."
         mode:
           type: string
           enum:
@@ -12613,7 +12613,7 @@ components:
           description: "Failed deliveries after which a message becomes a dead letter. Default: 0, no limit."
         dead_letter_group:
           type: string
-          description: "Group of the same stream and ordering that receives the dead letters as messages. Default: '', dead letters are kept."
+          description: "Group of the same stream that receives the dead letters as messages. Default: '', dead letters are kept."
         mode:
           type: string
           enum:
@@ -12780,7 +12780,7 @@ components:
           description: "Failed deliveries after which a message becomes a dead letter. Default: 0, no limit."
         dead_letter_group:
           type: string
-          description: "Group of the same stream and ordering that receives the dead letters as messages. Default: '', dead letters are kept."
+          description: "Group of the same stream that receives the dead letters as messages. Default: '', dead letters are kept."
         mode:
           type: string
           enum:
@@ -14338,7 +14338,7 @@ components:
           description: Failed deliveries after which a message becomes a dead letter.
         dead_letter_group:
           type: string
-          description: Group of the same stream and ordering that receives the dead letters as messages.
+          description: Group of the same stream that receives the dead letters as messages.
         mode:
           type: string
           enum:
@@ -16610,7 +16610,7 @@ components:
           description: Failed deliveries after which a message becomes a dead letter.
         dead_letter_group:
           type: string
-          description: Group of the same stream and ordering that receives the dead letters as messages.
+          description: Group of the same stream that receives the dead letters as messages.
         mode:
           type: string
           enum:

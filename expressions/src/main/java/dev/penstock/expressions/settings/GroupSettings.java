@@ -51,7 +51,7 @@ public final class GroupSettings {
     static final Setting<String> DEAD_LETTER_GROUP = Setting.released(
                     "dead_letter_group",
                     ValueType.text("GROUP", (text, name) -> checkGroup(text)),
-                    "Group of the same stream and ordering that receives the dead letters as messages.")
+                    "Group of the same stream that receives the dead letters as messages.")
             .byDefault("", "dead letters are kept")
             .safe();
 

@@ -37,7 +37,7 @@ public sealed interface DeadLetterCommand extends Command {
     record Dead(long offset, String reason, byte[] batch) {}
 
     /**
-     * Redrives dead letters to a group of the same stream and ordering: they are ready, and not delivered before. Takes
+     * Redrives dead letters to a group of the same stream: they are ready, and not delivered before. Takes
      * those that the group keeps, and unleased ones that it has from another group; skips all others.
      * Repeated: skips those that are not kept any more.
      *
@@ -58,7 +58,7 @@ public sealed interface DeadLetterCommand extends Command {
      * Starts a move task for a group's dead letters. Refused while another such task of the group runs.
      * Repeated: refused while the first task runs. Only the client repeats it, after a look at the tasks.
      *
-     * @param destination name of a group of the same stream and ordering; empty = the group in which each message's
+     * @param destination name of a group of the same stream; empty = the group in which each message's
      *     deliveries were exhausted
      * @param perSecond rate limit; 0 = none
      */

@@ -119,7 +119,7 @@ final class DeadLetterHandler {
         }
         DeadLetter deadLetter = stored.deadLetter();
         Group to = state.group(destination == DeadLetterCommand.Redrive.TO_ORIGIN ? deadLetter.origin() : destination);
-        if (to == null || !DeadLetters.accepts(to, group)) {
+        if (to == null || !deadLetters.accepts(to, group)) {
             return false;
         }
         if (kept != null) {

@@ -149,9 +149,11 @@ final class DeadLetters {
                 : null;
     }
 
-    /** True if the groups read the same stream in the same kind of order, so that messages can move between them. */
-    static boolean accepts(Group to, Group from) {
-        return to.streamId == from.streamId && to.ordered() == from.ordered();
+    /** True if messages can move between the groups. Earlier levels also need the same ordering. */
+    boolean accepts(Group to, Group from) {
+        return to.streamId == from.streamId
+                && (to.ordered() == from.ordered()
+                        || Feature.MIXED_DEAD_LETTERS.isIn(state.counters().featureLevel()));
     }
 
     /** Drops a dead letter with its payload, also of a deleted group. */

@@ -61,6 +61,7 @@ public enum Feature {
     GROUP_ENDS(10, "The end of a group (its field 7)."),
     ARCHIVES(10, "Archives and their record in `31`, filled streams (`33`), and the spans of backfills (`34`)."),
     WHOLE_ROWS(11, "The setting `whole_rows` of sources, and the mark of a source with the new defaults (`30`)."),
+    MIXED_DEAD_LETTERS(11, "Dead letters move between an ordered and an unordered group."),
     FILTER_FAILURES(11, "A dead letter with the reason `filter_failed` goes to no dead-letter group."),
     ACCEPTED_RISKS(11, "The setting `accept` of consumers and timers."),
     KEPT_JOBS(

@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * @param queue settings of a message queue; empty = a group over changes
  * @param keyColumns columns that replace the row's key for the order, by {@linkplain KeyColumns table}; ordered groups only
  * @param deadLetterGroup name of the dead-letter target: its messages come from this group's dead letters while it
- *     exists with the same stream and ordering; empty = dead letters are kept
+ *     exists with the same stream; empty = dead letters are kept
  * @param settings further settings, of which the machine interprets only the {@link Backoff}
  */
 public record GroupConfig(

@@ -129,6 +129,7 @@ final class Model {
     long index;
     private boolean ordersMoves;
     boolean keepsFilterFailures;
+    boolean mixesDeadLetters;
     CommandBatch envelope = new CommandBatch(0, 0, 0, List.of());
     int ordinal;
 
@@ -242,6 +243,7 @@ final class Model {
     private Reply raise(int level) {
         ordersMoves |= level >= 8;
         keepsFilterFailures |= level >= 11;
+        mixesDeadLetters |= level >= 11;
         return level < 1 ? no(Rejection.MALFORMED) : new Reply.Done();
     }
 

@@ -141,8 +141,8 @@ final class ModelDeadLetters {
         g.deadLetters.kept.put(deadLetter.number(), deadLetter);
     }
 
-    private static boolean takes(GroupModel to, GroupModel from) {
-        return to.stream == from.stream && to.ordered() == from.ordered();
+    private boolean takes(GroupModel to, GroupModel from) {
+        return to.stream == from.stream && (model.mixesDeadLetters || to.ordered() == from.ordered());
     }
 
     private void redrive(GroupModel g, DeadLetter deadLetter) {

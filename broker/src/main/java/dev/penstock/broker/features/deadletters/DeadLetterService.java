@@ -170,7 +170,7 @@ public final class DeadLetterService {
      * Starts a task that moves dead letters: those that the group keeps, and those it has from other groups that are
      * not in flight. A leader task does the work. Empty if another task of the group runs.
      *
-     * @param destination another group of the same stream and ordering; empty = each to the group whose deliveries it
+     * @param destination another group of the same stream; empty = each to the group whose deliveries it
      *     exhausted
      * @param perSecond at most so many; 0 = unlimited
      */

@@ -345,11 +345,9 @@ public record ConsumerResources(
 
     private void checkDeadLetterGroup(Resource group, String name, Checks checks) {
         Optional<Resource> target = checks.find(Kind.GROUP, name)
-                .filter(found -> found.text("stream").equals(group.text("stream"))
-                        && found.text("ordering").equals(group.text("ordering")));
+                .filter(found -> found.text("stream").equals(group.text("stream")));
         if (target.isEmpty()) {
-            checks.warn(List.of(
-                    "there is no group '" + name + "' of the same stream and ordering, so dead letters are kept"));
+            checks.warn(List.of("there is no group '" + name + "' of the same stream, so dead letters are kept"));
         } else {
             checks.require(
                     RedriveAllowPolicy.allowsGroup(

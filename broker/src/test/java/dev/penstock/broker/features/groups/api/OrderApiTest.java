@@ -198,4 +198,24 @@ class OrderApiTest extends OnTestNode {
 
         assertThat(consumeFailingOn("gap", 3)).contains("gap", "insert1", "insert2");
     }
+
+    @Test
+    void shouldMoveDeadLettersToAStandardQueueAndBack() throws IOException {
+        call("POST", "", "{'name':'g'}");
+        sqs("CreateQueue", "{'QueueName':'failed'}");
+        String policy = "{\\'deadLetterTargetArn\\':\\'a:failed\\',\\'maxReceiveCount\\':1}";
+        sqs("SetQueueAttributes", "{'QueueUrl':'g','Attributes':{'RedrivePolicy':'" + policy + "'}}");
+        orders.insert(1, "new", "");
+        changes.commit();
+        assertThat(consumeFailingOn("insert1", 1)).containsExactly("insert1");
+        LeaderSteps.makeDeadLetters(node.stored);
+
+        List<JsonNode> dead = receive("failed");
+        assertThat(dead).map(OrderApiTest::said).containsExactly("insert1");
+        fail("failed", dead.getFirst());
+        sqs("StartMessageMoveTask", "{'SourceArn':'a:failed'}");
+        LeaderSteps.moveDeadLetters(node.stored);
+
+        assertThat(receive("g")).map(OrderApiTest::said).containsExactly("insert1");
+    }
 }
