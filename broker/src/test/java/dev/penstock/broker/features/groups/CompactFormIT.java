@@ -239,7 +239,8 @@ class CompactFormIT {
                                 .exclude("public.one", "pw", "id")
                                 .mask("public.two", "pw"));
                     case "filtered" -> group.matching("record.id != 3");
-                    case "failing" -> group.matching("record.id != 3 || record.pw > 1");
+                    case "failing" ->
+                        group.matching("record.id != 3 || record.pw > 1").accepting("missing_old_values");
                     default -> group;
                 });
     }
