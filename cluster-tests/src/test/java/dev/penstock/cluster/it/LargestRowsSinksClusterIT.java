@@ -92,6 +92,7 @@ class LargestRowsSinksClusterIT {
         source.execute("create role reader login superuser password 'secret'");
         operator.init(source.url("reader:secret", TestPostgres.DATABASE), "public.large", "n1");
         operator.edit("n1", text -> text + "\nwebhooks:\n  allowed_networks: [127.0.0.0/8]\n");
+        operator.edit("n1", text -> text.replace("\nsource:\n", "\nsource:\n  whole_rows: false\n"));
         operator.start("n1");
         PenstockClient client = operator.client();
         await().atMost(Operator.PATIENCE).ignoreExceptions().until(() -> client.isHealthy("sources"));

@@ -68,6 +68,7 @@ public final class SourceRules {
                         slot(name, source),
                         unobserved(name, source),
                         uncovered(name, source.progress()),
+                        unreadValues(name, source.unreadValues()),
                         largeEvent(name, source.measures()))
                 .flatMap(Optional::stream)
                 .toList();
@@ -228,6 +229,18 @@ public final class SourceRules {
                         "To publish one, run `BEGIN; ALTER PUBLICATION name DROP TABLE ONLY name; ALTER PUBLICATION name ADD TABLE ONLY name (columns);"
                                 + " COMMIT` with all wanted columns and the table's row filter, if it has one. To keep it out, run `penstock sources exclude-column "
                                 + name + " --table SCHEMA.TABLE --column NAME`."));
+    }
+
+    private static Optional<Finding> unreadValues(String name, List<String> causes) {
+        return causes.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Finding(
+                        AlertCode.VALUES_UNREADABLE,
+                        Subject.source(name),
+                        "Updates of source " + name + " lack the large values that they have not changed: "
+                                + String.join("; ", causes) + ".",
+                        "Remove the cause, or let Postgres send the values with `ALTER TABLE name REPLICA IDENTITY FULL`. A backfill of the table"
+                                + " then sends the rows whole."));
     }
 
     private static Optional<Finding> largeEvent(String name, SourceMeasures measures) {

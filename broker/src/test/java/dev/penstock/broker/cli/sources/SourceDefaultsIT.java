@@ -74,7 +74,9 @@ class SourceDefaultsIT {
 
         run("sources update numbers --bigint number --whole-rows=false");
         run("sources add numbers " + url);
-        String login = "url: '" + url + "'";
+        Path password = Files.writeString(home.resolve("password"), TestCluster.PASSWORD);
+        String login =
+                "url: '" + url.replace(":" + TestCluster.PASSWORD, "") + "', password: {file: '" + password + "'}";
         Path file = Files.writeString(
                 home.resolve("sources.yaml"),
                 "sources: [{name: numbers, " + login + ", numeric: number}, {name: filed, " + login + "}]");

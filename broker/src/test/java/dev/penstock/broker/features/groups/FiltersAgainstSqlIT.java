@@ -181,7 +181,9 @@ class FiltersAgainstSqlIT {
                 .warnings();
         drain("web");
 
-        assertThat(warnings).singleElement().asString().contains("record.doc", "REPLICA IDENTITY FULL");
+        assertThat(warnings)
+                .as("the source reads such values unless their row is gone")
+                .isEmpty();
         await().atMost(TestCluster.TIMEOUT)
                 .untilAsserted(() -> assertThat(client.json("/v1/alerts"))
                         .contains("column doc of shop.by_key", "replica-identity --table shop.by_key")

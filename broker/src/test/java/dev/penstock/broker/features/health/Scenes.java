@@ -106,6 +106,16 @@ public final class Scenes {
             case VALUES_OMITTED ->
                 well.state(StateSurvey.EMPTY.withOmitted(Map.of(
                         "shop", List.of(new LargeValues.Omitted("public.files", "body", 18 << 20, Long.MAX_VALUE)))));
+            case VALUES_UNREADABLE ->
+                well.with(
+                        "n1",
+                        leader().source(
+                                        "shop",
+                                        new SourceReport(
+                                                Statuses.progress("streaming", "ok", 0, List.of()),
+                                                SourceMeasures.UNKNOWN,
+                                                Map.of(),
+                                                List.of("public.posts cannot be read, because it is locked"))));
             case COLUMNS_UNPUBLISHED ->
                 well.state(StateSurvey.EMPTY.withPublications(Map.of(
                         "shop",
