@@ -230,7 +230,7 @@ public abstract class TestCluster {
     public final void addSource() {
         client().sources()
                 .add(new Sources.NewSource(
-                        stream(), sourceUrl(), PASSWORD, null, stream(), PUBLICATION, List.of(), null));
+                        stream(), sourceUrl(), PASSWORD, null, stream(), PUBLICATION, List.of(), "number"));
         await("the source " + stream())
                 .atMost(TIMEOUT)
                 .until(

@@ -3,6 +3,7 @@ package dev.penstock.replicator.documents;
 import dev.penstock.replicator.feed.JoinedTable;
 import dev.penstock.storage.json.JsonOutput;
 import dev.penstock.storage.json.JsonSlice;
+import dev.penstock.storage.json.SentValues;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.TableColumn;
@@ -27,7 +28,7 @@ final class RowChange {
     RowChange(ChangeEvent event, TableVersion version) {
         this.action = event.action();
         this.version = version;
-        this.record = JsonSlice.of(event.asSent().record()).members();
+        this.record = JsonSlice.of(SentValues.of(event).record()).members();
         this.changes = JsonSlice.of(event.changes()).members();
         this.doubtful = new String(event.unparsed(), StandardCharsets.UTF_8);
     }

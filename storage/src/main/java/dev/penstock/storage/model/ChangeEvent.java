@@ -1,10 +1,6 @@
 package dev.penstock.storage.model;
 
-import dev.penstock.storage.json.JsonDocument;
-import dev.penstock.storage.json.JsonSlice;
 import java.util.Arrays;
-import java.util.Map;
-import java.util.Set;
 
 /**
  * Change as the replicator hands it over. The JSON fragments are final: they are stored and served unchanged. An empty
@@ -80,15 +76,8 @@ public record ChangeEvent(
         return members.length == 0 ? this : with(record, unchanged, all, context);
     }
 
-    /** Returns the event without the unchanged values that its source has read from the table, which can be newer than it. */
-    public ChangeEvent asSent() {
-        if (unchanged.length == 0) {
-            return this;
-        }
-        Map<String, JsonSlice> row = JsonSlice.of(record).members();
-        return row.keySet().removeAll(Set.copyOf(JsonSlice.of(unchanged).texts()))
-                ? with(JsonDocument.object(row).bytes(), unchanged, unparsed, context)
-                : this;
+    public ChangeEvent withRecord(byte[] json) {
+        return with(json, unchanged, unparsed, context);
     }
 
     private ChangeEvent with(byte[] newRecord, byte[] newUnchanged, byte[] newUnparsed, byte[] newContext) {

@@ -2,6 +2,7 @@ package dev.penstock.broker.features.history;
 
 import dev.penstock.storage.json.JsonSlice;
 import dev.penstock.storage.json.Omissions;
+import dev.penstock.storage.json.SentValues;
 import dev.penstock.storage.model.Action;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,7 +54,7 @@ public final class Differences {
             return Optional.empty();
         }
         Map<String, JsonSlice> record =
-                JsonSlice.of(change.event().asSent().record()).members();
+                JsonSlice.of(SentValues.of(change.event()).record()).members();
         boolean isUpdate = change.action() == Action.UPDATE;
         // An update lacks the large values that it has not changed.
         Map<String, JsonSlice> row = new HashMap<>(isUpdate && previous != null ? previous : Map.of());

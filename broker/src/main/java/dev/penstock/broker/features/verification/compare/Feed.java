@@ -2,6 +2,7 @@ package dev.penstock.broker.features.verification.compare;
 
 import dev.penstock.replicator.feed.SnapshotGate;
 import dev.penstock.sinks.types.spi.Copy;
+import dev.penstock.storage.json.SentValues;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.ChangeEvent;
 import dev.penstock.storage.model.TableName;
@@ -105,7 +106,7 @@ final class Feed {
             long bytes = 0;
             for (ChangeEvent event : events) {
                 gate(table(event)).delivered(event.xid());
-                for (Step step : steps(event.asSent())) {
+                for (Step step : steps(SentValues.of(event))) {
                     steps.add(step);
                     bytes += step.state.renderedBytes();
                 }
