@@ -35,7 +35,7 @@ class SameEventsIT {
                 "excluded_columns": {"public.orders": ["secret"], "public.visits": ["address"]}}],
              "documents": [{"name": "order", "stream": "%1$s", "root": "public.orders"}],
              "timers": [{"name": "unpaid", "stream": "%1$s", "table": "public.orders", "due": "at + 30m", "max_overdue": "1h"}],
-             "groups": [{"name": "changes", "stream": "%1$s", "filter": {"tables": ["public.*"]}},
+             "groups": [{"name": "changes", "stream": "%1$s", "ordering": "none", "filter": {"tables": ["public.*"]}},
                 {"name": "documents", "stream": "%1$s", "filter": {"tables": ["documents.order"]}},
                 {"name": "reminders", "stream": "%1$s", "filter": {"tables": ["timers.unpaid"]}}]}
             """;

@@ -286,7 +286,8 @@ class ArchiveClusterIT extends OnBackedUpCluster {
         cluster.crashLeader(() -> await().atMost(TIMEOUT).until(() -> reads.get() > 1));
         bucket.drops = line -> false;
         await().atMost(TIMEOUT).until(() -> client().fills().list().stream().allMatch(Fills.Fill::done));
-        client().createGroup(GroupSpec.named("again").on("main.hour").from(StartAt.earliest()));
+        client().createGroup(
+                        GroupSpec.named("again").inAnyOrder().on("main.hour").from(StartAt.earliest()));
 
         List<JsonNode> received = new ArrayList<>();
         URI node = cluster.urls().get(cluster.electedLeader());

@@ -62,6 +62,7 @@ class FilterNamesClusterIT {
 
     private GroupSpec paid(String suffix, String table, String column) {
         return GroupSpec.named(schema + suffix)
+                .inAnyOrder()
                 .on(TestCluster.STREAM)
                 .ofTables(List.of(schema + "." + table))
                 .ofActions(List.of("insert", "read"))
@@ -174,6 +175,7 @@ class FilterNamesClusterIT {
         {"name":"%1$s","stream":"main","root":"%1$s.shops","with":["%1$s.orders on id = shop (id, status) where status == 'paid'"]}""".formatted(schema));
         assertThat(defined.statusCode()).as(defined.body()).isEqualTo(201);
         client.createGroup(GroupSpec.named(schema + "-shops")
+                .inAnyOrder()
                 .ofTables(List.of("documents." + schema))
                 .from(StartAt.earliest()));
         Map<String, String> names = new HashMap<>(Map.of("orders", "orders", "status", "status", "pw", "pw"));

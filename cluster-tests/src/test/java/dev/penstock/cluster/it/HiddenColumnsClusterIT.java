@@ -83,7 +83,8 @@ class HiddenColumnsClusterIT {
     @Test
     void shouldHideARenamedColumnInSchemaEventsAndDeadLetters() throws SQLException {
         client.createGroup(GroupSpec.named("morgue").on(TestCluster.STREAM).ofActions(List.of("message")));
-        client.createGroup(group().ofActions(List.of("insert", "schema"))
+        client.createGroup(group().inAnyOrder()
+                .ofActions(List.of("insert", "schema"))
                 .transformedBy(hiding())
                 .atMostDelivered(1)
                 .deadLettersTo("morgue"));
