@@ -71,9 +71,9 @@ class AwsSdkIT {
     @Test
     void shouldFindListAndDescribeQueues() {
         assertThat(url()).isEqualTo(follower.uri() + "/000000000000/orders");
-        assertThat(sqs.listQueues().queueUrls()).hasSize(2).contains(url());
+        assertThat(sqs.listQueues().queueUrls()).hasSize(3).contains(url());
         assertThat(sqs.listQueuesPaginator(request -> request.maxResults(1)).queueUrls().stream())
-                .hasSize(2);
+                .hasSize(3);
         assertThat(sqs.getQueueAttributes(request -> request.queueUrl(url()).attributeNames(QueueAttributeName.ALL))
                         .attributes())
                 .containsEntry(QueueAttributeName.VISIBILITY_TIMEOUT, "30")
