@@ -201,7 +201,7 @@ public final class ResourceFile {
 
     private JsonNode value(Setting<?> setting, JsonNode written, String key) {
         if (written.isObject()) {
-            return referenced(written, key, setting.isSecret())
+            return referenced(written, key, ValueSource.mayBeSecret(setting))
                     // Git may check out a PEM file with other line ends, which must not count as a change.
                     .map(text -> YamlFile.typed(setting, text.replace("\r\n", "\n")))
                     .orElseGet(() -> {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import dev.penstock.base.settings.Setting;
 import dev.penstock.broker.engine.resources.Kind;
+import dev.penstock.broker.features.resources.ValueSource;
 import dev.penstock.broker.features.resources.VariableNames;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -32,7 +33,7 @@ final class ResourceYaml {
                         kind.word() + "_" + resource.path(kind.identifier()).asText();
                 for (Setting<?> setting : ResourceFile.DEFINITIONS.of(kind, resource)) {
                     String name = setting.name();
-                    if (resource.has(name) && setting.isSecret()) {
+                    if (resource.has(name) && ValueSource.isSecret(setting, resource.path(name))) {
                         refer((ObjectNode) resource, name, owner, variables);
                     } else if (resource.has(name)) {
                         ((ObjectNode) resource).set(name, TextVariables.escaped(resource.path(name)));

@@ -99,8 +99,10 @@ final class PlanChecks {
                     secret,
                     "this secret must be supplied, because the stored one was encrypted with another master key");
         }
-        boolean hasSecrets =
-                resource.kind() == Kind.WEBHOOK || resource.secrets().stream().anyMatch(resource.members()::has);
+        boolean hasSecrets = resource.kind() == Kind.WEBHOOK
+                || resource.secrets().stream()
+                        .anyMatch(name ->
+                                ValueSource.isEncrypted(resource.members().path(name)));
         checks.require(
                 !hasSecrets || hasMasterKey,
                 "",

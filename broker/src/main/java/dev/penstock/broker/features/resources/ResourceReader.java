@@ -119,7 +119,10 @@ public final class ResourceReader {
                 kind,
                 key,
                 members,
-                settings.stream().filter(Setting::isSecret).map(Setting::name).collect(Collectors.toSet()),
+                settings.stream()
+                        .filter(setting -> ValueSource.isSecret(setting, members.path(setting.name())))
+                        .map(Setting::name)
+                        .collect(Collectors.toSet()),
                 named);
     }
 
@@ -131,7 +134,7 @@ public final class ResourceReader {
             return Optional.empty();
         }
         JsonNode value = given.path(setting.name());
-        if (setting.isSecret() && value.equals(Resource.STORED)) {
+        if (ValueSource.mayBeSecret(setting) && value.equals(Resource.STORED)) {
             return Optional.of(value);
         }
         try {

@@ -228,7 +228,33 @@ class ResourceCommandsTest {
         assertThat(cluster.apply("webhooks: [{name: h, url: {file: url}}]"))
                 .contains("url: (hidden)")
                 .doesNotContain("hunter2");
-        assertThat(cluster.run("export").out()).contains("\"http://127.0.0.1:1/hunter2\"");
+    }
+
+    @Test
+    void shouldNeitherExportNorPlanThePathOrTheQueryOfAUrl() throws IOException {
+        String file = """
+                webhooks:
+                  - {name: path, url: 'http://127.0.0.1:1/T0/hunter2'}
+                  - {name: query, url: 'http://127.0.0.1:1?code=hunter2'}
+                  - {name: plain, url: 'http://127.0.0.1:2/'}
+                sinks: [{name: index, type: meilisearch, endpoint: 'http://127.0.0.1:1/hunter2'}]
+                """;
+
+        assertThat(cluster.apply(file)).doesNotContain("hunter2");
+        String exported = cluster.run("export").out();
+
+        assertThat(exported)
+                .contains("WEBHOOK_PATH_URL", "WEBHOOK_QUERY_URL", "SINK_INDEX_ENDPOINT", "http://127.0.0.1:2/")
+                .doesNotContain("hunter2");
+        cluster.assertUnchangedBy(exported);
+        cluster.assertUnchangedBy(file);
+        assertThat(cluster.with(file.replace("hunter2", "hunter3").replace(":2/", ":2/hunter4"), "plan", "--json")
+                        .out())
+                .contains("update")
+                .doesNotContain("hunter");
+        assertThat(cluster.with(exported.replace("name: path", "name: new"), "plan")
+                        .err())
+                .contains("url", "must be supplied");
     }
 
     @Test

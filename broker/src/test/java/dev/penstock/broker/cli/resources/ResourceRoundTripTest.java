@@ -129,8 +129,7 @@ class ResourceRoundTripTest {
                     .matcher(exported)
                     .results()
                     .map(found -> found.group(1))
-                    .forEach(variable ->
-                            rebuilt.environment.put(variable, variable.contains("PROXY") ? "none" : secret(random)));
+                    .forEach(variable -> rebuilt.environment.put(variable, valueOf(variable, random)));
             rebuilt.apply(exported);
             assertThat(rebuilt.run("export").out()).isEqualTo(exported);
         }
@@ -151,6 +150,13 @@ class ResourceRoundTripTest {
                 "keys: [{id: k, scopes: [read], secret: plain}]")) {
             assertThat(schema.validate(YAML.readTree(wrong))).as(wrong).isNotEmpty();
         }
+    }
+
+    private static String valueOf(String variable, Random random) {
+        if (variable.matches(".*_URL(_\\d+)?")) {
+            return "http://127.0.0.1:1/c";
+        }
+        return variable.contains("PROXY") ? "none" : secret(random);
     }
 
     private static String secret(Random random) {

@@ -94,7 +94,8 @@ record ResourceResponses(ClusterResources cluster) {
                         change.before().filter(one -> one.members().has(name));
                 members.add(new ChangedMember(
                         name,
-                        before.orElse(resource).secrets().contains(name),
+                        before.orElse(resource).secrets().contains(name)
+                                || resource.secrets().contains(name),
                         before.map(one -> one.shown(name)),
                         Optional.of(resource.shown(name)).filter(value -> !value.isMissingNode())));
             }
