@@ -136,7 +136,7 @@ const TableChoice = component(({database, slots, onBack}) => {
                     Field({label: 'Slot', value: slot, onInput: (text) => set({slot: text}), code: true,
                         hint: 'It must use the plugin pgoutput.'}),
                     Field({label: 'Publication', value: publication, onInput: (text) => set({publication: text, ticked: undefined}),
-                        code: true, hint: 'Its tables are ticked for you.'})), helpLink('slots', 'Help on slots'))),
+                        code: true, hint: 'Penstock stores all of its tables.'})), helpLink('slots', 'Help on slots'))),
             lacksPublication && notice('info', missing),
             !missing && [Verdict({database: source, refused, onFixed: again, key: `${round} ${refused}`}),
                 disclosure('Show the equivalent command', equivalent(actions.addSource(source)))],

@@ -41,6 +41,7 @@ import dev.penstock.raft.state.Repair;
 import dev.penstock.raft.state.RestoredState;
 import dev.penstock.raft.state.SpareFiles;
 import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.setup.LeftOutTables;
 import dev.penstock.replicator.setup.SourcePreflight;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -321,6 +322,9 @@ public final class Node implements AutoCloseable {
         List<String> problems = new ArrayList<>();
         for (SourceConfig source : NodeSettings.sources(config)) {
             SourcePreflight.check(source).forEach(problem -> problems.add(problem.detail()));
+            if (problems.isEmpty()) {
+                LeftOutTables.refusal(source, List.of()).ifPresent(problems::add);
+            }
         }
         if (!problems.isEmpty()) {
             throw new StartRefused(Reason.SOURCE, String.join("\n", problems));

@@ -20,6 +20,9 @@ public interface Databases {
 
     SourcePreflight.Result check(SourceConfig source);
 
+    /** See {@link dev.penstock.replicator.setup.LeftOutTables#refusal}. */
+    Optional<String> leftOutTables(SourceConfig source, List<String> among);
+
     /** @param dryRun true to send a test message through the WAL as well */
     Report examine(SourceConfig source, boolean dryRun);
 

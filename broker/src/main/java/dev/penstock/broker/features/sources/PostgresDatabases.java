@@ -11,6 +11,7 @@ import dev.penstock.replicator.postgres.slot.Removal;
 import dev.penstock.replicator.setup.CatalogTables;
 import dev.penstock.replicator.setup.Doctor;
 import dev.penstock.replicator.setup.FixResult;
+import dev.penstock.replicator.setup.LeftOutTables;
 import dev.penstock.replicator.setup.PublishedColumns;
 import dev.penstock.replicator.setup.SourcePreflight;
 import dev.penstock.replicator.setup.SourceRemoval;
@@ -25,6 +26,11 @@ public final class PostgresDatabases implements Databases {
     @Override
     public SourcePreflight.Result check(SourceConfig source) {
         return SourcePreflight.examine(source);
+    }
+
+    @Override
+    public Optional<String> leftOutTables(SourceConfig source, List<String> among) {
+        return LeftOutTables.refusal(source, among);
     }
 
     @Override

@@ -62,6 +62,7 @@ record SourceAdmission(ClusterSources sources, Databases databases) {
         if (!result.problems().isEmpty()) {
             throw conflict(result.problems().stream().map(SetupProblem::detail).collect(Collectors.joining("\n")));
         }
+        requireListedTables(config);
         // Another source may have adopted the slot while this one was removed.
         if (!ownsSlot || sources.find(source.name()).isEmpty()) {
             new OtherSources(config, sources, databases).usingSlot().ifPresent(user -> {
@@ -121,6 +122,17 @@ record SourceAdmission(ClusterSources sources, Databases databases) {
                 .forEach(one -> advice.add("table " + one.table().text()
                         + " has no events, because it is unlogged; if you need them, run " + one.cure()));
         return advice;
+    }
+
+    /** A new source must list all published tables, or none. One that exists need not list those that its publication has gained. */
+    private void requireListedTables(SourceConfig wanted) {
+        Optional<List<String>> before =
+                sources.added(wanted.name()).map(stored -> stored.setup().tables());
+        if (before.filter(wanted.tables()::containsAll).isEmpty()) {
+            databases.leftOutTables(wanted, before.orElse(List.of())).ifPresent(why -> {
+                throw conflict(why);
+            });
+        }
     }
 
     /** The state machine refuses the same, but a check proposes no command. */

@@ -47,6 +47,11 @@ public final class FakeDatabases implements Databases {
     }
 
     @Override
+    public Optional<String> leftOutTables(SourceConfig source, List<String> among) {
+        return Optional.empty();
+    }
+
+    @Override
     public Report examine(SourceConfig source, boolean dryRun) {
         return new Report("PostgreSQL 18.1", Optional.empty(), false, List.of());
     }

@@ -291,7 +291,7 @@ public record SourceResources(AppliedState state, SourceService sources, FilterC
                 List.of("Postgres retains WAL for the slot " + slot + " until Penstock has read it.");
             case UPDATE ->
                 change.effectsOfMembers(member -> switch (member) {
-                    case "tables" -> "New tables are added to the publication. A table that is not listed stays in it.";
+                    case "tables" -> "New tables are added to the publication.";
                     case ExcludedColumnsMember.NAME ->
                         "No reader of the publication gets these columns any more. A column that is excluded stays so.";
                     default -> "The source connects again, and continues at its position.";
