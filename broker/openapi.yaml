@@ -3923,7 +3923,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Backfill"
         "400":
-          $ref: "#/components/responses/Problem.INVALID_REQUEST"
+          $ref: "#/components/responses/Problem.INVALID_REQUEST.RISK_NOT_ACCEPTED"
         "401":
           $ref: "#/components/responses/Problem.UNAUTHENTICATED"
         "403":
@@ -8342,6 +8342,7 @@ components:
             enum:
             - missing_old_values
             - missing_large_values
+            - shared_backfill
             - unknown_names
             - missed_events
             - unordered_tables
@@ -8737,6 +8738,7 @@ components:
             enum:
             - missing_old_values
             - missing_large_values
+            - shared_backfill
             - unknown_names
             - missed_events
             - unordered_tables
@@ -8744,7 +8746,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone."
         filter:
           $ref: "#/components/schemas/Filter"
         ordering:
@@ -8987,6 +8989,7 @@ components:
             enum:
             - missing_old_values
             - missing_large_values
+            - shared_backfill
             - unknown_names
             - missed_events
             - unordered_tables
@@ -9877,6 +9880,7 @@ components:
             enum:
             - missing_old_values
             - missing_large_values
+            - shared_backfill
             - unknown_names
             - missed_events
             - unordered_tables
@@ -9884,7 +9888,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone."
         filter:
           $ref: "#/components/schemas/Filter"
         ordering:
@@ -10141,6 +10145,7 @@ components:
             enum:
             - missing_old_values
             - missing_large_values
+            - shared_backfill
             - unknown_names
             - missed_events
             - unordered_tables
@@ -10148,7 +10153,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Null restores the default."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Null restores the default."
         ordering:
           type: string
           enum:
@@ -10742,6 +10747,7 @@ components:
             enum:
             - missing_old_values
             - missing_large_values
+            - shared_backfill
             - unknown_names
             - missed_events
             - unordered_tables
@@ -10749,7 +10755,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
         type:
           type: string
           enum:
@@ -10902,6 +10908,7 @@ components:
             enum:
             - missing_old_values
             - missing_large_values
+            - shared_backfill
             - unknown_names
             - missed_events
             - unordered_tables
@@ -10909,7 +10916,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
         until:
           $ref: "#/components/schemas/Start"
           description: "The group gets only the events before this position. Until it has finished them, its `retention` is `hold` by default."
@@ -11094,6 +11101,7 @@ components:
             enum:
             - missing_old_values
             - missing_large_values
+            - shared_backfill
             - unknown_names
             - missed_events
             - unordered_tables
@@ -11101,7 +11109,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
         type:
           type: string
           enum:
@@ -11238,6 +11246,7 @@ components:
             enum:
             - missing_old_values
             - missing_large_values
+            - shared_backfill
             - unknown_names
             - missed_events
             - unordered_tables
@@ -11245,7 +11254,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
         type:
           type: string
           enum:
@@ -11381,6 +11390,7 @@ components:
             enum:
             - missing_old_values
             - missing_large_values
+            - shared_backfill
             - unknown_names
             - missed_events
             - unordered_tables
@@ -11388,7 +11398,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
         type:
           type: string
           enum:
@@ -11531,6 +11541,7 @@ components:
             enum:
             - missing_old_values
             - missing_large_values
+            - shared_backfill
             - unknown_names
             - missed_events
             - unordered_tables
@@ -11538,7 +11549,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
         type:
           type: string
           enum:
@@ -11687,6 +11698,7 @@ components:
             enum:
             - missing_old_values
             - missing_large_values
+            - shared_backfill
             - unknown_names
             - missed_events
             - unordered_tables
@@ -11694,7 +11706,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
         type:
           type: string
           enum:
@@ -11827,6 +11839,7 @@ components:
             enum:
             - missing_old_values
             - missing_large_values
+            - shared_backfill
             - unknown_names
             - missed_events
             - unordered_tables
@@ -11834,7 +11847,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
         type:
           type: string
           enum:
@@ -12005,6 +12018,7 @@ components:
             enum:
             - missing_old_values
             - missing_large_values
+            - shared_backfill
             - unknown_names
             - missed_events
             - unordered_tables
@@ -12012,7 +12026,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
         type:
           type: string
           enum:
@@ -12142,6 +12156,7 @@ components:
             enum:
             - missing_old_values
             - missing_large_values
+            - shared_backfill
             - unknown_names
             - missed_events
             - unordered_tables
@@ -12149,7 +12164,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
         type:
           type: string
           enum:
@@ -12264,6 +12279,7 @@ components:
             enum:
             - missing_old_values
             - missing_large_values
+            - shared_backfill
             - unknown_names
             - missed_events
             - unordered_tables
@@ -12271,7 +12287,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
         type:
           type: string
           enum:
@@ -12324,6 +12340,7 @@ components:
             enum:
             - missing_old_values
             - missing_large_values
+            - shared_backfill
             - unknown_names
             - missed_events
             - unordered_tables
@@ -12470,6 +12487,7 @@ components:
             enum:
             - missing_old_values
             - missing_large_values
+            - shared_backfill
             - unknown_names
             - missed_events
             - unordered_tables
@@ -12477,7 +12495,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
         type:
           type: string
           enum:
@@ -12655,6 +12673,7 @@ components:
             enum:
             - missing_old_values
             - missing_large_values
+            - shared_backfill
             - unknown_names
             - missed_events
             - unordered_tables
@@ -12662,7 +12681,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
       additionalProperties: false
       required:
       - name
@@ -12822,6 +12841,7 @@ components:
             enum:
             - missing_old_values
             - missing_large_values
+            - shared_backfill
             - unknown_names
             - missed_events
             - unordered_tables
@@ -12829,7 +12849,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
         type:
           type: string
           enum:
@@ -13375,6 +13395,7 @@ components:
           enum:
           - missing_old_values
           - missing_large_values
+          - shared_backfill
           - unknown_names
           - missed_events
           - unordered_tables
@@ -14194,6 +14215,7 @@ components:
             enum:
             - missing_old_values
             - missing_large_values
+            - shared_backfill
             - unknown_names
             - missed_events
             - unordered_tables
@@ -14370,6 +14392,7 @@ components:
             enum:
             - missing_old_values
             - missing_large_values
+            - shared_backfill
             - unknown_names
             - missed_events
             - unordered_tables
@@ -14377,7 +14400,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Null restores the default."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Null restores the default."
       additionalProperties: true
       description: It may also have the settings of the sink's type. Null restores the default of one.
     SinkGap:
@@ -14948,7 +14971,7 @@ components:
         group:
           type: string
           pattern: "^([A-Za-z0-9_-]{1,80}|[A-Za-z0-9_-]{1,75}[.](fifo|standard))$"
-          description: "The only group that gets the rows. Without it, all that select the table get them."
+          description: "The only group that gets the rows. Without it, all that select the table get them, which needs `accept` if they are several."
         where:
           type: string
           maxLength: 4096
@@ -14962,6 +14985,22 @@ components:
         paced:
           type: boolean
           description: "Adds rows only as quickly as `group` takes them, so that new changes do not wait behind them. It has no effect for a sink. The default is `false`."
+        accept:
+          type: array
+          items:
+            type: string
+            enum:
+            - missing_old_values
+            - missing_large_values
+            - shared_backfill
+            - unknown_names
+            - missed_events
+            - unordered_tables
+            - shared_target
+            - unordered_destination
+            - destination_rules
+            - time_zone
+          description: "With `shared_backfill`, several consumers may get the rows."
       required:
       - table
       additionalProperties: false
@@ -15531,6 +15570,7 @@ components:
             enum:
             - missing_old_values
             - missing_large_values
+            - shared_backfill
             - unknown_names
             - missed_events
             - unordered_tables
@@ -15619,6 +15659,7 @@ components:
             enum:
             - missing_old_values
             - missing_large_values
+            - shared_backfill
             - unknown_names
             - missed_events
             - unordered_tables
@@ -16401,6 +16442,7 @@ components:
             enum:
             - missing_old_values
             - missing_large_values
+            - shared_backfill
             - unknown_names
             - missed_events
             - unordered_tables
@@ -16666,6 +16708,7 @@ components:
             enum:
             - missing_old_values
             - missing_large_values
+            - shared_backfill
             - unknown_names
             - missed_events
             - unordered_tables
@@ -16673,7 +16716,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Null restores the default."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Null restores the default."
       additionalProperties: false
     Webhooks:
       type: object

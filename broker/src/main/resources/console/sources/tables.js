@@ -72,7 +72,10 @@ const ExcludeColumn = component(({source, name, columns}) => {
 const Backfill = component(({source, name}) => {
     const [group, setGroup] = useState('');
     const preview = useQuery(actions.previewBackfill(source.stream, name));
-    const action = actions.startBackfill(source.name, name, group || undefined);
+    const start = actions.startBackfill(source.name, name, group === '*' ? undefined : group || undefined);
+    const action = group === '*'
+        ? {...start, command: [...start.command, '--accept', 'shared_backfill'], body: {...start.body, accept: ['shared_backfill']}}
+        : start;
     return actionForm({action, label: 'Start the backfill', done: () => 'The backfill has started.', next: () => amend({tab: 'backfills'})},
         h('p', 'Each existing row becomes an event with the action read, between the live changes. '
             + 'If only one group or webhook gets the rows, they come at its pace, so that new changes do not wait behind them.'),
@@ -80,7 +83,8 @@ const Backfill = component(({source, name}) => {
             const all = [...groups, ...webhooks];
             return all.length === 0 ? notice('info', 'No group selects these rows, so they are only stored.') : Select({
                 label: 'Who gets the rows', value: group, onChange: setGroup,
-                options: [['', `All: ${listed(all)}`], ...all.map((one) => /** @type {[string, string]} */ ([one, `Only ${one}`]))],
+                options: [['', 'Choose who needs them'], ...all.map((one) => /** @type {[string, string]} */ ([one, `Only ${one}`])),
+                    ['*', `All: ${listed(all)}`]],
             });
         }));
 });

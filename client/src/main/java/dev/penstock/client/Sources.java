@@ -198,6 +198,12 @@ public final class Sources {
         return start(source, Map.of(), table, where, rowsPerSecond);
     }
 
+    /** Like {@link #backfillAll}, which is refused if several groups, webhooks or sinks would get the rows. Here they all get them. */
+    public List<Backfill> backfillShared(
+            String source, String table, @Nullable String where, @Nullable Integer rowsPerSecond) {
+        return start(source, Map.of("accept", List.of("shared_backfill")), table, where, rowsPerSecond);
+    }
+
     /** Like {@link #backfillAll}, but only this group or webhook gets the rows. */
     public List<Backfill> backfillForGroup(
             String source, String group, String table, @Nullable String where, @Nullable Integer rowsPerSecond) {

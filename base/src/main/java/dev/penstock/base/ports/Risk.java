@@ -8,6 +8,8 @@ public enum Risk {
     MISSING_OLD_VALUES,
     /** The reader cannot do without a large value that an update lacks. */
     MISSING_LARGE_VALUES,
+    /** A backfill that names no consumer sends the existing rows to several. */
+    SHARED_BACKFILL,
     /** It names a table or a column that is misspelt or not published. */
     UNKNOWN_NAMES,
     /** Its filter or its mode leaves out events that it seems to select. */

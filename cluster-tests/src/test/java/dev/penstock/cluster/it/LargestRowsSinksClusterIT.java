@@ -61,7 +61,7 @@ class LargestRowsSinksClusterIT {
                 // These events lack the large values, which the sinks read from their indexes or from the source.
                 createCopy(client, copies, "public");
                 source.execute("update large set n = 1 where id = 2", "update large set id = 7 where id = 4");
-                client.sources().backfill("main", "public.large", "id = 3", 1_000);
+                client.sources().backfillShared("main", "public.large", "id = 3", 1_000);
                 sinks.awaitSettled(9, TIMEOUT);
 
                 assertThat(sinks.deadLetters())

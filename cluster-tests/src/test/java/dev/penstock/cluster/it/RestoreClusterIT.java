@@ -68,7 +68,7 @@ class RestoreClusterIT extends OnBackedUpCluster {
         loseAllAheadOfTheBackup(true);
 
         restorePausedAndResume();
-        client.sources().backfill(STREAM, "public.stock", null, 100_000);
+        client.sources().backfillShared(STREAM, "public.stock", null, 100_000);
 
         awaitEverybodyHas(committed());
         assertThat(consumer.sawGap || reader.sawGap).isFalse();
@@ -84,7 +84,7 @@ class RestoreClusterIT extends OnBackedUpCluster {
         awaitAlerts(alerts -> alerts.contains("slot_advanced") && alerts.contains("sink_gap"));
         client.sources().takeSlot(STREAM);
         client.sources().acceptGap(STREAM, true);
-        client.sources().backfill(STREAM, "public.stock", null, 100_000);
+        client.sources().backfillShared(STREAM, "public.stock", null, 100_000);
 
         awaitEverybodyHas(
                 committed().stream().filter(change -> !unread.contains(change)).toList());
@@ -116,7 +116,7 @@ class RestoreClusterIT extends OnBackedUpCluster {
         start(noGap);
         writeAndHandle();
         offsetInBackup = offset;
-        client.sources().backfill(STREAM, "public.stock", null, 20);
+        client.sources().backfillShared(STREAM, "public.stock", null, 20);
         penstock("backup", "create", target());
         writeAndHandle();
         int reads = reader.reads;

@@ -1,5 +1,6 @@
 package dev.penstock.broker.cli.sources;
 
+import dev.penstock.base.ports.Risk;
 import dev.penstock.broker.cli.common.ClientCommand;
 import dev.penstock.broker.cli.common.CommandFailed;
 import dev.penstock.broker.cli.common.ConfirmOption;
@@ -76,7 +77,7 @@ public final class BackfillCommand extends ParentCommand {
             name = "start",
             description = {
                 "Starts a backfill, and returns at once unless --wait is given.",
-                "It first names the groups and webhooks that will get the rows, and asks at a terminal."
+                "Without --group it asks a person at a terminal, and refuses a script if several consumers would get the rows."
             },
             footer = {
                 "",
@@ -117,6 +118,13 @@ public final class BackfillCommand extends ParentCommand {
                         + " do not wait behind them. It has no effect for a sink.")
         private boolean paced;
 
+        @Option(
+                names = "--accept",
+                paramLabel = "RISK",
+                split = ",",
+                description = "shared_backfill: all consumers that select the table get the rows.")
+        private List<String> accepted = List.of();
+
         @Option(names = "--wait", description = "Show the progress, and return when the backfill has ended.")
         private boolean waits;
 
@@ -128,6 +136,9 @@ public final class BackfillCommand extends ParentCommand {
             if (paced && group == null) {
                 throw new CommandFailed(
                         ExitCode.USAGE, "--paced needs the group whose pace the backfill follows", "add --group NAME");
+            }
+            if (!accepted.stream().allMatch(Risk.SHARED_BACKFILL.word()::equals)) {
+                throw new CommandFailed(ExitCode.USAGE, "expected shared_backfill for --accept", "");
             }
             String name = source();
             List<Backfill> started = start(name);
@@ -147,8 +158,9 @@ public final class BackfillCommand extends ParentCommand {
                         ? client().backfillPaced(source, group, table, where, rate)
                         : client().backfillForGroup(source, group, table, where, rate);
             }
-            BackfillNotice.ofTable(session, consent, source, table);
-            return client().backfillAll(source, table, where, rate);
+            return !accepted.isEmpty() || BackfillNotice.isConfirmed(session, consent, source, table)
+                    ? client().backfillShared(source, table, where, rate)
+                    : client().backfillAll(source, table, where, rate);
         }
 
         private Backfill await(String source, Backfill started) {

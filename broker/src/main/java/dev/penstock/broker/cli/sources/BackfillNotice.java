@@ -9,21 +9,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Names the groups and webhooks that get the rows of a backfill before it starts, and asks a person at a terminal. */
-public final class BackfillNotice {
+/** Asks a person at a terminal before a backfill for all groups starts, and names those that get its rows. */
+final class BackfillNotice {
 
     private static final int MAX_NAMED_TABLES = 3;
 
     private BackfillNotice() {}
 
-    static void ofTable(Session session, ConfirmOption consent, String source, String table) {
+    /** Returns true if a person has seen the recipients and agreed. Fails if the person does not agree. */
+    static boolean isConfirmed(Session session, ConfirmOption consent, String source, String table) {
+        if (!consent.willAsk()) {
+            return false;
+        }
         Optional<String> warning = preview(() -> session.client().sources().previewBackfill(source, table))
                 .flatMap(BackfillNotice::warning);
-        if (consent.willAsk()) {
-            warning.ifPresent(consent::ask);
-        } else {
-            warning.ifPresent(text -> session.err().println("warning: " + text.replaceAll("\\p{Cntrl}", "?")));
-        }
+        warning.ifPresent(consent::ask);
+        return warning.isPresent();
     }
 
     /** Empty if the source is unknown, which the next request reports. */

@@ -1,6 +1,9 @@
 package dev.penstock.broker.features.sources;
 
 import dev.penstock.base.kinds.ConsumerKind;
+import dev.penstock.base.ports.Hazard;
+import dev.penstock.base.ports.Refused;
+import dev.penstock.base.ports.Risk;
 import dev.penstock.broker.engine.planning.GroupFilter;
 import dev.penstock.broker.engine.settings.GroupEnd;
 import dev.penstock.broker.http.bind.Doc;
@@ -18,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The groups and webhooks whose filters can select the rows of a backfill, each sorted by name.
@@ -30,6 +34,19 @@ public record BackfillRecipients(
         @Safe List<String> groups, @Safe List<String> webhooks) {
 
     public static final BackfillRecipients NONE = new BackfillRecipients(List.of(), List.of());
+
+    /** Throws {@link Refused} if they are several, because a request that names nobody is seldom meant for all of them. */
+    public void requireOne(List<Risk> accepted) {
+        List<String> all = Stream.concat(webhooks.stream(), groups.stream()).toList();
+        if (all.size() > 1 && !accepted.contains(Risk.SHARED_BACKFILL)) {
+            throw Refused.of(List.of(new Hazard(
+                    Risk.SHARED_BACKFILL,
+                    "each of these would get the existing rows: " + String.join(", ", all),
+                    "",
+                    "Name the one that needs them in 'group' (--group NAME)",
+                    List.of())));
+        }
+    }
 
     static BackfillRecipients of(MachineView view, int streamId, List<String> tables) {
         List<TableName> names = tables.stream().map(TableName::parse).toList();

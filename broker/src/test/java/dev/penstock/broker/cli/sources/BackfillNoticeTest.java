@@ -63,11 +63,15 @@ class BackfillNoticeTest extends OnFakeApi {
     }
 
     @Test
-    void shouldWarnAScriptAndGoOn() {
-        CliRun run = run("backfill", "start", "t1.orders", "--source", "main");
+    void shouldAcceptSeveralRecipientsOnlyIfAPersonOrTheOptionSaysSo() {
+        run("backfill", "start", "t1.orders", "--source", "main", "--yes");
+        run("backfill", "start", "t1.orders", "--source", "main", "--accept", "shared_backfill");
+        answering("y", "backfill start t1.orders --source main");
 
-        assertThat(run.exitCode()).isZero();
-        assertThat(run.err().replaceAll("\\s+", " ")).contains(NAMES);
+        assertThat(api.asked())
+                .filteredOn(request -> request.startsWith(START))
+                .map(request -> request.contains("shared_backfill"))
+                .containsExactly(false, true, true);
     }
 
     @Test

@@ -190,7 +190,9 @@ class QuotedRowsIT {
                 .execute(
                         "grant select on notes to " + TestCluster.ROLE,
                         "insert into notes values (1, '" + VALUE + "')");
-        post("/v1/sources/main/backfills", "{'table':'public.notes','where':'note::int > 0'}");
+        post(
+                "/v1/sources/main/backfills",
+                "{'table':'public.notes','where':'note::int > 0','accept':['shared_backfill']}");
         for (String sink : sinks) {
             await(sink)
                     .atMost(TIMEOUT)

@@ -328,7 +328,11 @@ class OpenApiIT {
         if (example.name().equals("started")) {
             return;
         }
-        String id = JSON.readTree(send("POST", all, ADMIN, "{\"table\":\"public.orders\",\"rows_per_second\":1}")
+        String id = JSON.readTree(send(
+                                "POST",
+                                all,
+                                ADMIN,
+                                "{\"table\":\"public.orders\",\"rows_per_second\":1,\"accept\":[\"shared_backfill\"]}")
                         .body())
                 .get("id")
                 .asText();

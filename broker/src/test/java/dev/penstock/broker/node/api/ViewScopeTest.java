@@ -135,7 +135,9 @@ class ViewScopeTest {
     void shouldWithholdConditions() throws IOException {
         post("/v1/groups", "{'name':'x','filter':{'where':'record.id == 777001'}}");
         post("/v1/groups", "{'name':'y','filter':{'where':'record.id == 777002'}}");
-        post("/v1/sources/main/backfills", "{'table':'public.items','where':'id = 777003'}");
+        post(
+                "/v1/sources/main/backfills",
+                "{'table':'public.items','where':'id = 777003','accept':['shared_backfill']}");
 
         assertThat(get(MIXED, "/v1/groups").toString()).contains("777001").doesNotContain("777002");
         assertThat(get(VIEWER, "/v1/groups/x").toString())

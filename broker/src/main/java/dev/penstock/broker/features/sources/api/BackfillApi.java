@@ -4,6 +4,7 @@ import static dev.penstock.broker.features.sources.api.SourceRequests.command;
 import static dev.penstock.broker.features.sources.api.SourceRequests.ofSource;
 
 import dev.penstock.base.ports.ErrorCode;
+import dev.penstock.base.ports.Risk;
 import dev.penstock.broker.features.sources.BackfillRecipients;
 import dev.penstock.broker.features.sources.BackfillService;
 import dev.penstock.broker.features.sources.MissedBackfills;
@@ -41,7 +42,8 @@ public final class BackfillApi {
             @Doc("`schema.table`, or a pattern such as `tenant_*.orders`. A name with `.` or `*` needs double quotes.")
             String table,
 
-            @Doc("The only group that gets the rows. Without it, all that select the table get them.")
+            @Doc(
+                    "The only group that gets the rows. Without it, all that select the table get them, which needs `accept` if they are several.")
             @As(GroupNames.OfGroup.class)
             Optional<String> group,
 
@@ -54,7 +56,10 @@ public final class BackfillApi {
             @Doc(
                     "Adds rows only as quickly as `group` takes them, so that new changes do not wait behind them. It has no effect for a sink.")
             @Default("false")
-            boolean paced) {}
+            boolean paced,
+
+            @Doc("With `shared_backfill`, several consumers may get the rows.")
+            Optional<List<Risk>> accept) {}
 
     record BackfillPath(@As(SourceRequests.Name.class) String source, long backfill) {}
 
@@ -76,7 +81,7 @@ public final class BackfillApi {
                         .body(StartBackfillRequest.class)
                         .returns(200, Backfill.class, "The same backfill already runs.")
                         .returns(201, Backfill.class, "The backfill is queued.")
-                        .fails(ErrorCode.BACKFILL_EXISTS, ErrorCode.UNKNOWN_GROUP)
+                        .fails(ErrorCode.BACKFILL_EXISTS, ErrorCode.UNKNOWN_GROUP, ErrorCode.RISK_NOT_ACCEPTED)
                         .handle(call -> start(call.parameters().source(), call.body())),
                 ofSource("GET", "/backfills", Access.monitor())
                         .named("listBackfills", "List the backfills of a source, sorted by number.")
@@ -120,11 +125,10 @@ public final class BackfillApi {
         }
         return readers.read(() -> {
                     List<String> tables = tables(backfills, source, table);
+                    BackfillRecipients recipients = backfills.recipients(source, tables);
+                    recipients.requireOne(request.accept().orElse(List.of()));
                     return new Plan(
-                            tables,
-                            backfills.recipients(source, tables),
-                            backfills.list(source),
-                            backfills.missed(source, tables, where));
+                            tables, recipients, backfills.list(source), backfills.missed(source, tables, where));
                 })
                 .thenCompose(plan -> backfills
                         .startEach(source, plan.tables(), where, rate, plan.known(), plan.missed())

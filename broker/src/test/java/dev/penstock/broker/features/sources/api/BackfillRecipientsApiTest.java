@@ -24,6 +24,7 @@ class BackfillRecipientsApiTest extends OnTestNode {
     private static final String ITEMS = "'filter':{'tables':['public.items']}";
     private static final String OF_ITEMS = "{\"groups\":[\"all\",\"by-value\"],\"webhooks\":[\"items-hook\"]}";
 
+    private static final String FOR_ALL = ",'accept':['shared_backfill']}";
     private static final String NOBODY = "{\"groups\":[],\"webhooks\":[]}";
 
     private JsonNode post(int status, String path, String body) throws IOException {
@@ -79,8 +80,18 @@ class BackfillRecipientsApiTest extends OnTestNode {
     }
 
     @Test
+    void shouldRefuseABackfillThatNamesNoneOfThem() throws IOException {
+        JsonNode refusal = post(400, BACKFILLS, "{'table':'items'}");
+
+        assertThat(refusal.at("/risks/0/risk").asText()).isEqualTo("shared_backfill");
+        assertThat(refusal.get("detail").asText()).contains("items-hook, all, by-value", "--group");
+        assertThat(backfills()).isEmpty();
+    }
+
+    @Test
     void shouldNameThemWhenABackfillStarts() throws IOException {
-        assertThat(post(201, BACKFILLS, "{'table':'items'}").get("recipients")).hasToString(OF_ITEMS);
+        assertThat(post(201, BACKFILLS, "{'table':'items'" + FOR_ALL).get("recipients"))
+                .hasToString(OF_ITEMS);
     }
 
     @Test
@@ -109,22 +120,22 @@ class BackfillRecipientsApiTest extends OnTestNode {
 
     @Test
     void shouldStartEachTableOfAPatternAndLetARunningOneGoOn() throws IOException {
-        post(201, BACKFILLS, "{'table':'items'}");
+        post(201, BACKFILLS, "{'table':'items'" + FOR_ALL);
         node.stored
                 .append(new BackfillCommand.BackfillChunk(1, 1, 0, new byte[] {1}, 200, 1_000, false, new byte[0]))
                 .join();
 
-        JsonNode started = post(201, BACKFILLS, "{'table':'*.*'}");
+        JsonNode started = post(201, BACKFILLS, "{'table':'*.*'" + FOR_ALL);
 
         assertThat(started.get("backfills").findValuesAsText("id")).containsExactly("2", "1");
         assertThat(started.at("/recipients/webhooks")).hasToString("[\"items-hook\",\"log-hook\"]");
-        post(200, BACKFILLS, "{'table':'*.*'}");
+        post(200, BACKFILLS, "{'table':'*.*'" + FOR_ALL);
         assertThat(backfills().findValuesAsText("state")).containsExactly("running", "running");
     }
 
     @Test
     void shouldGiveEachTableOfAPatternTheConditionAndTheRate() throws IOException {
-        post(201, BACKFILLS, "{'table':'*.*','where':'id > 5','rows_per_second':7}");
+        post(201, BACKFILLS, "{'table':'*.*','where':'id > 5','rows_per_second':7" + FOR_ALL);
 
         assertThat(backfills().findValuesAsText("where")).containsExactly("id > 5", "id > 5");
         assertThat(backfills().findValuesAsText("rows_per_second")).containsExactly("7", "7");
@@ -132,9 +143,9 @@ class BackfillRecipientsApiTest extends OnTestNode {
 
     @Test
     void shouldStartNoTableOfAPatternThatIsRefused() throws IOException {
-        post(201, BACKFILLS, "{'table':'items','where':'id > 5'}");
+        post(201, BACKFILLS, "{'table':'items','where':'id > 5'" + FOR_ALL);
 
-        post(409, BACKFILLS, "{'table':'*.*'}");
+        post(409, BACKFILLS, "{'table':'*.*'" + FOR_ALL);
         post(404, "/v1/sources/none/backfills", "{'table':'*.*'}");
         assertThat(post(400, BACKFILLS, "{'table':'tenant_*.orders'}").toString())
                 .contains("tenant_*.orders");

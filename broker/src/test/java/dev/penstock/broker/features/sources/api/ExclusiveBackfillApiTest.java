@@ -145,7 +145,7 @@ class ExclusiveBackfillApiTest extends OnTestNode {
 
         JsonNode created = post(201, "/v1/groups", group);
         post(201, BACKFILLS, "{'table':'orders','group':'other','where':'id > 5'}");
-        post(201, BACKFILLS, "{'table':'orders'}");
+        post(201, BACKFILLS, "{'table':'orders','accept':['shared_backfill']}");
         post(200, BACKFILLS, FOR_MINE);
         post(409, BACKFILLS, "{'table':'orders','group':'other'}");
         copy(1, true);
@@ -181,7 +181,7 @@ class ExclusiveBackfillApiTest extends OnTestNode {
 
     @Test
     void shouldBeginAgainOnlyForANewGroupThatLacksRowsAndKeepOthersWaiting() throws IOException {
-        String request = "{'table':'orders'}";
+        String request = "{'table':'orders','accept':['shared_backfill']}";
         post(201, "/v1/groups", "{'name':'old','filter':{'where':'record.id > 1'}}");
         post(201, BACKFILLS, request);
         copy(1, false);

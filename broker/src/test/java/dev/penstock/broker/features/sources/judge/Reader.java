@@ -85,7 +85,7 @@ final class Reader implements AutoCloseable {
                                     table(),
                                     wish.kind() == Kind.DOCUMENTS ? "" : ",'where':'" + Shop.BARRIER + "'",
                                     wish.audience() == Wish.Audience.SHARED
-                                            ? ""
+                                            ? ",'accept':['shared_backfill']"
                                             : ",'group':'" + name + "','paced':"
                                                     + (wish.audience() == Wish.Audience.PACED)));
         }
