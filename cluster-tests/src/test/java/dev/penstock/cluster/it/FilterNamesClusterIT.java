@@ -177,6 +177,7 @@ class FilterNamesClusterIT {
         client.createGroup(GroupSpec.named(schema + "-shops")
                 .inAnyOrder()
                 .ofTables(List.of("documents." + schema))
+                .inAnyOrder()
                 .from(StartAt.earliest()));
         Map<String, String> names = new HashMap<>(Map.of("orders", "orders", "status", "status", "pw", "pw"));
 

@@ -55,7 +55,10 @@ class HiddenColumnsClusterIT {
     }
 
     private GroupSpec group() {
-        return GroupSpec.named(schema).on(TestCluster.STREAM).ofTables(List.of(schema + ".*"));
+        return GroupSpec.named(schema)
+                .on(TestCluster.STREAM)
+                .ofTables(List.of(schema + ".*"))
+                .inAnyOrder();
     }
 
     private Transform hiding() {
