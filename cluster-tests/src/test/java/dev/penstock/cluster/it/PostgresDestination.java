@@ -23,7 +23,18 @@ final class PostgresDestination implements SinkDestination {
         String url = postgres.url();
         return List.of(
                 new Sink("copy", "postgres", Map.of("database", url, "create_tables", true)),
-                new Sink("audit", "postgres", Map.of("database", url, "create_tables", true, "write_mode", "audit")));
+                new Sink(
+                        "audit",
+                        "postgres",
+                        Map.of(
+                                "database",
+                                url,
+                                "create_tables",
+                                true,
+                                "write_mode",
+                                "audit",
+                                "accept",
+                                List.of("missing_old_values"))));
     }
 
     @Override
