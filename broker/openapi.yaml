@@ -10755,7 +10755,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
         type:
           type: string
           enum:
@@ -10916,7 +10916,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
         until:
           $ref: "#/components/schemas/Start"
           description: "The group gets only the events before this position. Until it has finished them, its `retention` is `hold` by default."
@@ -11109,7 +11109,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
         type:
           type: string
           enum:
@@ -11254,7 +11254,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
         type:
           type: string
           enum:
@@ -11398,7 +11398,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
         type:
           type: string
           enum:
@@ -11549,7 +11549,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
         type:
           type: string
           enum:
@@ -11706,7 +11706,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
         type:
           type: string
           enum:
@@ -11847,7 +11847,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
         type:
           type: string
           enum:
@@ -12026,7 +12026,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
         type:
           type: string
           enum:
@@ -12164,7 +12164,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
         type:
           type: string
           enum:
@@ -12287,7 +12287,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
         type:
           type: string
           enum:
@@ -12495,7 +12495,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
         type:
           type: string
           enum:
@@ -12681,7 +12681,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
       additionalProperties: false
       required:
       - name
@@ -12849,7 +12849,7 @@ components:
             - unordered_destination
             - destination_rules
             - time_zone
-          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], none."
+          description: "Risks to run on purpose, which are otherwise refused: missing_old_values, missing_large_values, shared_backfill, unknown_names, missed_events, unordered_tables, shared_target, unordered_destination, destination_rules, time_zone. Default: [], no risk."
         type:
           type: string
           enum:

@@ -62,7 +62,8 @@ class PenstockCommandTest {
     @Test
     void shouldShowExamplesThatCanBeCopied() {
         assertThat(CliRun.of(home, "groups", "create", "--help").out().lines())
-                .contains("Example: penstock groups create big --table public.orders --where 'record.amount > 100'");
+                .contains(
+                        "Example: penstock groups create big --table public.orders --action insert --where 'record.amount > 100'");
     }
 
     @Test

@@ -31,7 +31,7 @@ public final class AcceptedRisks {
                                     AcceptedRisks::write)
                             .withLabel("RISK"),
                     "Risks to run on purpose, which are otherwise refused: " + WORDS + ".")
-            .byDefault(Set.of(), "none")
+            .byDefault(Set.of(), "no risk")
             .as(Setting.OptionForm.SPLIT)
             .safe();
 

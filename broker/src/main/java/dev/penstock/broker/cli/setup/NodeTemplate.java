@@ -100,10 +100,9 @@ public final class NodeTemplate {
 
     /** Returns whether the HTTP port has the files of {@code init}, with a certificate of this authority. */
     public boolean hasHttpCertificateOf(Path authority) {
-        JsonNode tls = settings.at("/http/tls");
         try {
-            return tls.path("certificate_file").asText().equals(CertificateFiles.HTTP_CERTIFICATE)
-                    && tls.path("key_file").asText().equals(CertificateFiles.HTTP_KEY)
+            return settings.at("/http/tls/certificate_file").asText().equals(CertificateFiles.HTTP_CERTIFICATE)
+                    && settings.at("/http/tls/key_file").asText().equals(CertificateFiles.HTTP_KEY)
                     && PemFiles.certificates(file.resolveSibling(CertificateFiles.HTTP_CERTIFICATE))
                             .getFirst()
                             .getIssuerX500Principal()
