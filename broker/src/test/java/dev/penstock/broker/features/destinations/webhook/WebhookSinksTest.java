@@ -133,6 +133,23 @@ class WebhookSinksTest {
     }
 
     @Test
+    void shouldRepeatNoIdToAnEndpointThatCanAcceptAPartOfABatch() {
+        webhooks.status = 422;
+        create(Webhook.Format.NATIVE, 5);
+        webhooks.events.insert(Events.ORDERS, 1);
+        EndpointRequest first = next();
+
+        await().atMost(Duration.ofSeconds(30)).until(() -> {
+            webhooks.log.advance(5_000);
+            return !webhooks.requests.isEmpty();
+        });
+
+        EndpointRequest second = next();
+        assertThat(second.body()).isEqualTo(first.body());
+        assertThat(header(second, "webhook-id")).isNotEqualTo(header(first, "webhook-id"));
+    }
+
+    @Test
     void shouldDisableAnEndpointThatIsGoneAndGoOnWhereItStood() {
         webhooks.status = 410;
         create(Webhook.Format.NATIVE, 1);

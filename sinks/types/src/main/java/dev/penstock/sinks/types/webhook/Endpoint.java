@@ -13,16 +13,14 @@ import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.TraceHeaders;
 import dev.penstock.sinks.types.spi.SinkConfig;
 import dev.penstock.sinks.types.webhook.WebhookBody.Framing;
-import dev.penstock.storage.codec.Digests;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * The URL, headers and decrypted secrets for the requests of a webhook. Printing one never shows them.
@@ -49,9 +47,6 @@ record Endpoint(
         MessageShape shape,
         EventRoutes routes,
         boolean isAlwaysInData) {
-
-    /** The id of a batch has this many bytes of a digest. */
-    private static final int DIGEST_BYTES = 8;
 
     /** A webhook that is tested before it is saved may have no secret, and then signs with one that nobody knows. */
     static Endpoint of(SinkConfig config) {
@@ -106,15 +101,16 @@ record Endpoint(
         return isWrapped() ? WebhookBody.cloudEvents(source, events, framing) : WebhookBody.events(events, framing);
     }
 
-    /** The id of several events has a digest of all, because a receiver that ignores known ids must not miss an event. */
-    private static String idOf(List<SinkEvent> events) {
+    /**
+     * An endpoint that takes batches can respond with success and name events in {@code failed}. If it ignores known ids, it would then miss
+     * these events, so each of its requests has a new id.
+     */
+    private String idOf(List<SinkEvent> events) {
         String first = events.get(0).id();
-        if (events.size() == 1) {
-            return first;
-        }
-        String all = events.stream().map(SinkEvent::id).collect(Collectors.joining(" "));
-        byte[] digest = Digests.sha256().digest(all.getBytes(StandardCharsets.US_ASCII));
-        return first + "_" + HexFormat.of().formatHex(digest, 0, DIGEST_BYTES);
+        return batchSize > 1
+                ? first + "_"
+                        + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong())
+                : first;
     }
 
     /** Returns what the event adds to the body of a batch, with the comma or bracket after it. */
