@@ -13,6 +13,8 @@ import dev.penstock.broker.cli.node.ApplyAtStart;
 import dev.penstock.broker.http.RawClient;
 import dev.penstock.broker.http.TestNode;
 import dev.penstock.broker.http.route.OwnRequests;
+import dev.penstock.storage.model.GroupChange;
+import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.QueueConfig;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -264,13 +266,29 @@ class ResourceCommandsTest {
                     {"name":"007","start":{"offset":0},"filter":{"tables":["b.b","a.a","b.b"]}}""");
             client.call("POST", "/v1/keys", TestNode.ADMIN, "{\"id\":\"null\",\"scopes\":[\"send\",\"read:*\"]}");
             client.sqs("CreateQueue", TestNode.ADMIN, """
-                    {"QueueName":"jobs.fifo","Attributes":{"DelaySeconds":"7","KmsMasterKeyId":"k"},"tags":{"<<":"","~":"1"}}""");
+                    {"QueueName":"jobs.fifo","Attributes":{"DelaySeconds":"7","DeduplicationScope":"messageGroup"},"tags":{"<<":"","~":"1"}}""");
         }
 
         String exported = cluster.run("export").out();
 
-        assertThat(exported).contains("\"007\"", "\"null\"", "delay: 7s", "KmsMasterKeyId: k");
+        assertThat(exported).contains("\"007\"", "\"null\"", "delay: 7s", "DeduplicationScope: messageGroup");
         cluster.assertUnchangedBy(exported);
+    }
+
+    @Test
+    void shouldRefuseAKeyOfKmsUnlessTheQueueHasIt() throws IOException {
+        String queue = "queues: [{name: jobs, delay: 3s, attributes: {KmsMasterKeyId: k}}]";
+        assertThat(cluster.with(queue, "apply").err()).contains("cannot encrypt a queue");
+        cluster.apply("queues: [{name: jobs}]");
+        GroupParts key = GroupParts.ofAttributes(Map.of("KmsMasterKeyId", "k"));
+        cluster.groups
+                .service
+                .update("jobs", new GroupChange.Builder().build(), stored -> key)
+                .join();
+
+        cluster.apply(queue);
+
+        cluster.assertUnchangedBy(queue);
     }
 
     @Test

@@ -22,13 +22,13 @@ import java.util.stream.Stream;
 /** A node in memory with the real types of sinks, and the commands of a user who keeps its resources in a file. */
 final class ResourceNode implements AutoCloseable {
 
+    final InMemoryGroups groups = new InMemoryGroups();
     final TestNode node;
     final Map<String, String> environment = new HashMap<>();
     final Path file;
     private final Path home;
 
     ResourceNode(Path home) throws IOException {
-        InMemoryGroups groups = new InMemoryGroups();
         groups.sinkTypes = SinkTypes.ALL;
         groups.log
                 .submit(List.of(new RetentionCommand.SetDefaultDiskShare(0, true)))

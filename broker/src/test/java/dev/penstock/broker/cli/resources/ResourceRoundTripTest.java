@@ -91,7 +91,7 @@ class ResourceRoundTripTest {
             streams | name: main, retention: {} | retention: {time: 36h, bytes: 1GB} | retention: {time: 7d, hold_bytes: 2GiB, disk_share: 50}
             groups | name: '%s', accept: [missed_events, unknown_names] | mode: rows | ordering: key, key_columns: {'t_*.a': [b, a]} | start: earliest | dead_letter_group: dead
             groups | name: '%s', accept: [unknown_names] | filter: {tables: [public.*, audit.log], actions: [update, insert]} | filter: {where: "record.a == '#'"}
-            queues | name: '%s' | ordering: key, content_based_deduplication: true | attributes: {KmsMasterKeyId: k} | attributes: {SqsManagedSseEnabled: true}
+            queues | name: '%s' | ordering: key, content_based_deduplication: true | attributes: {KmsDataKeyReusePeriodSeconds: 60} | attributes: {SqsManagedSseEnabled: true}
             webhooks | name: '%s', url: 'http://127.0.0.1:1/a' | secret: {env: SECRET} | headers: {X-A: 1, x_a: {env: SECRET}} | proxy: none
             webhooks | name: '%s', url: 'http://127.0.0.1:1/b' | path: "'/' + id" | envelope: data | event_headers: {X-Id: id} | transform: {format: row} | filter: {actions: [read]}
             sinks | name: '%s', type: kafka, brokers: ['127.0.0.1:1'], create_topics: true | sasl: plain, user: me, password: {env: SECRET} | topic: "'t'"

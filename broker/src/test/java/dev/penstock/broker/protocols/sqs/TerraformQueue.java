@@ -52,11 +52,11 @@ final class TerraformQueue {
                         request.queueName("tf-other").attributes(Map.of(QueueAttributeName.REDRIVE_POLICY, redrive))))
                 .hasMessageContaining("RedriveAllowPolicy attribute prevents you");
 
+        assertThatThrownBy(() -> standard.set(Map.of(QueueAttributeName.KMS_MASTER_KEY_ID, "alias/aws/sqs")))
+                .hasMessageContaining("cannot encrypt a queue");
         standard.set(Map.of(
                 QueueAttributeName.VISIBILITY_TIMEOUT, "60",
-                QueueAttributeName.SQS_MANAGED_SSE_ENABLED, "false",
-                QueueAttributeName.KMS_MASTER_KEY_ID, "alias/aws/sqs",
-                QueueAttributeName.KMS_DATA_KEY_REUSE_PERIOD_SECONDS, "300"));
+                QueueAttributeName.SQS_MANAGED_SSE_ENABLED, "false"));
         standard.retag(List.of("env"), Map.of("team", "search"));
         standard.set(Map.of(QueueAttributeName.REDRIVE_POLICY, ""));
         standard.set(Map.of(QueueAttributeName.POLICY, ""));

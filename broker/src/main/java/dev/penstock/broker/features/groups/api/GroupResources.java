@@ -21,6 +21,7 @@ import dev.penstock.storage.model.GroupParts;
 import dev.penstock.storage.model.QueueConfig;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /** The section {@code groups} or {@code queues} of a resource file. */
@@ -103,6 +104,11 @@ public record GroupResources(Kind kind, GroupService groups, ConsumerResources c
         checks.attempt("attributes", () -> {
             var unused = sqs.attributes().apply(texts(group, "attributes"), ordered);
         });
+        String key = kmsKey(group);
+        checks.require(
+                key.isEmpty() || change.before().map(GroupResources::kmsKey).equals(Optional.of(key)),
+                "attributes",
+                SqsRules.NO_KMS);
         if (kind == Kind.QUEUE) {
             checks.require(
                     config.mode() == GroupConfig.Mode.CHANGES, "mode", "expected changes, because a queue has no rows");
@@ -117,6 +123,10 @@ public record GroupResources(Kind kind, GroupService groups, ConsumerResources c
                     "the tag " + PulseMark.TAG + " is reserved for the streams of Prisma Pulse");
             consumers.checkRisks(change, config, checks);
         }
+    }
+
+    private static String kmsKey(Resource group) {
+        return group.members().path("attributes").path(SqsRules.KMS_KEY).asText("");
     }
 
     @Override

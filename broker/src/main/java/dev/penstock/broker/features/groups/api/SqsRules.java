@@ -12,4 +12,10 @@ import java.util.function.UnaryOperator;
 public record SqsRules(
         long maxWaitMillis,
         UnaryOperator<Map<String, String>> tags,
-        BiFunction<Map<String, String>, Boolean, Map<String, String>> attributes) {}
+        BiFunction<Map<String, String>, Boolean, Map<String, String>> attributes) {
+
+    public static final String KMS_KEY = "KmsMasterKeyId";
+
+    public static final String NO_KMS = "Penstock cannot encrypt a queue with a key of KMS. Leave " + KMS_KEY
+            + " out, and encrypt the disks of the nodes and of Postgres";
+}

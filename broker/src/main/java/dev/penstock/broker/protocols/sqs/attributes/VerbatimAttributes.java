@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.penstock.broker.features.groups.api.RedriveAllowPolicy;
 import dev.penstock.broker.features.groups.api.RedriveAllowPolicy.Permission;
+import dev.penstock.broker.features.groups.api.SqsRules;
 import dev.penstock.broker.http.HttpFailure;
 import dev.penstock.broker.http.Json;
 import dev.penstock.broker.protocols.sqs.SqsFailure;
@@ -17,13 +18,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Attributes of a queue that are stored and returned as they were set, such as Policy and KmsMasterKeyId. Two have an
+ * Attributes of a queue that are stored and returned as they were set, such as Policy. Two have an
  * effect: RedriveAllowPolicy, and DeduplicationScope. A default is not stored. Stateless.
  */
 public final class VerbatimAttributes {
 
     private static final String SSE = "SqsManagedSseEnabled";
-    private static final String KMS_KEY = "KmsMasterKeyId";
+    private static final String KMS_KEY = SqsRules.KMS_KEY;
     private static final String KMS_PERIOD = "KmsDataKeyReusePeriodSeconds";
     private static final String POLICY = "Policy";
     private static final String SCOPE = SqsAttributes.DEDUPLICATION_SCOPE;
@@ -58,6 +59,13 @@ public final class VerbatimAttributes {
         checkThroughput(SqsAttributes.changed(stored, change));
         change.entrySet().removeIf(one -> isSame(one.getValue(), stored.getOrDefault(one.getKey(), "")));
         return change;
+    }
+
+    /** Throws {@link SqsFailure} if a change from {@link #takeFrom} sets a key. A queue that has one keeps it. */
+    public static void refuseNewKey(Map<String, String> change) {
+        if (!change.getOrDefault(KMS_KEY, "").isEmpty()) {
+            throw SqsFailure.invalidAttribute(KMS_KEY, SqsRules.NO_KMS + ".");
+        }
     }
 
     /** Adds them to the other attributes of a queue. */

@@ -130,6 +130,7 @@ public final class CreateQueue implements RouteHandler {
         String group = groupNames.get(0);
         Map<String, String> others = new TreeMap<>(wanted);
         SortedMap<String, String> verbatim = VerbatimAttributes.takeFrom(others, fifo, Map.of());
+        VerbatimAttributes.refuseNewKey(verbatim);
         return queues.deadLetterGroup(fifo, stream, group, wanted.getOrDefault(RedrivePolicy.NAME, ""))
                 .thenCompose(target -> {
                     GroupConfig config = RequestedAttributes.config(fifo, others, target);

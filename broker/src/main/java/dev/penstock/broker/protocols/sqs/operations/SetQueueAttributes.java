@@ -45,6 +45,7 @@ final class SetQueueAttributes implements RouteHandler {
             Exchange exchange, Queues.Queue queue, GroupDescription described, Map<String, String> wanted) {
         Map<String, String> others = new TreeMap<>(wanted);
         SortedMap<String, String> verbatim = VerbatimAttributes.takeFrom(others, queue.fifo(), described.attributes());
+        VerbatimAttributes.refuseNewKey(verbatim);
         return queues.deadLetterGroup(
                         queue.fifo(),
                         described.stream(),

@@ -91,6 +91,7 @@ class VerbatimAttributesTest extends OnTestNode {
             quoteCharacter = '`',
             value = {
                 "SqsManagedSseEnabled | 1 | InvalidAttributeValue | parameter SqsManagedSseEnabled.",
+                "KmsMasterKeyId | alias/aws/sqs | InvalidAttributeValue | cannot encrypt a queue",
                 "KmsDataKeyReusePeriodSeconds | 59 | InvalidAttributeValue | KmsDataKeyReusePeriodSeconds.",
                 "KmsDataKeyReusePeriodSeconds | 86401 | InvalidAttributeValue | KmsDataKeyReusePeriodSeconds.",
                 "DeduplicationScope | queue | InvalidAttributeName | only when FifoQueue is set to true.",
@@ -118,8 +119,10 @@ class VerbatimAttributesTest extends OnTestNode {
 
     @Test
     void shouldRefuseATextThatIsTooLong() throws IOException {
-        assertThat(create("new", "KmsMasterKeyId", "x".repeat(8_193)).text()).contains("at most 8192 characters");
-        assertThat(create("new", "KmsMasterKeyId", "x".repeat(8_192)).status()).isEqualTo(200);
+        String policy = "%-8192s".formatted("{\"Statement\":{\"Effect\":\"Deny\"}}");
+
+        assertThat(create("new", "Policy", policy + " ").text()).contains("at most 8192 characters");
+        assertThat(create("new", "Policy", policy).status()).isEqualTo(200);
     }
 
     @Test
