@@ -81,7 +81,14 @@ public final class SourceTableReader implements AutoCloseable {
             union all
             select 'NOT NULL on ' || pg_catalog.quote_ident(attname), 'NOT NULL ' || attname, cast(attname as text)
             from pg_catalog.pg_attribute, t where attrelid = t.oid and attnum > 0 and attnotnull
+            union all
+            select pg_catalog.quote_ident(conname), pg_catalog.concat('ON UPDATE ', confupdtype,
+              array(select attname from pg_catalog.pg_attribute where attrelid = t.oid and attnum = any (conkey) order by 1)), ''
+            from pg_catalog.pg_constraint, t where conrelid = t.oid and contype = 'f' and confupdtype not in ('a', 'r')
             """;
+
+    /** Begins the definition of a foreign key that changes its rows when the key of their parent changes. */
+    public static final String ON_UPDATE = "ON UPDATE ";
 
     /** A commit is sent a moment before other sessions see it. */
     private static final long SHORT_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);

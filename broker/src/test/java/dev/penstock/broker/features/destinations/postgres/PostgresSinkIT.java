@@ -272,6 +272,31 @@ class PostgresSinkIT {
         post("/v1/sinks", one, 201);
     }
 
+    @Test
+    void shouldRefuseCascadesThatTheSinkCannotCount() throws Exception {
+        String tables = """
+                create table makers (id int primary key);
+                create table models (id int primary key, maker int references makers on update cascade on delete cascade);
+                create table spares (id int primary key, maker int);""";
+        cluster.postgres().execute(tables);
+        publish("makers, models, spares");
+        query(
+                "reports",
+                tables + "alter table spares add foreign key (maker) references makers on update cascade; select 1");
+        ObjectNode all =
+                sink("makers", url("reports"), "'filter':{'tables':['public.makers','public.models','public.spares']}");
+        ObjectNode child = sink("models", url("reports"), "'filter':{'tables':['public.models']}");
+
+        assertThat(post("/v1/sinks", all, 400))
+                .contains("destination_rules", "spares_maker_fkey")
+                .doesNotContain("models_maker_fkey");
+        assertThat(post("/v1/sinks", child, 400)).contains("destination_rules", "models_maker_fkey");
+
+        post("/v1/sinks", all.deepCopy().put("name", "all-skipping").put("skip_triggers", true), 201);
+        query("reports", "alter table spares drop constraint spares_maker_fkey; select 1");
+        post("/v1/sinks", all, 201);
+    }
+
     private static void awaitSameRows(String sink, String... tables) throws SQLException {
         for (String table : tables) {
             awaitRows(sink, table, rows("postgres", table));

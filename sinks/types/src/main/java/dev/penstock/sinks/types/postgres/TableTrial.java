@@ -62,7 +62,9 @@ final class TableTrial {
     private final Warnings found;
     private final List<String> stricter = new ArrayList<>();
     private final List<String> withPolicies = new ArrayList<>();
+    private final List<String> cascading = new ArrayList<>();
     private List<String> merged = List.of();
+    private boolean hasTriedAll;
     private boolean maySkipTriggers = true;
 
     TableTrial(Session session, PostgresSettings settings, Source source) {
@@ -99,6 +101,17 @@ final class TableTrial {
                     "Set skip_triggers",
                     List.of()));
         }
+        if (!cascading.isEmpty()) {
+            all.add(ofCascades(
+                    "have an action ON UPDATE that the source lacks", Warnings.listed(cascading), "drop that action"));
+        }
+        if (hasTriedAll) {
+            found.crossingCascades()
+                    .ifPresent(keys -> all.add(ofCascades(
+                            "cascade between a table of this sink and one that it does not write",
+                            keys,
+                            "copy both tables with one sink")));
+        }
         if (!withPolicies.isEmpty()) {
             all.add(new Hazard(
                     Risk.DESTINATION_RULES,
@@ -118,21 +131,34 @@ final class TableTrial {
         return all;
     }
 
+    private Hazard ofCascades(String fault, String keys, String cure) {
+        return new Hazard(
+                Risk.DESTINATION_RULES,
+                "foreign keys of the destination " + fault + ", so a copy can differ from its source unnoticed: "
+                        + keys,
+                maySkipTriggers ? "" : Warnings.grant(settings),
+                "Set skip_triggers, or " + cure,
+                List.of());
+    }
+
     /** Returns the first failure. */
     Outcome run(List<SinkEvent> samples, BooleanSupplier hasTime) {
         Map<Ends, Set<Action>> routes = routes(samples);
         merged = merged(routes.keySet());
+        int tried = 0;
         try {
             for (Map.Entry<Ends, Set<Action>> route : routes.entrySet()) {
                 if (!hasTime.getAsBoolean()) {
                     break;
                 }
+                tried++;
                 if (settings.mode() == PostgresSettings.Mode.COPY) {
                     tryCopy(route.getKey(), route.getValue());
                 } else {
                     tryTable(route.getKey().to, AuditRows.TABLE, Set.of("INSERT"));
                 }
             }
+            hasTriedAll = tried == routes.size();
             maySkipTriggers = found.ofTest(true).isEmpty() || session.maySkipTriggers();
             return Outcome.ACCEPTED;
         } catch (InvalidEventException e) {
@@ -207,8 +233,13 @@ final class TableTrial {
                 session.query(SourceTableReader.CONSTRAINTS, SourceTableReader.Constraint::read, route.to.sql())) {
             boolean isOfOtherColumn =
                     !own.column().isEmpty() && (key.contains(own.column()) || !columns.contains(own.column()));
-            if (!isOfOtherColumn && !known.contains(own.definition())) {
+            if (isOfOtherColumn || known.contains(own.definition())) {
+                continue;
+            }
+            if (!own.definition().startsWith(SourceTableReader.ON_UPDATE)) {
                 stricter.add(own.name() + " of " + route.to.text());
+            } else if (!settings.has(PostgresSettings.Option.SKIP_TRIGGERS)) {
+                cascading.add(own.name() + " of " + route.to.text());
             }
         }
     }

@@ -58,11 +58,7 @@ public final class Warnings {
     /** Returns all warnings, for the test of a sink. */
     public List<String> ofTest(boolean maySkipTriggers) {
         List<String> all = new ArrayList<>(standing());
-        Set<Long> written = tables.values().stream()
-                .map(table -> table.constraints().root())
-                .collect(Collectors.toSet());
-        Predicate<Constraints.ForeignKey> isInside =
-                key -> written.contains(key.childRoot()) && written.contains(key.parentRoot());
+        Predicate<Constraints.ForeignKey> isInside = isInside();
         foreignKeys(isInside)
                 .ifPresent(keys -> all.add(
                         "the destination checks foreign keys for each row, and the sink has to suspend them during a backfill or a replay: "
@@ -78,6 +74,18 @@ public final class Warnings {
                 .ifPresent(keys -> all.add("the destination has foreign keys that are NOT VALID: " + keys
                         + "; when the copy is complete, run ALTER TABLE … VALIDATE CONSTRAINT"));
         return all;
+    }
+
+    /** Names the foreign keys that cascade, and of whose two tables the sink writes only one. */
+    public Optional<String> crossingCascades() {
+        return foreignKeys(isInside().negate().and(Constraints.ForeignKey::cascades));
+    }
+
+    private Predicate<Constraints.ForeignKey> isInside() {
+        Set<Long> written = tables.values().stream()
+                .map(table -> table.constraints().root())
+                .collect(Collectors.toSet());
+        return key -> written.contains(key.childRoot()) && written.contains(key.parentRoot());
     }
 
     public static String grant(PostgresSettings settings) {
