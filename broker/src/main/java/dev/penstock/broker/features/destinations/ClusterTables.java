@@ -114,7 +114,7 @@ record ClusterTables(
 
     @Override
     public void reportStale(String reason) {
-        await(service.copies().change(sink, status -> status.record().noting(reason)));
+        await(service.copies().note(sink, reason));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.penstock.broker.features.destinations;
 
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
+import dev.penstock.broker.features.destinations.copies.Cause;
 import dev.penstock.broker.features.destinations.copies.CopyRecord;
 import dev.penstock.broker.features.destinations.copies.CopyRecordCodec;
 import dev.penstock.broker.features.destinations.copies.CopyStatus;
@@ -16,8 +17,10 @@ import dev.penstock.storage.model.SinkRecord;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Reads and stores the states of copies. Thread-safe; only a ready leader stores. */
@@ -49,8 +52,9 @@ public record CopyRecords(GroupService groups, Clock wallClock, Runnable changed
 
     /** Returns the cause of the alert {@code sink_stale}. */
     public static Optional<String> trouble(MachineView view, GroupState sink, long wallMillis) {
-        List<String> all =
-                status(view, sink, wallMillis).map(CopyStatus::troubles).orElse(List.of());
+        List<String> all = status(view, sink, wallMillis)
+                .map(CopyStatus::troubles)
+                .orElseGet(() -> onlyNotes(view, sink).notes());
         String more = all.size() > NAMED_TROUBLES
                 ? "; penstock sinks show has " + (all.size() - NAMED_TROUBLES) + " more"
                 : "";
@@ -85,6 +89,53 @@ public record CopyRecords(GroupService groups, Clock wallClock, Runnable changed
                 && view.group(backfill.groupId())
                         .flatMap(group -> MigrationField.of(group.config()))
                         .isPresent();
+    }
+
+    /** Stores a cause of the alert {@code sink_stale} that no comparison of rows can find. */
+    CompletableFuture<?> note(GroupState sink, String reason) {
+        return isCopy(sink)
+                ? change(sink, status -> status.record().noting(reason))
+                : changeNotes(sink, record -> record.noting(reason));
+    }
+
+    /** Ends the alert {@code sink_stale}, and leaves the destination as it is. */
+    CompletableFuture<?> accept(GroupState sink) {
+        return isCopy(sink)
+                ? change(
+                        sink,
+                        status -> status.record()
+                                .after(Cause.Plain.ACCEPTED, status.now())
+                                .withNotes(List.of()))
+                : changeNotes(sink, record -> record.withNotes(List.of()));
+    }
+
+    private static boolean isCopy(GroupState sink) {
+        SinkFields fields = SinkFields.of(sink.config());
+        return SinkTypes.ALL.stream()
+                .anyMatch(type -> type.name().equals(fields.type())
+                        && type.copyTraits(fields.settings()).isPresent());
+    }
+
+    /** The record of a sink without a copy has only notes. One with marks is left from the time when the sink kept a copy. */
+    private static CopyRecord onlyNotes(MachineView view, GroupState sink) {
+        return Optional.of(view.record(sink, SinkRecord.Kind.TABLES))
+                .filter(SinkRecord::exists)
+                .map(stored -> CopyRecordCodec.decode(stored.value()))
+                .filter(record -> record.marks().isEmpty())
+                .orElseGet(() -> new CopyRecord(List.of(), new TreeMap<>(), List.of(), 0, Optional.empty()));
+    }
+
+    private CompletableFuture<?> changeNotes(GroupState sink, UnaryOperator<CopyRecord> change) {
+        try (MachineView view = groups.appliedState().openView()) {
+            CopyRecord present = onlyNotes(view, sink);
+            if (change.apply(present).equals(present)) {
+                return CompletableFuture.completedFuture(0);
+            }
+        }
+        return groups.record(
+                sink,
+                SinkRecord.Kind.TABLES,
+                (view, now) -> CopyRecordCodec.encode(change.apply(onlyNotes(view, now))));
     }
 
     /** Stores the present state after a change. The function must be pure, because it is called more than once. */

@@ -147,9 +147,9 @@ public final class SinkRules {
                 AlertCode.SINK_STALE,
                 group.subject(),
                 Words.ending(
-                        "A copy of sink " + name + " may differ from its source: ",
+                        "The destination of sink " + name + " may differ from its source: ",
                         group.sink().orElseThrow().stale()),
-                "Remove the cause, and correct the rows with `penstock sinks verify " + name
+                "Remove the cause, and correct the rows of a copy with `penstock sinks verify " + name
                         + " --repair`. If the alert stays, or you want to keep the rows as they are, end it with `penstock sinks accept-gap "
                         + name + "`.");
     }

@@ -13,7 +13,6 @@ import dev.penstock.base.ports.SourceView.Published;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.broker.engine.delivery.HeldEvents;
 import dev.penstock.broker.engine.settings.RemovalField;
-import dev.penstock.broker.features.destinations.copies.Cause;
 import dev.penstock.broker.features.groups.GroupService;
 import dev.penstock.broker.features.groups.GroupWriter;
 import dev.penstock.sinks.types.settings.MigrationField;
@@ -310,12 +309,7 @@ public final class SinkService {
     public CompletableFuture<Long> acceptGap(String name) {
         GroupState group = named(name).group();
         return write(name, group.id(), SinkFields.GAP_ACCEPTED)
-                .thenCompose(index -> copies.change(
-                                group,
-                                status -> status.record()
-                                        .after(Cause.Plain.ACCEPTED, status.now())
-                                        .withNotes(List.of()))
-                        .thenApply(stored -> index));
+                .thenCompose(index -> copies.accept(group).thenApply(stored -> index));
     }
 
     /** Returns the change after which a sink's group gets the changes of tables exactly if its type follows them, unless none is needed. */

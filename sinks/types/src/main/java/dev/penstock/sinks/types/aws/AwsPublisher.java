@@ -181,4 +181,9 @@ final class AwsPublisher implements Publisher {
     public boolean keepsOrder() {
         return access.isFifo();
     }
+
+    @Override
+    public boolean ordersByGroup() {
+        return access.isFifo();
+    }
 }

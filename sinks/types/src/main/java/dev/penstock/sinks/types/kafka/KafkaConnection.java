@@ -4,14 +4,19 @@ import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
+import dev.penstock.sinks.SourceTables;
 import dev.penstock.sinks.types.spi.AssumedVersions;
 import dev.penstock.sinks.types.spi.Leadership;
 import dev.penstock.storage.model.Action;
 import dev.penstock.storage.model.Failure;
+import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -29,6 +34,8 @@ final class KafkaConnection implements AutoCloseable {
 
     private static final Outcome DEFERRED = Outcome.deferred("the event waits for its topic");
 
+    private static final int MAX_REMEMBERED_VERSIONS = 10_000;
+
     private final KafkaSettings settings;
     private final Guarantee guarantee;
     private final GuardedClients clients;
@@ -36,6 +43,9 @@ final class KafkaConnection implements AutoCloseable {
     private final Producer<byte[], byte[]> producer;
     private final EventRecords records;
     private final Topics topics;
+    /** By the number of a table's version. */
+    private final Map<Integer, Boolean> hasIdentity = new HashMap<>();
+
     private long writes;
 
     private KafkaConnection(KafkaSettings settings, Guarantee guarantee, GuardedClients clients, Admin admin) {
@@ -169,7 +179,7 @@ final class KafkaConnection implements AutoCloseable {
         boolean hasSchema = settings.records().envelope() == RecordRules.Envelope.DEBEZIUM_SCHEMA;
         List<Outcome> outcomes = new ArrayList<>(batch.events().size());
         for (SinkEvent event : hasSchema ? AssumedVersions.eventsOf(batch) : batch.events()) {
-            Outcome outcome = event.offset() < writtenBelow ? Outcome.ACCEPTED : add(event, all);
+            Outcome outcome = event.offset() < writtenBelow ? Outcome.ACCEPTED : add(event, batch.tables(), all);
             outcomes.add(outcome);
             if (!outcome.isAccepted()) {
                 break;
@@ -178,13 +188,13 @@ final class KafkaConnection implements AutoCloseable {
         return outcomes;
     }
 
-    private Outcome add(SinkEvent event, List<ProducerRecord<byte[], byte[]>> all)
+    private Outcome add(SinkEvent event, SourceTables tables, List<ProducerRecord<byte[], byte[]>> all)
             throws ExecutionException, InterruptedException {
         if (topics.hasUsedUpLookups()) {
             return DEFERRED;
         }
         try {
-            all.addAll(recordsOf(event));
+            all.addAll(recordsOf(event, tables));
             return Outcome.ACCEPTED;
         } catch (InvalidEventException e) {
             return Outcome.invalid(String.valueOf(e.getMessage()));
@@ -196,7 +206,7 @@ final class KafkaConnection implements AutoCloseable {
         }
     }
 
-    private List<ProducerRecord<byte[], byte[]>> recordsOf(SinkEvent event)
+    private List<ProducerRecord<byte[], byte[]>> recordsOf(SinkEvent event, SourceTables tables)
             throws ExecutionException, InterruptedException {
         List<ProducerRecord<byte[], byte[]>> own = records.of(event);
         for (ProducerRecord<byte[], byte[]> record : own) {
@@ -205,8 +215,53 @@ final class KafkaConnection implements AutoCloseable {
                 throw new InvalidEventException(refusal.get());
             }
         }
-        boolean isBarrier = event.action() == Action.TRUNCATE || event.action() == Action.SCHEMA;
-        return isBarrier && !own.isEmpty() ? inEachPartition(own.get(0)) : own;
+        if (own.isEmpty()) {
+            if (event.action() == Action.TRUNCATE && isCompacted(event)) {
+                tables.reportStale(TableName.text(event.schema(), event.table())
+                        + " was truncated, and its former rows stay in a compacted topic; pause the sink, delete"
+                        + " the topic's records, resume the sink, and backfill the tables of that topic");
+            }
+            return own;
+        }
+        return switch (event.action()) {
+            case TRUNCATE, SCHEMA -> inEachPartition(own.get(0));
+            case INSERT, UPDATE, DELETE, READ ->
+                own.get(0).key() == null && mayChangeRows(event, tables) ? inPartitionOfTable(event, own.get(0)) : own;
+            case MESSAGE, GAP -> own;
+        };
+    }
+
+    private boolean isCompacted(SinkEvent truncate) throws ExecutionException, InterruptedException {
+        try {
+            return topics.isCompacted(records.topic(truncate));
+        } catch (InvalidEventException needsValues) {
+            return topics.isAnyCompacted();
+        }
+    }
+
+    /** Postgres refuses the updates and deletes of a published table without a replica identity. The transform may hide that of the event. */
+    private boolean mayChangeRows(SinkEvent event, SourceTables tables) {
+        if (hasIdentity.size() >= MAX_REMEMBERED_VERSIONS) {
+            hasIdentity.clear();
+        }
+        return event.version()
+                .map(shown -> hasIdentity.computeIfAbsent(
+                        shown.number(),
+                        number -> tables.versions()
+                                .version(number)
+                                .map(table -> table.replicaIdentity() == TableVersion.ReplicaIdentity.FULL
+                                        || !table.identityColumns().isEmpty())
+                                .orElse(true)))
+                .orElse(true);
+    }
+
+    /** Without a key, the changes of a row keep their order only if all rows of the table share a partition. */
+    private List<ProducerRecord<byte[], byte[]>> inPartitionOfTable(
+            SinkEvent event, ProducerRecord<byte[], byte[]> record) {
+        int partition = Math.floorMod(
+                (event.schema() + '.' + event.table()).hashCode(),
+                producer.partitionsFor(record.topic()).size());
+        return List.of(new ProducerRecord<>(record.topic(), partition, record.key(), record.value(), record.headers()));
     }
 
     /** Kafka keeps order only within a partition, and a truncate or a change of a table must follow every earlier row. */

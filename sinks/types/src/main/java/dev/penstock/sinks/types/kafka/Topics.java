@@ -87,6 +87,21 @@ final class Topics {
         return limits.refusalOf(record, compression);
     }
 
+    /** Creates no topic. One whose configuration is hidden counts as compacted if the sink creates such topics. */
+    boolean isCompacted(String topic) throws ExecutionException, InterruptedException {
+        lookedUp.add(topic);
+        TopicLimits limits = limitsOf(topic);
+        return limits.equals(TopicLimits.UNKNOWN)
+                ? newTopics.filter(NewTopics::compact).isPresent() && exists(topic)
+                : limits.compacted();
+    }
+
+    /** Returns whether a topic that has got records is compacted, or a new one would be. */
+    boolean isAnyCompacted() {
+        return newTopics.filter(NewTopics::compact).isPresent()
+                || known.values().stream().anyMatch(TopicLimits::compacted);
+    }
+
     private void ensureExists(String topic, boolean hasKeys) throws ExecutionException, InterruptedException {
         if (newTopics.isPresent() && !exists(topic)) {
             create(topic, newTopics.get(), hasKeys, false);
@@ -200,6 +215,7 @@ final class Topics {
             // The broker that responds may not have heard of a new topic yet, and some services describe no topics.
             if (Failures.isUnsupported(e)
                     || e.getCause() instanceof InvalidRequestException
+                    || e.getCause() instanceof InvalidTopicException
                     || e.getCause() instanceof AuthorizationException
                     || e.getCause() instanceof UnknownTopicOrPartitionException) {
                 return TopicLimits.UNKNOWN;

@@ -70,6 +70,18 @@ public record MessageOrder(String table, List<String> keys, boolean isBarrier) {
         return new MessageOrder(table, keys, isBarrier);
     }
 
+    /** Returns whether an earlier message of one of the event's rows can be in another group of a FIFO queue. */
+    static boolean crossesGroups(SinkEvent event, Map<String, List<String>> keyColumns) {
+        if (event.action() != Action.UPDATE) {
+            return event.action() == Action.TRUNCATE;
+        }
+        EventParts parts = new EventParts(event);
+        return parts.hasOldValues()
+                && !of(parts.oldEvent(), keyColumns)
+                        .groupId()
+                        .equals(of(event, keyColumns).groupId());
+    }
+
     /** Returns the id of its group in a FIFO queue, where an id has at most 128 characters of ASCII. */
     public String groupId() {
         return Names.digest(keys.isEmpty() ? table : table + '\0' + keys.get(0));

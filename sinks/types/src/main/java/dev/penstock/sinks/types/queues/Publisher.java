@@ -34,6 +34,11 @@ public interface Publisher extends AutoCloseable {
         return true;
     }
 
+    /** Returns true if only the messages of one {@linkplain MessageOrder#groupId group} keep their order. */
+    default boolean ordersByGroup() {
+        return false;
+    }
+
     /** Returns false if the connection is known to be lost. */
     boolean isOpen();
 

@@ -1,18 +1,31 @@
 package dev.penstock.sinks.types.queues;
 
+import dev.penstock.base.ports.Risk;
+import dev.penstock.expressions.settings.AcceptedRisks;
 import dev.penstock.sinks.InvalidEventException;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.TraceHeaders;
 import dev.penstock.sinks.types.spi.SinkConfig;
 import dev.penstock.storage.model.GroupConfig;
+import dev.penstock.storage.model.TableName;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Makes the messages of one sink. Pure. */
-public record QueueMessages(String sink, Routing routing, Map<String, List<String>> keyColumns, boolean isOrdered) {
+/**
+ * Makes the messages of one sink. Pure.
+ *
+ * @param acceptsDisorder whether the sink has accepted the risk of a destination that does not keep its order
+ */
+public record QueueMessages(
+        String sink,
+        Routing routing,
+        Map<String, List<String>> keyColumns,
+        boolean isOrdered,
+        boolean acceptsDisorder) {
 
     public static final String ACTION = "penstock-action";
 
@@ -24,7 +37,23 @@ public record QueueMessages(String sink, Routing routing, Map<String, List<Strin
                 config.name(),
                 routing,
                 config.group().keyColumns(),
-                config.group().ordering() == GroupConfig.Ordering.KEY);
+                config.group().ordering() == GroupConfig.Ordering.KEY,
+                AcceptedRisks.of(config.group()).contains(Risk.UNORDERED_DESTINATION));
+    }
+
+    /** Returns a reason for each table whose messages a FIFO queue may deliver out of their order. */
+    List<String> disorderOf(Collection<QueueMessage> messages) {
+        if (!isOrdered || acceptsDisorder) {
+            return List.of();
+        }
+        return messages.stream()
+                .map(QueueMessage::event)
+                .filter(event -> MessageOrder.crossesGroups(event, keyColumns))
+                .map(event -> TableName.text(event.schema(), event.table())
+                        + " had a truncate or a change of a key, which consumers of a FIFO queue can get out of order;"
+                        + " check what they have stored, or add unordered_destination to the sink's setting accept")
+                .distinct()
+                .toList();
     }
 
     /** The function throws {@link InvalidEventException}. */

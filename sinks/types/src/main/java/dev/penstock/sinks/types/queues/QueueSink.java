@@ -116,6 +116,9 @@ public final class QueueSink implements Sink {
                 failures.put(event.offset(), failure.outcome());
             }
         }
+        if (connected.ordersByGroup()) {
+            messages.disorderOf(admitted.values()).forEach(batch.tables()::reportStale);
+        }
         for (List<QueueMessage> round : rounds(admitted.values(), messages.isOrdered() && connected.keepsOrder())) {
             requireLeadership();
             if (!publish(connected, round, failures) || System.nanoTime() - deadlineNanos > 0) {

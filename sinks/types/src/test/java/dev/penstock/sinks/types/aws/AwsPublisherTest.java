@@ -10,13 +10,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.penstock.base.aws.AwsIdentity;
 import dev.penstock.base.aws.SinkCredentials;
 import dev.penstock.base.config.SettingsFile;
+import dev.penstock.sinks.Outcome;
 import dev.penstock.sinks.Outcome.Fault;
 import dev.penstock.sinks.Sink;
+import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.TestEvents;
+import dev.penstock.sinks.types.queues.StaleReports;
 import dev.penstock.sinks.types.queues.TestSinks;
 import dev.penstock.sinks.types.sns.SnsSinkType;
 import dev.penstock.sinks.types.sqs.SqsSinkType;
+import dev.penstock.storage.model.Action;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -58,6 +62,24 @@ class AwsPublisherTest {
                         "s",
                         "endpoint: '%s', topic_arn: 'arn:aws:sns:eu-west-1:123456789012:%s', %s"
                                 .formatted(url, name, login));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sqs", "sns"})
+    void shouldReportWhatAFifoQueueCannotOrder(String type) throws Exception {
+        StaleReports reports = new StaleReports();
+        SinkBatch batch = reports.batch(
+                rows.add(Action.UPDATE, "kept", "{\"id\":1}", "{\"id\":1,\"a\":2}", "{\"a\":1}", "[]"),
+                rows.add(Action.UPDATE, "moved", "{\"id\":2}", "{\"id\":2}", "{\"id\":1}", "[]"),
+                rows.add(Action.TRUNCATE, "emptied", "", "null", "{}", "[]"));
+
+        assertThat(sink(type, "orders.fifo", OWN_KEY).send(batch).join())
+                .hasSize(3)
+                .allMatch(Outcome::isAccepted);
+
+        assertThat(reports.reasons)
+                .map(reason -> reason.substring(0, reason.indexOf(' ')))
+                .containsExactly("public.moved", "public.emptied");
     }
 
     @Test

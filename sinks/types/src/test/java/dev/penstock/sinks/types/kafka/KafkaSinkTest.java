@@ -12,11 +12,15 @@ import dev.penstock.sinks.Outcome.Fault;
 import dev.penstock.sinks.SinkBatch;
 import dev.penstock.sinks.SinkEvent;
 import dev.penstock.sinks.TestEvents;
+import dev.penstock.sinks.types.queues.StaleReports;
 import dev.penstock.storage.model.Action;
+import dev.penstock.storage.model.TableName;
+import dev.penstock.storage.model.TableVersion;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -228,6 +232,46 @@ class KafkaSinkTest {
         assertThat(outcomes.get(2).reason()).contains("has no key", "compacted");
         assertThat(configOf(orders, "cleanup.policy")).isEqualTo("compact");
         assertThat(configOf(settings.topicOf("log"), "cleanup.policy")).isEqualTo("delete");
+    }
+
+    @Test
+    void shouldReportATruncateOnlyIfItsTopicIsCompacted() {
+        settings.newTopics = new KafkaSettings.NewTopics(1, 1, true);
+        StaleReports reports = new StaleReports();
+        SinkBatch batch = reports.batch(
+                order(1),
+                events.add(Action.INSERT, "log", "", "{\"line\":1}", "{}", "[]"),
+                events.add(Action.TRUNCATE, "orders", "", "null", "{}", "[]"),
+                events.add(Action.TRUNCATE, "log", "", "null", "{}", "[]"),
+                events.add(Action.TRUNCATE, "unused", "", "null", "{}", "[]"));
+
+        assertThat(openSink().send(batch).join()).hasSize(5).containsOnly(ACCEPTED);
+
+        assertThat(reports.reasons).singleElement().asString().startsWith("public.orders was truncated");
+    }
+
+    @Test
+    void shouldKeepRowsWithAHiddenKeyInOnePartition() throws Exception {
+        settings.newTopics = new KafkaSettings.NewTopics(8, 0, false);
+        TableVersion table = new TableVersion(1, 1, new TableName("public", "orders"), List.of(), List.of("id"));
+        TableVersion keyless = new TableVersion(2, 2, new TableName("public", "log"), List.of(), List.of());
+        String row = "{\"note\":\"" + "x".repeat(300_000) + "\"}";
+        SinkEvent[] rows = IntStream.range(0, 40)
+                .mapToObj(i -> i % 2 == 0 ? table : keyless)
+                .map(one -> events.add(Action.INSERT, one.name().table(), "", row, "{}", "[]")
+                        .withVersion(Optional.of(one.withColumns(List.of(), List.of(), List.of()))))
+                .toArray(SinkEvent[]::new);
+
+        assertThat(openSink().send(new StaleReports(table, keyless).batch(rows)).join())
+                .hasSize(40)
+                .containsOnly(ACCEPTED);
+
+        assertThat(kafka.read(orders).stream().map(ConsumerRecord::partition).distinct())
+                .hasSize(1);
+        assertThat(kafka.read(settings.topicOf("log")).stream()
+                        .map(ConsumerRecord::partition)
+                        .distinct())
+                .hasSizeGreaterThan(1);
     }
 
     @Test

@@ -116,7 +116,7 @@ class QueueSinkTest {
     }
 
     private static QueueMessages messages(Map<String, List<String>> keyColumns) {
-        return new QueueMessages("sink", Routing.to(""), keyColumns, true);
+        return new QueueMessages("sink", Routing.to(""), keyColumns, true, false);
     }
 
     private List<QueueMessage> firstMessages(int count, Map<String, List<String>> keyColumns) {
