@@ -63,7 +63,7 @@ public final class ConfigLoader {
         SecretBinder secrets = new SecretBinder(problems, environment, baseDirectory);
         BoundValues bound = new BoundValues();
         KnownKeys known = new KnownKeys(NodeConfig.class);
-        EnvironmentOverrides.warnOfNearOnes(environment, known, text, problems);
+        EnvironmentOverrides.refuseNearOnes(environment, known, text, top, problems);
         @Nullable
         NodeConfig config =
                 new RecordBinder(known, problems, secrets, baseDirectory, bound).bind(NodeConfig.class, top, "");

@@ -6,6 +6,7 @@ import dev.penstock.base.config.YamlNode.Mapping;
 import dev.penstock.base.config.YamlNode.Scalar;
 import dev.penstock.base.config.YamlNode.Sequence;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,7 +23,10 @@ final class EnvironmentOverrides {
     private static final String PREFIX = "PENSTOCK_";
     private static final String SEPARATOR = "__";
 
-    private static final String TOP_SCALAR = "insecure";
+    private static final String SOURCE = "source";
+
+    /** The keys outside a section, whose variables have no separator. */
+    private static final List<String> TOP_SCALARS = List.of("insecure", "allow_loopback");
 
     /** A comma between double quotes is a part of a table's name. */
     private static final Pattern LIST_ITEM = Pattern.compile("(?:\"[^\"]*\"|[^,])++");
@@ -45,28 +49,48 @@ final class EnvironmentOverrides {
     }
 
     /**
-     * Warns of variables that would override a value if they had two underscores.
+     * Refuses variables that would override a value if they had two underscores. Only the exact name of a key counts, so those that
+     * Kubernetes makes for a service, such as {@code PENSTOCK_HTTP_PORT}, and those of the clients pass.
      *
      * @param text text of the file: a variable that it names has another purpose, such as a secret
+     * @param top root of the file, with the overrides
      */
-    static void warnOfNearOnes(Map<String, String> environment, KnownKeys known, String text, ConfigProblems problems) {
+    static void refuseNearOnes(
+            Map<String, String> environment, KnownKeys known, String text, Mapping top, ConfigProblems problems) {
         for (String key : known.all()) {
-            String variable = PREFIX + key.replace(".", SEPARATOR).toUpperCase(Locale.ROOT);
+            String variable = variableOf(key);
             String near = variable.replace(SEPARATOR, "_");
             boolean isMeant = !near.equals(variable)
                     && environment.containsKey(near)
                     && !environment.containsKey(variable)
                     && !text.contains(near);
-            if (isMeant) {
+            if (!isMeant) {
+                continue;
+            }
+            if (key.startsWith(SOURCE + ".") && !top.entries().containsKey(SOURCE)) {
+                // A script or a resource file that adds a source may well use this name.
                 problems.warn(near + " in the environment has no effect; " + variable + " sets " + key);
+            } else {
+                problems.add(
+                        Place.of(near),
+                        key,
+                        "expected " + variable
+                                + ", with two underscores after a section; rename the variable, or unset it");
             }
         }
+    }
+
+    private static String variableOf(String key) {
+        return PREFIX + key.replace(".", SEPARATOR).toUpperCase(Locale.ROOT);
     }
 
     /** @param top root of the file, which is changed */
     static void apply(Map<String, String> environment, Mapping top, ConfigProblems problems) {
         new TreeMap<>(environment).forEach((name, value) -> {
-            boolean isKey = name.contains(SEPARATOR) || name.equalsIgnoreCase(PREFIX + TOP_SCALAR);
+            boolean isKey = name.contains(SEPARATOR)
+                    || TOP_SCALARS.stream()
+                            .map(EnvironmentOverrides::variableOf)
+                            .anyMatch(name::equalsIgnoreCase);
             if (name.startsWith(PREFIX) && isKey) {
                 String[] keys =
                         name.substring(PREFIX.length()).toLowerCase(Locale.ROOT).split(SEPARATOR, -1);

@@ -1,6 +1,7 @@
 package dev.penstock.base.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -8,7 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -253,28 +256,48 @@ class ConfigLoaderTest {
     }
 
     @Test
-    void shouldWarnOfAVariableWithOneUnderscoreForTwo() throws ConfigRefused {
+    void shouldRefuseAVariableWithOneUnderscoreForTwo() {
         Path file = SettingsFile.write(
                 directory,
                 SettingsFile.MINIMAL
                         + "source: { url: 'postgresql://p@db/shop', password: { env: PENSTOCK_SOURCE_PASSWORD } }\n");
+        Map<String, String> environment = Map.of(
+                "PENSTOCK_NODE_DATA_DIR", "/data",
+                "PENSTOCK_SOURCE_PASSWORD", "hunter2",
+                "PENSTOCK_SOURCE_SLOT", "other");
 
-        ConfigLoader.Loaded loaded = ConfigLoader.load(
-                file,
-                Map.of(
-                        "PENSTOCK_LOG_LEVEL", "debug",
-                        "PENSTOCK_NODE_DATA_DIR", "/data",
-                        "PENSTOCK_SOURCE_PASSWORD", "hunter2",
-                        "PENSTOCK_DB_PASSWORD", "hunter2",
-                        "PENSTOCK_INSECURE", "true"));
+        assertThatExceptionOfType(ConfigRefused.class)
+                .isThrownBy(() -> ConfigLoader.load(file, environment))
+                .withMessageContaining("expected PENSTOCK_NODE__DATA_DIR")
+                .satisfies(refused -> assertThat(refused.problems())
+                        .extracting(ConfigProblem::origin)
+                        .containsExactly("PENSTOCK_NODE_DATA_DIR", "PENSTOCK_SOURCE_SLOT"));
+    }
 
-        assertThat(loaded.warnings())
-                .filteredOn(warning -> warning.startsWith("PENSTOCK_"))
-                .containsExactlyInAnyOrder(
-                        "PENSTOCK_LOG_LEVEL in the environment has no effect; PENSTOCK_LOG__LEVEL sets log.level",
-                        "PENSTOCK_NODE_DATA_DIR in the environment has no effect; PENSTOCK_NODE__DATA_DIR sets"
-                                + " node.data_dir");
-        assertThat(loaded.config().insecure()).isTrue();
+    @Test
+    void shouldPassOverTheVariablesOfKubernetesClientsAndScripts() throws ConfigRefused {
+        Map<String, String> environment = new HashMap<>();
+        for (String service : new KnownKeys(NodeConfig.class).all()) {
+            String name = "PENSTOCK_" + service.replace('.', '_').toUpperCase(Locale.ROOT);
+            List.of("_PORT", "_PORT_7800_TCP", "_SERVICE_HOST", "_SERVICE_PORT")
+                    .forEach(injected -> environment.put(name + injected, "10.0.0.1"));
+        }
+        List.of("PORT", "URL", "TOKEN", "CA_FILE", "SOURCE_URL", "SOURCE_PASSWORD")
+                .forEach(name -> environment.put("PENSTOCK_" + name, "x"));
+        Path file = SettingsFile.write(directory, SettingsFile.MINIMAL);
+
+        assertThat(ConfigLoader.load(file, environment).config().source()).isEmpty();
+    }
+
+    @Test
+    void shouldOverrideTheKeysOutsideASection() throws ConfigRefused {
+        NodeConfig config = ConfigLoader.load(
+                        SettingsFile.write(directory, SettingsFile.MINIMAL),
+                        Map.of("PENSTOCK_INSECURE", "true", "PENSTOCK_ALLOW_LOOPBACK", "true"))
+                .config();
+
+        assertThat(config.insecure()).isTrue();
+        assertThat(config.allowsLoopback()).isTrue();
     }
 
     @Test

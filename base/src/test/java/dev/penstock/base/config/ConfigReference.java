@@ -31,6 +31,7 @@ final class ConfigReference {
             - Files are in UTF-8, or in UTF-16 with a byte-order mark, as Windows PowerShell writes it.
             - `PENSTOCK_NODE__DATA_DIR` in the environment overrides `node.data_dir`, and so on for all values but `peers` and `keys`.
               A list has commas between its values: `PENSTOCK_SOURCE__TABLES=public.orders,public.customers`.
+              A node does not start with a variable that has one underscore in place of the two, such as `PENSTOCK_NODE_DATA_DIR`.
 
             ## A node of three
 
