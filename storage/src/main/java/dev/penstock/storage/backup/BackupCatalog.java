@@ -20,7 +20,7 @@ public record BackupCatalog(List<Entry> entries, Map<BackupId, String> damaged) 
 
     /**
      * @param bytes size of its data files, including those that it shares
-     * @param early whether it was made ahead of the schedule, only so that a slot can advance
+     * @param early whether it was made ahead of the schedule, so that a slot can advance or a key stays revoked
      */
     public record Entry(BackupSummary summary, long bytes, boolean early) {
         public BackupId id() {

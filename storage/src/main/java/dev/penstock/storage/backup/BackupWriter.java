@@ -43,7 +43,7 @@ public final class BackupWriter {
     public record Written(BackupSummary summary, long bytes, long writtenBytes) {}
 
     /**
-     * @param early whether the backup is made only so that a slot can advance, and is pruned once there is a later one
+     * @param early whether the backup is made ahead of the schedule, and is pruned once there is a later one
      * @param startsOver whether it may be the first of its history beside the backups of another history with the cluster's id
      */
     public record Options(LockHolder holder, boolean early, boolean startsOver) {

@@ -5,6 +5,7 @@ import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.storage.backup.BackupHistory;
 import dev.penstock.storage.command.Command;
 import dev.penstock.storage.machine.MachineView;
+import dev.penstock.storage.model.ApiKeyState;
 import dev.penstock.storage.model.ClusterHistory;
 import dev.penstock.storage.model.KnownBackup;
 import java.util.Optional;
@@ -37,6 +38,17 @@ public final class BackupRecord {
                     .orElse(0L);
             return view.knownBackup().filter(backup -> backup.target().equals(target) && backup.index() >= ownFrom);
         }
+    }
+
+    /** Returns whether a restore of the state at this Raft index would accept a key or a secret that has been revoked or replaced since. */
+    boolean hasWithdrawnKeys(long index) {
+        try (MachineView view = state.openView()) {
+            return view.apiKeys().stream().anyMatch(key -> key.revision() > index && wasChanged(key));
+        }
+    }
+
+    private static boolean wasChanged(ApiKeyState key) {
+        return key.revoked() || key.changedWallMillis() != key.createdWallMillis();
     }
 
     CompletableFuture<?> startOver(long wallMillis) {

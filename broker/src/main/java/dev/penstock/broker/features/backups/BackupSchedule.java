@@ -205,11 +205,16 @@ public final class BackupSchedule {
     }
 
     private boolean isEarlyDue() {
+        return seen.newest()
+                .filter(backup -> holdsSlotBack(backup)
+                        || cluster.record.hasWithdrawnKeys(backup.id().index()))
+                .isPresent();
+    }
+
+    private boolean holdsSlotBack(BackupSummary backup) {
         return settings.noGap()
-                && seen.newest()
-                        .filter(backup -> cluster.slots.get().stream()
-                                .anyMatch(slot -> slot.needsBackup(backup, age(backup.createdMillis()), settings)))
-                        .isPresent();
+                && cluster.slots.get().stream()
+                        .anyMatch(slot -> slot.needsBackup(backup, age(backup.createdMillis()), settings));
     }
 
     /** A time in the future, from a wrong clock, must not put backups off. */

@@ -5,9 +5,11 @@ import static dev.penstock.broker.features.backups.ScheduledCluster.MAX_WAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.penstock.storage.backup.MemoryTarget;
+import dev.penstock.storage.command.KeyCommand;
 import dev.penstock.storage.model.ClusterHistory.Kind;
 import dev.penstock.storage.model.Lsn;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class BackupScheduleTest {
@@ -72,6 +74,20 @@ class BackupScheduleTest {
         assertThat(c.schedule.status().sources().get(0).covered()).isFalse();
         assertThat(c.stepAfter(5)).containsExactly(1L, 3L);
         assertThat(c.schedule.status().sources().get(0).covered()).isTrue();
+    }
+
+    @Test
+    void shouldBackUpEarlySoThatARestoreDoesNotBringARevokedKeyBack() throws IOException {
+        c.noGap = false;
+        c.restart();
+        c.stepAfter(0);
+        c.apply(new KeyCommand.PutKey("app", KeyCommand.PutKey.NEW, new byte[] {1}, List.of("admin"), 0));
+        assertThat(c.stepAfter(5)).containsExactly(1L);
+
+        c.apply(new KeyCommand.RevokeKey("app", false));
+
+        assertThat(c.stepAfter(5)).containsExactly(1L, 2L);
+        assertThat(c.stepAfter(100)).containsExactly(1L, 2L);
     }
 
     @Test

@@ -76,7 +76,7 @@ final class ScheduledCluster {
         return new StoreSnapshot(store, "c1");
     }
 
-    private void apply(Command command) {
+    void apply(Command command) {
         log.submit(List.of(command)).join();
     }
 
