@@ -3,19 +3,26 @@ package dev.penstock.replicator.render;
 import dev.penstock.replicator.pgoutput.TypeDefinition;
 import dev.penstock.storage.json.EventTooLargeException;
 import dev.penstock.storage.json.JsonBytes;
+import dev.penstock.storage.model.EqualKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
- * Renders key values for their hash: values that are equal in Postgres get equal text. Keys of interval, jsonb, arrays
- * and ranges of numeric, and text under a nondeterministic collation are compared as they are written. Stateless.
+ * Renders key values for their hash: values that are equal in Postgres get equal text. Text under a nondeterministic collation,
+ * and arrays of other types than numeric, are compared as they are written. Stateless.
  */
 final class ComparedValues {
 
     private static final int FLOAT4 = 700;
     private static final int FLOAT8 = 701;
     private static final int BPCHAR = 1042;
+    private static final int INTERVAL = 1186;
+    private static final int NUMERIC_ARRAY = 1231;
     private static final int NUMERIC = 1700;
+    private static final int JSONB = 3802;
+    private static final int NUMRANGE = 3906;
+    private static final int NUMMULTIRANGE = 4532;
 
     /** Type of an extension: its oid differs in each database. */
     private static final String CITEXT = "citext";
@@ -43,7 +50,18 @@ final class ComparedValues {
             case FLOAT4, FLOAT8 -> (text, from, to, out) -> withoutSign(written, text, from, to, out);
             case BPCHAR -> (text, from, to, out) -> written.render(text, from, trimmed(text, from, to, ' '), out);
             case NUMERIC -> (text, from, to, out) -> written.render(text, from, scaled(text, from, to), out);
+            case INTERVAL -> rewritten(written, text -> EqualKeys.interval(text).orElse(text));
+            case JSONB, NUMERIC_ARRAY, NUMRANGE, NUMMULTIRANGE -> rewritten(written, EqualKeys::withoutScales);
             default -> written;
+        };
+    }
+
+    /** ISO 8859-1 keeps the bytes that the form does not change, even if they are no UTF-8. */
+    private static ValueRenderer rewritten(ValueRenderer written, UnaryOperator<String> form) {
+        return (text, from, to, out) -> {
+            byte[] equal = form.apply(new String(text, from, to - from, StandardCharsets.ISO_8859_1))
+                    .getBytes(StandardCharsets.ISO_8859_1);
+            written.render(equal, 0, equal.length, out);
         };
     }
 

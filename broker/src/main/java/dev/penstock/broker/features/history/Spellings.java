@@ -1,5 +1,6 @@
 package dev.penstock.broker.features.history;
 
+import dev.penstock.storage.model.EqualKeys;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
@@ -59,7 +60,7 @@ final class Spellings {
 
     /**
      * Returns the forms from which the replicator computes the hash where equal values can be written differently: citext in lower
-     * case, char without its padding, numeric without the zeros of its scale.
+     * case, char without its padding, an interval as its length, and numbers without the zeros of their scale.
      */
     static Set<String> compared(String text) {
         Set<String> forms = new LinkedHashSet<>();
@@ -72,6 +73,13 @@ final class Spellings {
         }
         forms.add(quoted(text.substring(0, end)));
         number(text).ifPresent(number -> forms.addAll(List.of(number, quoted(number))));
+        EqualKeys.interval(text).map(Spellings::quoted).ifPresent(forms::add);
+        if (text.startsWith("[") || text.startsWith("{") || text.startsWith("(")) {
+            String plain = EqualKeys.withoutScales(text);
+            // The elements of an array of numeric are strings.
+            String elements = EqualKeys.withoutScales(text.replace('"', '\'')).replace('\'', '"');
+            forms.addAll(List.of(plain, quoted(plain), elements));
+        }
         return forms;
     }
 

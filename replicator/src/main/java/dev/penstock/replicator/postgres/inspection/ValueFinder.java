@@ -33,8 +33,7 @@ final class ValueFinder {
             select
               array(select nspname || '.' || relname || '.' || attname from typed join pg_type t on t.oid = base
                 where concat(typed.oid, '.', attname) in (select unnest(cast(? as text[])))
-                  and (t.typname in ('interval', 'jsonb', 'numrange', 'nummultirange', '_numeric', '_float4', '_float8',
-                      '_bpchar', '_citext', '_interval', '_jsonb')
+                  and (t.typname in ('_float4', '_float8', '_bpchar', '_citext', '_interval', '_jsonb')
                     or exists (select from pg_collation l where l.oid = attcollation and not l.collisdeterministic))
                 order by 1),
               array(select nspname || '.' || relname || '.' || typed.attname from typed
