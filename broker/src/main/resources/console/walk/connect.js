@@ -41,7 +41,9 @@ const Connection = component(({first, onNext}) => {
     const {busy, error, run} = useRunner();
     const database = {url: fields.url.trim(), name: fields.name || (taken.includes('main') ? '' : 'main'),
         accept_decoding_bugs: fields.accepts || undefined};
-    const isOld = checked?.report.findings.some(({check, status}) => check === 'server_version' && ['warn', 'fail'].includes(status));
+    // Every release of Postgres 14 can overlook an attached partition.
+    const isOld = checked?.report.findings.some(({check, status, found}) =>
+        check === 'server_version' && (['warn', 'fail'].includes(status) || found.startsWith('14.')));
     const report = JSON.stringify(checked?.database) === JSON.stringify(database) && !error ? checked?.report : undefined;
     const show = (/** @type {Api.Report} */ found) => setChecked({database, report: found});
     const action = actions.checkDatabase(database);

@@ -7,6 +7,7 @@ public final class ServerVersion {
     public static final String EXPECTED = "Postgres 14.19, 15.14, 16.10, 17.6, 18 or later";
 
     private static final int OLDEST = 140_000;
+    private static final int NOTICES_ATTACHED = 150_000;
     private static final int DECODES_ON_STANDBY = 160_000;
     private static final int DECODES_ON_DEMAND = 190_000;
 
@@ -45,6 +46,11 @@ public final class ServerVersion {
             }
         }
         return "";
+    }
+
+    /** Such a server goes on taking a table for unpublished if it had a change before it was attached to a published one. */
+    public static boolean overlooksAttachedPartitions(int number) {
+        return number < NOTICES_ATTACHED;
     }
 
     static boolean decodesOnStandby(int number) {

@@ -6,6 +6,7 @@ import dev.penstock.replicator.doctor.DatabaseState;
 import dev.penstock.replicator.doctor.Examination;
 import dev.penstock.replicator.doctor.Finding;
 import dev.penstock.replicator.doctor.Refusal;
+import dev.penstock.replicator.doctor.ServerVersion;
 import dev.penstock.replicator.doctor.Target;
 import dev.penstock.replicator.feed.SourceFault;
 import dev.penstock.replicator.flow.Replicator;
@@ -25,12 +26,19 @@ public final class SourcePreflight {
      * @param slotExists true if the server has a slot of the source's name; false if there are problems
      * @param warnings what will not be as the source was described
      * @param unlogged the tables that it would cover if they were logged
+     * @param withoutTls the IP addresses of the host if the connection is not encrypted; otherwise empty
+     * @param losingPartitions the partitioned tables whose attached partitions this version of Postgres can overlook
      */
     public record Result(
-            List<SetupProblem> problems, boolean slotExists, List<String> warnings, List<Unlogged> unlogged) {
+            List<SetupProblem> problems,
+            boolean slotExists,
+            List<String> warnings,
+            List<Unlogged> unlogged,
+            List<String> withoutTls,
+            List<String> losingPartitions) {
 
         static Result refused(List<SetupProblem> problems) {
-            return new Result(problems, false, List.of(), List.of());
+            return new Result(problems, false, List.of(), List.of(), List.of(), List.of());
         }
     }
 
@@ -63,12 +71,22 @@ public final class SourcePreflight {
                 refusal = adoption(config, database)
                         .map(finding -> new Refusal(finding.code(), Failure.foreign(finding.sentence())));
             }
-            return refusal.map(SourcePreflight::refused)
-                    .orElseGet(() -> new Result(
-                            List.of(), database.slot().isPresent(), warnings(target, database), database.unlogged()));
+            return refusal.isPresent() ? refused(refusal.get()) : passed(target, database, finder);
         } catch (SourceFault fault) {
             return refused(new Refusal(fault.code(), fault.failure()));
         }
+    }
+
+    private static Result passed(Target target, DatabaseState database, FactFinder finder) throws SourceFault {
+        return new Result(
+                List.of(),
+                database.slot().isPresent(),
+                warnings(target, database),
+                database.unlogged(),
+                finder.link().tls().isEmpty() ? finder.link().addresses() : List.of(),
+                ServerVersion.overlooksAttachedPartitions(database.server().version())
+                        ? finder.partitioned(database)
+                        : List.of());
     }
 
     private static Result refused(Refusal because) {

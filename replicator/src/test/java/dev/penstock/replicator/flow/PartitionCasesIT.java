@@ -2,6 +2,7 @@ package dev.penstock.replicator.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.penstock.replicator.setup.SourcePreflight;
 import dev.penstock.storage.model.ChangeEvent;
 import java.sql.SQLException;
 import java.util.List;
@@ -157,6 +158,18 @@ class PartitionCasesIT extends PostgresTestBase {
                         "insert x.r key={\"id\":1} {\"id\":1,\"v\":\"a\"}",
                         "insert x.r key={\"id\":2} {\"id\":2,\"v\":\"b\"}",
                         "insert y.q key={\"id\":3} {\"id\":3,\"v\":\"c\"}");
+    }
+
+    @Test
+    void shouldNameThePartitionedTablesOnlyOfAServerThatOverlooksAttachedPartitions() throws SQLException {
+        source.sql(TABLES);
+        source.sql("create publication penstock for table r, last");
+        boolean overlooks = source.ask("show server_version_num").startsWith("14");
+
+        SourcePreflight.Result checked = SourcePreflight.examine(source.config());
+
+        assertThat(checked.problems()).isEmpty();
+        assertThat(checked.losingPartitions()).isEqualTo(overlooks ? List.of("x.r") : List.of());
     }
 
     /** Version 14 decides once per connection whether a leaf is shown as its root. */

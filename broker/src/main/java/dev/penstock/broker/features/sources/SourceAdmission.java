@@ -72,6 +72,11 @@ record SourceAdmission(ClusterSources sources, Databases databases) {
         }
         if (sources.find(source.name()).isEmpty()) {
             requireLogged(config, result.unlogged());
+            NewSourceRules.unencrypted(config.jdbcUrl(), result.withoutTls())
+                    .or(() -> NewSourceRules.losesPartitions(config.options(), result.losingPartitions()))
+                    .ifPresent(why -> {
+                        throw conflict(why);
+                    });
         }
         List<String> advice = sources.find(source.name()).isEmpty() ? advice(config, result) : List.of();
         // Asked again, because a source whose addition is repeated may have created its slot during the check.

@@ -3,6 +3,7 @@ package dev.penstock.broker.features.sources;
 import dev.penstock.base.ports.CommandExecutor;
 import dev.penstock.base.ports.LocalLog;
 import dev.penstock.base.secrets.MasterKey;
+import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.base.settings.SettingValues;
 import dev.penstock.replicator.SourceConfig;
 import dev.penstock.replicator.doctor.Report;
@@ -30,6 +31,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 public final class FakeDatabases implements Databases {
 
     public volatile List<SetupProblem> problems = List.of();
+    public volatile List<String> withoutTls = List.of();
+    public volatile List<String> losingPartitions = List.of();
     public volatile boolean ownsPublication = true;
 
     /** Slots that exist on every server. */
@@ -43,7 +46,8 @@ public final class FakeDatabases implements Databases {
 
     @Override
     public SourcePreflight.Result check(SourceConfig source) {
-        return new SourcePreflight.Result(problems, slots.contains(source.slot()), List.of(), List.of());
+        return new SourcePreflight.Result(
+                problems, slots.contains(source.slot()), List.of(), List.of(), withoutTls, losingPartitions);
     }
 
     @Override
@@ -115,7 +119,8 @@ public final class FakeDatabases implements Databases {
                 List.of(source("main", "penstock_main")),
                 stored,
                 added -> source(added.name(), added.setup().slot())
-                        .withAccount("jdbc:" + added.setup().url(), "", () -> ""));
+                        .withAccount("jdbc:" + added.setup().url(), "", () -> "")
+                        .withOptions(SettingValues.stored(CaptureSettings.ALL, CaptureSettings.of(added))));
         return new SourceService(
                 sources,
                 new CommandExecutor(stored, stored),

@@ -24,6 +24,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -130,6 +131,20 @@ public final class FactFinder implements AutoCloseable {
                     SlotFinder.otherSlots(connection, target.slot()),
                     SlotFinder.standbySlots(connection),
                     ValueFinder.values(connection, target.publication(), wanted.tables())));
+        } catch (SQLException e) {
+            throw SqlFaults.of(e, settings, "inspecting the database");
+        }
+    }
+
+    /** Returns the partitioned tables that are wanted, or that the publication lists by name. Needs a connection. */
+    public List<String> partitioned(DatabaseState database) throws SourceFault {
+        List<String> named = new ArrayList<>(database.wanted().tables());
+        database.publication().ifPresent(found -> found.tables().forEach(table -> named.add(table.text())));
+        try {
+            return TableFinder.tables(admin.orElseThrow(), target.publication(), named).stream()
+                    .filter(table -> table.kind() == 'p')
+                    .map(DatabaseState.Table::name)
+                    .toList();
         } catch (SQLException e) {
             throw SqlFaults.of(e, settings, "inspecting the database");
         }

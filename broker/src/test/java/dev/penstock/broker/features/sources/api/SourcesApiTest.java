@@ -245,6 +245,29 @@ class SourcesApiTest extends OnTestNode {
     }
 
     @Test
+    void shouldRefuseOnlyANewSourceThatWouldLosePartitionsOrCrossTheInternetUnencrypted() throws IOException {
+        String source = "{\"name\":\"far\",\"url\":\"postgresql://p@db/shop\"%s}";
+        node.databases.withoutTls = List.of("11.1.2.3");
+        assertThat(json(call("POST", "/v1/sources", source.formatted("")))
+                        .path("detail")
+                        .asText())
+                .contains("sslmode=disable");
+
+        node.databases.withoutTls = List.of();
+        node.databases.losingPartitions = List.of("public.orders");
+        assertThat(json(call("POST", "/v1/sources", source.formatted("")))
+                        .path("detail")
+                        .asText())
+                .contains("public.orders", "accept_decoding_bugs");
+
+        String accepting = source.formatted(",\"accept_decoding_bugs\":true");
+        RawClient.RawResponse added = call("POST", "/v1/sources", accepting);
+        assertThat(added.status()).as("%s", json(added)).isEqualTo(201);
+        node.databases.withoutTls = List.of("11.1.2.3");
+        assertThat(call("POST", "/v1/sources", accepting).status()).isBetween(200, 201);
+    }
+
+    @Test
     void shouldPauseAnySourceButRemoveOnlyAddedOnes() throws IOException {
         // given
         call("POST", "/v1/sources", CRM);

@@ -1,0 +1,46 @@
+package dev.penstock.broker.features.sources;
+
+import dev.penstock.base.alerts.Words;
+import dev.penstock.base.httpclient.AddressRule;
+import dev.penstock.base.settings.CaptureSettings;
+import dev.penstock.base.settings.SettingValues;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Says why a new source is refused although its database can be read. A source that exists runs on. Pure. */
+final class NewSourceRules {
+
+    private static final AddressRule PUBLIC = AddressRule.allowing(List.of());
+
+    /** With one of these parameters the user has decided how the connection is protected. */
+    private static final Pattern CHOSEN_PROTECTION = Pattern.compile("[?&](sslmode=|gssEncMode=require)");
+
+    private NewSourceRules() {}
+
+    /** @param withoutTls the IP addresses of the host if the connection is not encrypted; otherwise empty */
+    static Optional<String> unencrypted(String jdbcUrl, List<String> withoutTls) {
+        if (CHOSEN_PROTECTION.matcher(jdbcUrl).find()) {
+            return Optional.empty();
+        }
+        return withoutTls.stream()
+                .filter(address -> PUBLIC.allows(InetAddress.ofLiteral(address.replaceFirst("%.*", ""))))
+                .findFirst()
+                .map(address -> "Postgres has the public address " + address
+                        + " and offers no TLS, so every row would cross the"
+                        + " network unencrypted; set ssl = on there and add sslmode=verify-full to the URL, or add sslmode=disable if"
+                        + " the network is your own");
+    }
+
+    /** @param partitioned the partitioned tables whose attached partitions this version of Postgres can overlook */
+    static Optional<String> losesPartitions(SettingValues options, List<String> partitioned) {
+        if (partitioned.isEmpty() || options.getOrDefault(CaptureSettings.ACCEPT_DECODING_BUGS)) {
+            return Optional.empty();
+        }
+        return Optional.of("Postgres 14 can silently leave out the changes of a table that is attached to "
+                + Words.names(partitioned)
+                + "; update the server to 15 or later, name the partitions instead, or accept this risk with"
+                + " --accept-decoding-bugs or the source's setting accept_decoding_bugs");
+    }
+}
