@@ -97,7 +97,12 @@ public record DatabaseState(
             long idleSlotSeconds,
             String synchronousStandbyNames,
             String synchronizedStandbySlots,
-            long clockAheadMillis) {}
+            long clockAheadMillis) {
+
+        int majorVersion() {
+            return version / 10_000;
+        }
+    }
 
     /**
      * @param providerReplication true with a provider's role that replaces REPLICATION

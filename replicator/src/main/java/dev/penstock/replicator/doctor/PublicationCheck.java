@@ -103,7 +103,8 @@ final class PublicationCheck {
         if (!unknown(database).isEmpty()) {
             return Finding.fail(Check.PUBLICATION, found, why, Fix.byHand("correct the list of tables first"));
         }
-        String create = database.wanted().create(target.publication());
+        String create =
+                database.wanted().create(target.publication(), database.server().majorVersion());
         if (!broken.isEmpty()) {
             return Finding.obstacle(MISSING, Check.PUBLICATION, found, why, Fix.byHand(breaks(broken), create));
         }

@@ -186,8 +186,10 @@ final class TableChecks {
 
     private static void generated(Target target, DatabaseState database, List<Finding> findings) {
         List<Table> with = where(database, table -> !table.generated().isEmpty());
-        if (with.isEmpty()
-                || database.publication().map(Publication::generated).orElse("").equals("s")) {
+        boolean canBeSent = database.server().majorVersion() >= WantedTables.SENDS_GENERATED;
+        boolean areSent =
+                database.publication().map(one -> one.generated().equals("s")).orElse(canBeSent);
+        if (with.isEmpty() || areSent) {
             return;
         }
         String found = "generated columns: "
@@ -199,7 +201,7 @@ final class TableChecks {
                 Check.TABLES,
                 found,
                 why,
-                database.server().version() >= 180_000
+                canBeSent
                         ? Fix.byHand(
                                 "if stored ones are to be in events",
                                 "ALTER PUBLICATION " + SqlText.identifier(target.publication())
@@ -238,7 +240,7 @@ final class TableChecks {
             findings.add(Finding.warn(
                     Check.TABLES,
                     "keys that are compared as text: " + ListText.some(values.textKeys()),
-                    "equal values can have different texts, such as '1 day' and '24 hours': the order of events is lost"
+                    "equal values can have different texts, such as 'Bob' and 'bob': the order of events is lost"
                             + " where a row is deleted, and inserted again with another text of its key",
                     Fix.byHand("write such keys in one form, or order groups by other columns (key_columns)")));
         }

@@ -15,15 +15,24 @@ import java.util.stream.Collectors;
  */
 public record WantedTables(List<String> tables, List<String> unmatched, List<String> schemas, boolean allTables) {
 
+    /** From this version on a publication can send stored generated columns. */
+    static final int SENDS_GENERATED = 18;
+
     public WantedTables {
         tables = List.copyOf(tables);
         unmatched = List.copyOf(unmatched);
         schemas = List.copyOf(schemas);
     }
 
-    public String create(String publication) {
+    /** @param majorVersion that of the server, such as 18 */
+    public String create(String publication, int majorVersion) {
         return "CREATE PUBLICATION " + SqlText.identifier(publication) + " FOR "
-                + (allTables ? "ALL TABLES" : objects(tables));
+                + (allTables ? "ALL TABLES" : objects(tables)) + options(majorVersion);
+    }
+
+    /** Returns the end of the statement for a new publication, with which events have all columns that Postgres can send. */
+    public static String options(int majorVersion) {
+        return majorVersion >= SENDS_GENERATED ? " WITH (publish_generated_columns = stored)" : "";
     }
 
     /** @param lacking those of the tables that the publication does not have */

@@ -35,7 +35,9 @@ class TableAndSlotChecksTest {
         Finding finding = made.of(Check.PUBLICATION);
         assertThat(finding.status()).isEqualTo(Status.WARN);
         assertThat(finding.fix())
-                .isEqualTo(Fix.safe("CREATE PUBLICATION \"penstock\" FOR TABLE \"public\".\"orders\""));
+                .isEqualTo(
+                        Fix.safe(
+                                "CREATE PUBLICATION \"penstock\" FOR TABLE \"public\".\"orders\" WITH (publish_generated_columns = stored)"));
 
         // when: the role has no privilege for it
         made.role = new Role(false, true, false, false, true);

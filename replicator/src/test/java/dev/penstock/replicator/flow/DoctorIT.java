@@ -165,7 +165,7 @@ class DoctorIT {
         assertThat(ran.applied())
                 .containsExactlyInAnyOrder(
                         "ALTER ROLE \"" + plain + "\" REPLICATION",
-                        "CREATE PUBLICATION \"penstock\" FOR TABLE \"x\".\"t\"",
+                        "CREATE PUBLICATION \"penstock\" FOR TABLE \"x\".\"t\"" + source.publicationOptions(),
                         "GRANT USAGE ON SCHEMA \"x\" TO \"" + plain + "\"",
                         "GRANT SELECT ON \"x\".\"t\" TO \"" + plain + "\"");
         Report after = Doctor.examine(config);
@@ -196,13 +196,15 @@ class DoctorIT {
                 "x.bare", "x.late", "x.full_row", "x.by_index", "x.fast", "x.v", "x.parts", "x.sums", "x.none"));
 
         // then
+        assertThat(found(report, Check.TABLES).contains("WARN generated columns: x.sums.b"))
+                .isEqualTo(!isAtLeast(180_000));
         assertThat(found(report, Check.TABLES))
+                .filteredOn(found -> !found.equals("WARN generated columns: x.sums.b"))
                 .containsExactly(
                         "FAIL no ordinary or partitioned tables: x.v",
                         "FAIL unlogged: x.fast",
                         "FAIL no usable replica identity (no primary key that is immediate, or REPLICA IDENTITY NOTHING):"
-                                + " x.bare, x.late, x.parts_1",
-                        "WARN generated columns: x.sums.b");
+                                + " x.bare, x.late, x.parts_1");
         assertThat(found(report, Check.PUBLICATION))
                 .containsExactly("FAIL no such table: x.none", "FAIL publication 'penstock' does not exist");
         assertThat(report.statements(Fix::runnable)).noneMatch(sql -> sql.contains("PUBLICATION"));
@@ -267,7 +269,7 @@ class DoctorIT {
         source.sql(
                 "create collation nocase (provider = icu, locale = 'und-u-ks-level2', deterministic = false)",
                 "create domain nickname as text collate nocase",
-                "create table odd(a interval, b text collate nocase, c nickname, d numeric, e numeric[], f jsonb,"
+                "create table odd(a interval[], b text collate nocase, c nickname, d numeric, e numeric[], f jsonb,"
                         + " primary key (a, b, c, d, e) include (f))",
                 "create table ids(id bigint primary key, small bigint, note text)",
                 "insert into ids select 653247040368672769 + n, n, 'note ' || n from generate_series(1, 9) n",
@@ -279,7 +281,7 @@ class DoctorIT {
         // then
         assertThat(found(Doctor.examine(source.config()), Check.TABLES))
                 .containsExactly(
-                        "WARN keys that are compared as text: x.odd.a, x.odd.b, x.odd.c, x.odd.e",
+                        "WARN keys that are compared as text: x.odd.a, x.odd.b, x.odd.c",
                         "WARN bigint values beyond 2^53: x.ids.id");
     }
 

@@ -71,8 +71,8 @@ class HostedServerIT extends PostgresTestBase {
             source.sql("begin", "lock table t");
             session.setNetworkTimeout(Runnable::run, 30_000);
 
-            assertThat(wanted(session, "*.*").create("p")).endsWith("FOR ALL TABLES");
-            assertThat(wanted(session, "x.*").create("p")).endsWith("FOR TABLES IN SCHEMA \"x\"");
+            assertThat(wanted(session, "*.*").create("p", 17)).endsWith("FOR ALL TABLES");
+            assertThat(wanted(session, "x.*").create("p", 17)).endsWith("FOR TABLES IN SCHEMA \"x\"");
 
             source.sql("commit");
             assertThat(session.getAutoCommit()).isTrue();

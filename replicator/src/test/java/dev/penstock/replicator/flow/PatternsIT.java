@@ -85,7 +85,8 @@ class PatternsIT extends PostgresTestBase {
         SourceConfig config = asSuperuser("empty.*", "\"My.%\".*", "x.a_*");
         assertThat(sql(config))
                 .containsExactly(
-                        "CREATE PUBLICATION \"penstock\" FOR TABLE \"x\".\"a_1\", TABLES IN SCHEMA \"My.%\", \"empty\"");
+                        "CREATE PUBLICATION \"penstock\" FOR TABLE \"x\".\"a_1\", TABLES IN SCHEMA \"My.%\", \"empty\""
+                                + source.publicationOptions());
         Replicator replicator = source.start(config, source.log, 1);
 
         source.sql("create table empty.later(id int primary key)", "insert into empty.later values (1)");
@@ -96,8 +97,9 @@ class PatternsIT extends PostgresTestBase {
     }
 
     @Test
-    void shouldPublishAllTablesOnlyAsASuperuser() {
-        assertThat(sql(asSuperuser("*.*"))).containsExactly("CREATE PUBLICATION \"penstock\" FOR ALL TABLES");
+    void shouldPublishAllTablesOnlyAsASuperuser() throws SQLException {
+        assertThat(sql(asSuperuser("*.*")))
+                .containsExactly("CREATE PUBLICATION \"penstock\" FOR ALL TABLES" + source.publicationOptions());
         assertThat(sql(source.config("*.*"))).singleElement().asString().contains("FOR TABLE ", "\"x\".\"parts\"");
     }
 

@@ -38,6 +38,21 @@ class SetUpIT extends PostgresTestBase {
     }
 
     @Test
+    void shouldSendStoredGeneratedColumnsOfAPublicationThatItCreates() throws SQLException {
+        // given
+        source.needs(18, "publish_generated_columns");
+        source.sql("alter table t add twice int generated always as (2 * id) stored");
+        letTheRolePublish();
+
+        // when
+        source.start(source.config("x.t"), source.log, 1);
+        source.sql("insert into t values (1)");
+
+        // then
+        assertThat(source.lines(1)).containsExactly("insert x.t key={\"id\":1} {\"id\":1,\"twice\":2}");
+    }
+
+    @Test
     void shouldCreatePublicationAndSlotOnce() throws SQLException {
         // given
         letTheRolePublish();

@@ -107,6 +107,13 @@ final class SourceHarness implements AutoCloseable {
         assumeTrue(version >= major, () -> "needs Postgres " + major + " for " + feature + ", this is " + version);
     }
 
+    /** The end of the statement with which Penstock creates a publication on this server. */
+    String publicationOptions() throws SQLException {
+        return Integer.parseInt(ask("show server_version_num")) >= 180_000
+                ? " WITH (publish_generated_columns = stored)"
+                : "";
+    }
+
     SourceConfig config(String... tables) {
         return config(SourceConfig.Limits.defaults(), tables);
     }

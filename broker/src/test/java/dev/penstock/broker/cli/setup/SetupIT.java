@@ -76,7 +76,8 @@ class SetupIT {
                 "create table items(id int primary key)",
                 "create table keyless(a int)");
         String full = "ALTER TABLE \"public\".\"log\" REPLICA IDENTITY FULL";
-        String create = "CREATE PUBLICATION \"penstock\" FOR TABLE \"public\".\"orders\", \"public\".\"log\"";
+        String create =
+                "CREATE PUBLICATION \"penstock\" FOR TABLE \"public\".\"orders\", \"public\".\"log\" WITH (publish_generated_columns = stored)";
         DatabaseReport before = databases.check(shop);
         assertThat(failed(before)).contains("replication_privilege", "publication", "tables");
         assertThat(before.toJson()).doesNotContain("s3cret");

@@ -225,9 +225,17 @@ public final class PgPublication {
         return wanted;
     }
 
+    private int majorVersion() throws SourceFault {
+        try {
+            return admin.getMetaData().getDatabaseMajorVersion();
+        } catch (SQLException e) {
+            throw SqlFaults.of(e, settings, "asking for the version");
+        }
+    }
+
     public void createPublication(List<String> tables) throws SourceFault {
         WantedTables wanted = wanted(tables);
-        String sql = wanted.create(settings.publication());
+        String sql = wanted.create(settings.publication(), majorVersion());
         try (Statement statement = admin.createStatement()) {
             List<String> broken = TableFinder.broken(admin, settings.publication(), wanted.tables());
             if (!broken.isEmpty()) {
