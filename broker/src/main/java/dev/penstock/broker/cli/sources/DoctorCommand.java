@@ -153,11 +153,13 @@ public final class DoctorCommand implements Callable<Integer> {
         return drained ? Doctor.examineDrained(source) : Doctor.examine(source);
     }
 
-    /** Options override the configuration. */
+    /** Options override the configuration, which overrides the defaults of a new source. */
     private SourceConfig source() {
         PlannedSource.checkTables(tables);
         SettingValues given = SettingValues.of(CaptureSettings.ALL, settings.given());
-        SourceConfig source = database.source(cli, "doctor", SettingValues.NONE).withOptions(given);
+        SourceConfig named = database.source(cli, "doctor", SettingValues.NONE);
+        SourceConfig source = named.withOptions(
+                CaptureSettings.OF_NEW_SOURCE.changedBy(named.options()).changedBy(given));
         return source.withNames(
                         slot == null ? source.slot() : slot,
                         source.publication(),

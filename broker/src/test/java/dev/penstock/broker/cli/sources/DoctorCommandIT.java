@@ -77,6 +77,18 @@ class DoctorCommandIT {
     }
 
     @Test
+    void shouldAssumeTheDefaultsOfANewSource() throws SQLException {
+        postgres.execute(
+                "create table posts (id bigint primary key, body text)",
+                "insert into posts values (9007199254740993, 'a')",
+                "analyze posts");
+
+        CliRun run = CliRun.of(home, "doctor", "postgres://postgres@" + place, "--table", "public.posts");
+
+        assertThat(run.out()).contains("tables: 1 table\n").doesNotContain("bigint", "whole_rows");
+    }
+
+    @Test
     void shouldExamineTheSourceOfAConfiguration() throws IOException, SQLException {
         // given
         postgres.execute("alter role app replication", "create publication penstock for table public.orders");
