@@ -78,7 +78,8 @@ final class OldValueWarnings {
     private String forDeletes() {
         String without = selection.without(Action.DELETE);
         return (without.isEmpty() ? "" : without + ". ")
-                + "To get the deletes of all rows, begin the expression with \"action == 'delete' or\"";
+                + "A group, a webhook or a sink that keeps rows should set remove_unmatched (--remove-unmatched),"
+                + " which also removes the rows that leave the filter";
     }
 
     /** A filter that is true of a row without any columns loses no deletes. */
