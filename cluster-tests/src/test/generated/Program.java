@@ -27,7 +27,7 @@ class Program {
         expect("generated", consume("java-text", new Transform().body("record.note")));
 
         expect("main", streams.listStreams().getStreams().get(0).getName());
-        var page = streams.describeStreamWithHttpInfo("main", "-1", "long-poll", null, null, null, null, null, null, null, null, null, null);
+        var page = streams.describeStreamWithHttpInfo("main", "-1", "long-poll", null, null, null, null, null, null, null, null, null, null, null);
         expect(true, page.getData() instanceof List);
         expect(1, page.getHeaders().get("stream-next-offset").size());
         var ofOrders = new CreateStreamTokenRequest().filter(new Filter().tables(List.of("public.orders")));

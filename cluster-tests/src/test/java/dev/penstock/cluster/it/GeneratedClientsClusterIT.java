@@ -54,7 +54,9 @@ class GeneratedClientsClusterIT {
                 "-H",
                 authorization,
                 cluster.uri(0, "/openapi.yaml").toString());
-        postgres.execute("insert into orders (customer_id, status, amount, note) values (7, 'new', 1, 'generated')");
+        postgres.execute(
+                "alter table orders replica identity full",
+                "insert into orders (customer_id, status, amount, note) values (7, 'new', 1, 'generated')");
     }
 
     @Test
