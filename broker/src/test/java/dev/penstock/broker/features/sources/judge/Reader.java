@@ -42,7 +42,9 @@ final class Reader implements AutoCloseable {
 
     void create(Shop shop) throws IOException {
         String named = "{'name':'%s','stream':'%s',".formatted(name, stream);
+        // The verdict knows which deletes and updates a condition cannot select.
         String reading = named
+                + (wish.condition().filter.isEmpty() ? "" : "'accept':['missing_old_values','missed_events'],")
                 + "'mode':'%s','ordering':'%s','filter':{'tables':['%s'],'actions':['%s']%s},"
                         .formatted(
                                 wish.mode(),
