@@ -43,11 +43,12 @@ class ReleasedResourceFilesIT {
             Pattern.compile("(#.*\n)*(sources|streams|groups|queues|webhooks|sinks|documents|timers|keys):");
     private static final Pattern VARIABLE = Pattern.compile("env: (\\w+)");
 
-    /** The tables that the files name. */
+    /** The tables that the files name. A filter on the status of orders needs their old values, as the changelog says. */
     private static final String TABLES = """
             create table customers (id int primary key, name text, city text);
             create table products (id int primary key);
             create table orders (id int primary key, customer int references customers, status text, total numeric, created_at timestamptz);
+            alter table orders replica identity full;
             create table items (id int primary key, "order" int references orders, product int references products);
             create table users (id int primary key, password_hash text);
             create table purchase (id int primary key);
