@@ -156,7 +156,7 @@ class RestoreClusterIT extends OnBackedUpCluster {
     private void addSink(String name, String mode, String... tables) {
         client.sinks()
                 .create(
-                        GroupSpec.named(name).ofTables(List.of(tables)),
+                        GroupSpec.named(name).ofTables(List.of(tables)).accepting("missing_old_values"),
                         "postgres",
                         Map.of(
                                 "database",
