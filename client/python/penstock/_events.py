@@ -38,7 +38,7 @@ class Event:
 
     @property
     def unchanged(self) -> list[str]:
-        """The columns with a large value that an update did not change. In `record` it can be newer than the event, or missing."""
+        """The columns whose large value an update did not change. In `record` it can be newer, or missing."""
         return cast(list[str], self.json["unchanged"])
 
     @property
