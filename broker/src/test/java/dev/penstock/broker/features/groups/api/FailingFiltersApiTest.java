@@ -34,6 +34,7 @@ class FailingFiltersApiTest extends OnTestNode {
         changes.commit();
     }
 
+    /** Promise 6: Unsettled comes back. */
     @ParameterizedTest
     @ValueSource(strings = {"none", "key"})
     void shouldMakeDeadLettersAndDecideAgainAtTheirRedrive(String ordering) throws IOException {
