@@ -84,7 +84,7 @@ class SourceDefaultsIT {
 
         assertThat(cluster.client().json("/v1/sources/filed")).contains("\"bigint\":\"safe\"", "\"whole_rows\":true");
         assertThat(run("export").out())
-                .containsOnlyOnce("bigint: number")
+                .containsSubsequence("name: numbers", "bigint: number", "whole_rows: false", "streams:")
                 .containsOnlyOnce("whole_rows: false")
                 .doesNotContain("bigint: safe", "whole_rows: true");
         assertThat(run("plan --file " + file).out()).doesNotContain("bigint", "whole_rows");
