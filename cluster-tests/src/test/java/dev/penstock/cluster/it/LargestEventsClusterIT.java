@@ -86,7 +86,7 @@ class LargestEventsClusterIT {
                 TestCluster.LOCAL_WEBHOOKS, "timeouts: { election_min: 5s, election_max: 10s, leader_wait: 60s }")) {
             TestPostgres postgres = cluster.postgres();
             // A later migration would take the first offset.
-            postgres.execute("alter table orders add doc json, add numbers int[]");
+            postgres.execute("alter table orders add doc json, add numbers int[], replica identity full");
             ClusterRig rig = cluster.rig();
             cluster.optimize();
             rig.start();
@@ -160,7 +160,7 @@ class LargestEventsClusterIT {
         String queue = "http://localhost/000000000000/{group}";
         start(() -> receiveAll(
                 "sqs",
-                "\"accept\":[\"missing_old_values\"],\"ordering\":\"key\",\"key_columns\":{\"public.orders\":[\"id\",\"doc\",\"note\"]}",
+                "\"ordering\":\"key\",\"key_columns\":{\"public.orders\":[\"id\",\"doc\",\"note\"]}",
                 new Call("POST", "/", "{\"QueueUrl\":\"" + queue + ".fifo\",\"AttributeNames\":[\"All\"]}"),
                 "Content-Type",
                 "application/x-amz-json-1.0",

@@ -69,7 +69,8 @@ final class SinkScenario {
         workload.start();
         for (String table : SinkWorkload.TABLES) {
             client.sources()
-                    .backfill(cluster.stream(), "public." + table, null, SinkWorkload.FIRST_ROWS / BACKFILL_SECONDS);
+                    .backfillShared(
+                            cluster.stream(), "public." + table, null, SinkWorkload.FIRST_ROWS / BACKFILL_SECONDS);
         }
         awaitDeliveries();
         killLeader();
