@@ -38,11 +38,15 @@ class KeyOrderSimulation {
 
     private static final int STEPS = 1_200;
     private static final List<String> TABLES = List.of("public.orders", "public.customers");
-    private static final EventFilter ALL = new EventFilter(TABLES, List.of(), "");
+
+    /** Truncates are named, so that the group gives none up, however often the random consumers fail on it. */
+    private static final List<String> ACTIONS = List.of("insert", "update", "truncate");
+
+    private static final EventFilter ALL = new EventFilter(TABLES, ACTIONS, "");
     private static final List<EventFilter> FILTERS = List.of(
             ALL,
             new EventFilter(TABLES, List.of("insert", "update"), ""),
-            new EventFilter(List.of("public.orders"), List.of(), ""));
+            new EventFilter(List.of("public.orders"), ACTIONS, ""));
 
     private final AtomicLong nanos = new AtomicLong();
     final Machine machine = new Machine(new InMemoryStore(), Transaction.Checks.FULL);
@@ -91,7 +95,7 @@ class KeyOrderSimulation {
                 .maxDeliveries(mortal ? 2 : 0)
                 .ordering(GroupConfig.Ordering.KEY)
                 .mode(mode)
-                .tables(TABLES)
+                .filter(rows ? new EventFilter(TABLES, List.of(), "") : ALL)
                 .keyColumns(columns)
                 .build();
         events.haveCustomers(byCustomer ? 6 : 0);
