@@ -1,7 +1,7 @@
 package dev.penstock.replicator.pgoutput;
 
-import java.util.Map;
 import dev.penstock.storage.model.Lsn;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Message of the stream. Times are microseconds since 1970 UTC; oids and xids are 32 bits, unsigned. */
@@ -44,11 +44,11 @@ public sealed interface PgOutputMessage
 
         /** True for an unchanged large value that no old row has. An insert can lack one if it is an update that enters a row filter. */
         default boolean lacks(int column) {
-            return newRow().isUnchanged(column) && switch (this) {
-                case Insert _ -> true;
-                case Update(_, Tuple old, _, _) -> old == null || column >= old.size() || old.isNull(column) || old.isUnchanged(column);
-                case Delete _ -> false;
-            };
+            if (this instanceof Delete || !newRow().isUnchanged(column)) {
+                return false;
+            }
+            Tuple old = this instanceof Update update ? update.old : null;
+            return old == null || column >= old.size() || old.isNull(column) || old.isUnchanged(column);
         }
 
         default boolean lacksValues() {
