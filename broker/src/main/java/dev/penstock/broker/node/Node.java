@@ -9,6 +9,7 @@ import dev.penstock.broker.features.members.ChangeSteps;
 import dev.penstock.broker.features.members.Handover;
 import dev.penstock.broker.features.members.JoinRequests;
 import dev.penstock.broker.features.members.OwnMembership;
+import dev.penstock.broker.features.sources.NewSourceRules;
 import dev.penstock.broker.features.streams.DiskShareInputs;
 import dev.penstock.broker.http.HttpCounters;
 import dev.penstock.broker.http.auth.KeyRing;
@@ -321,9 +322,12 @@ public final class Node implements AutoCloseable {
         }
         List<String> problems = new ArrayList<>();
         for (SourceConfig source : NodeSettings.sources(config)) {
-            SourcePreflight.check(source).forEach(problem -> problems.add(problem.detail()));
+            SourcePreflight.Result checked = SourcePreflight.examine(source);
+            checked.problems().forEach(problem -> problems.add(problem.detail()));
             if (problems.isEmpty()) {
-                LeftOutTables.refusal(source, List.of()).ifPresent(problems::add);
+                LeftOutTables.refusal(source, List.of())
+                        .or(() -> NewSourceRules.refusal(source, checked))
+                        .ifPresent(problems::add);
             }
         }
         if (!problems.isEmpty()) {

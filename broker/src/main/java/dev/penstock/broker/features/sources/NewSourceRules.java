@@ -4,13 +4,20 @@ import dev.penstock.base.alerts.Words;
 import dev.penstock.base.httpclient.AddressRule;
 import dev.penstock.base.settings.CaptureSettings;
 import dev.penstock.base.settings.SettingValues;
+import dev.penstock.replicator.SourceConfig;
+import dev.penstock.replicator.setup.SourcePreflight;
+import dev.penstock.storage.model.PublicationFacts.Unlogged;
+import dev.penstock.storage.model.TableFilter;
+import dev.penstock.storage.model.TableName;
 import java.net.InetAddress;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Says why a new source is refused although its database can be read. A source that exists runs on. Pure. */
-final class NewSourceRules {
+public final class NewSourceRules {
 
     private static final AddressRule PUBLIC = AddressRule.allowing(List.of());
 
@@ -18,6 +25,26 @@ final class NewSourceRules {
     private static final Pattern CHOSEN_PROTECTION = Pattern.compile("[?&](sslmode=|gssEncMode=require)");
 
     private NewSourceRules() {}
+
+    public static Optional<String> refusal(SourceConfig source, SourcePreflight.Result checked) {
+        return namesUnlogged(source.tables(), checked.unlogged())
+                .or(() -> unencrypted(source.jdbcUrl(), checked.withoutTls()))
+                .or(() -> losesPartitions(source.options(), checked.losingPartitions()));
+    }
+
+    /** A table with an unlogged partition counts too. */
+    private static Optional<String> namesUnlogged(List<String> tables, List<Unlogged> unlogged) {
+        Collection<TableName> named = new TableFilter(tables).named();
+        List<Unlogged> needed =
+                unlogged.stream().filter(one -> one.isPartOf(named::contains)).toList();
+        if (needed.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("Postgres sends no changes of "
+                + Words.names(needed.stream().map(one -> one.table().text()).toList())
+                + ", because they are unlogged; name only logged tables and partitions, or run "
+                + needed.stream().map(Unlogged::cure).collect(Collectors.joining("; ")));
+    }
 
     /** @param withoutTls the IP addresses of the host if the connection is not encrypted; otherwise empty */
     static Optional<String> unencrypted(String jdbcUrl, List<String> withoutTls) {
@@ -34,7 +61,7 @@ final class NewSourceRules {
     }
 
     /** @param partitioned the partitioned tables whose attached partitions this version of Postgres can overlook */
-    static Optional<String> losesPartitions(SettingValues options, List<String> partitioned) {
+    private static Optional<String> losesPartitions(SettingValues options, List<String> partitioned) {
         if (partitioned.isEmpty() || options.getOrDefault(CaptureSettings.ACCEPT_DECODING_BUGS)) {
             return Optional.empty();
         }

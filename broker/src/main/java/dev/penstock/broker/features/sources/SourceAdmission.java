@@ -1,6 +1,5 @@
 package dev.penstock.broker.features.sources;
 
-import dev.penstock.base.alerts.Words;
 import dev.penstock.base.ports.ErrorCode;
 import dev.penstock.base.ports.Refused;
 import dev.penstock.replicator.SourceConfig;
@@ -9,12 +8,8 @@ import dev.penstock.replicator.doctor.Finding;
 import dev.penstock.replicator.setup.SetupProblem;
 import dev.penstock.replicator.setup.SourcePreflight;
 import dev.penstock.storage.model.AddedSource;
-import dev.penstock.storage.model.PublicationFacts.Unlogged;
 import dev.penstock.storage.model.SourceSetup;
-import dev.penstock.storage.model.TableFilter;
-import dev.penstock.storage.model.TableName;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -71,12 +66,9 @@ record SourceAdmission(ClusterSources sources, Databases databases) {
             });
         }
         if (sources.find(source.name()).isEmpty()) {
-            requireLogged(config, result.unlogged());
-            NewSourceRules.unencrypted(config.jdbcUrl(), result.withoutTls())
-                    .or(() -> NewSourceRules.losesPartitions(config.options(), result.losingPartitions()))
-                    .ifPresent(why -> {
-                        throw conflict(why);
-                    });
+            NewSourceRules.refusal(config, result).ifPresent(why -> {
+                throw conflict(why);
+            });
         }
         List<String> advice = sources.find(source.name()).isEmpty() ? advice(config, result) : List.of();
         // Asked again, because a source whose addition is repeated may have created its slot during the check.
@@ -91,19 +83,6 @@ record SourceAdmission(ClusterSources sources, Databases databases) {
                 "slot '" + setup.slot() + "' exists and is adopted: the stream begins with the changes that it"
                         + " holds, and nobody else may read it from now on";
         return new Admitted(Optional.of(adoption), result.warnings(), advice);
-    }
-
-    /** Refuses a source that names an unlogged table, or a table with such a partition. */
-    private static void requireLogged(SourceConfig config, List<Unlogged> unlogged) {
-        Collection<TableName> named = new TableFilter(config.tables()).named();
-        List<Unlogged> needed =
-                unlogged.stream().filter(one -> one.isPartOf(named::contains)).toList();
-        if (!needed.isEmpty()) {
-            throw conflict("Postgres sends no changes of "
-                    + Words.names(needed.stream().map(one -> one.table().text()).toList())
-                    + ", because they are unlogged; name only logged tables and partitions, or run "
-                    + needed.stream().map(Unlogged::cure).collect(Collectors.joining("; ")));
-        }
     }
 
     /** Names the failures that the doctor will report although the source can be read, and an accepted risk. */
