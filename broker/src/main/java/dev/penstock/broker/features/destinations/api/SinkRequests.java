@@ -94,7 +94,13 @@ record SinkRequests(SinkDestinations destinations, DefaultStream defaultStream) 
         String name = EndpointSettings.EVENT_HEADERS.name();
         if (sink.row().isPresent() && request.get(name) instanceof ObjectNode given) {
             ObjectNode headers = request.objectNode();
-            given.forEachEntry((header, value) -> headers.set(header.toLowerCase(Locale.ROOT), value));
+            given.forEachEntry((header, value) -> {
+                // A form that changes the case of a name also removes the stored spelling.
+                String lower = header.toLowerCase(Locale.ROOT);
+                if (!value.isNull() || !headers.has(lower)) {
+                    headers.set(lower, value);
+                }
+            });
             JsonNode present = EndpointSettings.EVENT_HEADERS
                     .shownIn(sink.group().config().settings())
                     .orElseThrow();

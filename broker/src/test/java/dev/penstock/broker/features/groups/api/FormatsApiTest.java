@@ -85,6 +85,15 @@ class FormatsApiTest extends OnTestNode {
     }
 
     @Test
+    void shouldKeepAHeaderThatAChangeWritesInAnotherCase() throws IOException {
+        ok(call("POST", "/v1/webhooks", "{'name':'hook','url':'https://example.com/','event_headers':{'a':'id'}}"));
+
+        JsonNode changed = ok(call("PATCH", "/v1/webhooks/hook", "{'event_headers':{'A':'offset','a':null}}"));
+
+        assertThat(changed.path("event_headers")).hasToString(json("{'a':'offset'}"));
+    }
+
+    @Test
     void shouldStoreChangeAndRemoveTheRoutesOfAWebhook() throws IOException {
         String hook = "{'name':'hook','url':'https://example.com/',";
 
