@@ -12,7 +12,7 @@ import java.util.List;
 /** The defaults that earlier releases had. An upgrade must not make a file differ from the resources that it has created. Stateless. */
 final class FormerDefaults {
 
-    /** @param value as the cluster shows it, or a missing node if such a resource lacks the member */
+    /** @param value as the cluster shows it */
     private record Former(Kind kind, String member, JsonNode value) {}
 
     private static final List<Former> ALL = List.of(
@@ -31,11 +31,7 @@ final class FormerDefaults {
             if (former.kind == wanted.kind()
                     && !wanted.named().contains(former.member)
                     && present.members().path(former.member).equals(former.value)) {
-                if (former.value.isMissingNode()) {
-                    members.remove(former.member);
-                } else {
-                    members.set(former.member, former.value);
-                }
+                members.set(former.member, former.value);
             }
         }
         return wanted.with(members);
