@@ -44,7 +44,7 @@ final class ConfigReference {
               data_dir: /var/lib/penstock
             http:
               bind: 0.0.0.0:7800
-              insecure: true              # a trusted network
+              tls: { certificate_file: http.crt, key_file: http.key }
             raft:
               bind: 0.0.0.0:7900
               tls: { certificate_file: raft.crt, key_file: raft.key, ca_file: raft-ca.crt }

@@ -42,7 +42,9 @@ class ConfigReferenceTest {
         // given
         Files.writeString(directory.resolve("cluster.secret"), SettingsFile.SECRET + "\n");
         CertificateAuthority authority = CertificateAuthority.create("c1", Instant.now());
-        NodeFiles.in(directory).write(authority.issue("n1", Instant.now()), authority);
+        NodeFiles files = NodeFiles.in(directory).write(authority.issue("n1", Instant.now()), authority);
+        Files.copy(files.certificate(), directory.resolve("http.crt"));
+        Files.copy(files.key(), directory.resolve("http.key"));
         String page = ConfigReference.markdown();
         int start = page.indexOf("```yaml\n") + "```yaml\n".length();
 
