@@ -19,7 +19,6 @@ import dev.penstock.base.ports.Hazard;
 import dev.penstock.base.ports.Risk;
 import dev.penstock.base.status.BackupStatus;
 import dev.penstock.base.status.DiskSpeed;
-import dev.penstock.base.status.DocumentStatus;
 import dev.penstock.base.status.HttpReport;
 import dev.penstock.base.status.SourceMeasures;
 import dev.penstock.base.status.SourceProgress;
@@ -28,19 +27,11 @@ import dev.penstock.base.status.Statuses;
 import dev.penstock.base.status.Worker;
 import dev.penstock.base.tls.CertificateEnd;
 import dev.penstock.storage.model.BackfillWait;
-import dev.penstock.storage.model.DocumentDefinition;
 import dev.penstock.storage.model.DocumentProgress;
-import dev.penstock.storage.model.DocumentShape;
-import dev.penstock.storage.model.DocumentState;
-import dev.penstock.storage.model.DocumentTree;
 import dev.penstock.storage.model.Failure;
 import dev.penstock.storage.model.LargeValues;
-import dev.penstock.storage.model.OverdueRows;
 import dev.penstock.storage.model.PublicationFacts;
 import dev.penstock.storage.model.TableName;
-import dev.penstock.storage.model.Timer;
-import dev.penstock.storage.model.TimerControl;
-import dev.penstock.storage.model.TimerProgress;
 import dev.penstock.storage.model.UnclaimedMessages;
 import java.time.Duration;
 import java.util.Arrays;
@@ -155,18 +146,19 @@ public final class Scenes {
                                         .filter(kind -> code != AlertCode.BACKFILL_FAILED))),
                         List.of()));
             case DOCUMENTS_BROKEN, DOCUMENTS_STALLED ->
-                well.state(StateSurvey.EMPTY.withDocuments(List.of(documents(
+                well.state(StateSurvey.EMPTY.withDocuments(List.of(DocumentScenes.documents(
                         Optional.of(new DocumentProgress.Problem(
                                 code == AlertCode.DOCUMENTS_BROKEN, "denied", NOW_MILLIS - 60_000)),
                         List.of()))));
             case TIMER_BROKEN, TIMER_LATE ->
-                well.state(StateSurvey.EMPTY.withDocuments(List.of(timer(code == AlertCode.TIMER_BROKEN))))
+                well.state(StateSurvey.EMPTY.withDocuments(
+                                List.of(DocumentScenes.timer(code == AlertCode.TIMER_BROKEN))))
                         .holding(Worker.Kind.TIMER, "unpaid");
             case TIMER_HOLDS_ROWS, TIMER_FIRED_OLD_ROWS, TIMER_LACKS_INDEX, TIMER_PAUSED ->
-                well.state(StateSurvey.EMPTY.withDocuments(List.of(timerWith(code))));
+                well.state(StateSurvey.EMPTY.withDocuments(List.of(DocumentScenes.timerWith(code))));
             case DOCUMENT_TOO_LARGE ->
-                well.state(
-                        StateSurvey.EMPTY.withDocuments(List.of(documents(Optional.empty(), List.of("{\"id\":7}")))));
+                well.state(StateSurvey.EMPTY.withDocuments(
+                        List.of(DocumentScenes.documents(Optional.empty(), List.of("{\"id\":7}")))));
             case NO_SOURCE -> well.with("n1", leader().withoutSources());
             case BACKUP_FOREIGN -> stoppedBackups(well, BackupStatus.Obstacle.Kind.FOREIGN);
             case BACKUP_MISSING -> stoppedBackups(well, BackupStatus.Obstacle.Kind.MISSING);
@@ -456,65 +448,5 @@ public final class Scenes {
                 Optional.of(new BackupStatus.Obstacle(kind, "the target has other backups")),
                 List.of());
         return well.state(StateSurvey.EMPTY.withBackups(Optional.of(status)));
-    }
-
-    public static DocumentStatus documents(Optional<DocumentProgress.Problem> problem, List<String> oversized) {
-        DocumentTree root = DocumentTree.root(new TableName("public", "orders"), List.of(), List.of());
-        DocumentProgress progress = new DocumentProgress(
-                1,
-                1,
-                0,
-                0,
-                DocumentShape.NONE,
-                false,
-                List.of(),
-                new DocumentProgress.Oversized(oversized, false),
-                problem,
-                DocumentProgress.Sent.NONE,
-                Optional.empty());
-        DocumentState stored =
-                new DocumentState(1, 1, 1, new DocumentDefinition("order_docs", root, 0, "{}"), progress);
-        return new DocumentStatus("shop", stored, 0);
-    }
-
-    private static DocumentStatus timerWith(AlertCode code) {
-        TimerProgress timer = TimerProgress.first(new TimerProgress.Basis(0, 0, 0, 0))
-                .holding(
-                        switch (code) {
-                            case TIMER_HOLDS_ROWS -> OverdueRows.NONE.plus("id=7");
-                            case TIMER_FIRED_OLD_ROWS -> OverdueRows.NONE.plusFired();
-                            default -> OverdueRows.NONE;
-                        })
-                .lackingIndex(code == AlertCode.TIMER_LACKS_INDEX);
-        DocumentProgress progress = new DocumentProgress(
-                1,
-                1,
-                0,
-                0,
-                DocumentShape.NONE,
-                false,
-                List.of(),
-                DocumentProgress.Oversized.NONE,
-                Optional.empty(),
-                DocumentProgress.Sent.NONE,
-                Optional.of(timer));
-        DocumentDefinition definition = timer(false)
-                .stored()
-                .definition()
-                .controlledBy(TimerControl.NONE.withPaused(code == AlertCode.TIMER_PAUSED));
-        return new DocumentStatus("shop", new DocumentState(1, 2, 1, definition, progress), 0);
-    }
-
-    public static DocumentStatus timer(boolean isBroken) {
-        DocumentState plain = documents(
-                        Optional.of(new DocumentProgress.Problem(isBroken, "denied", NOW_MILLIS)), List.of())
-                .stored();
-        DocumentTree root = plain.definition()
-                .root()
-                .timed(Optional.empty(), new Timer(new Timer.Settings("created_at", 0, "UTC", false), 0));
-        return new DocumentStatus(
-                "shop",
-                new DocumentState(1, 2, 1, new DocumentDefinition("unpaid", root, 0, "{}"), plain.progress()),
-                60_000);
     }
 }

@@ -89,8 +89,11 @@ final class SimulatedWorkers implements AutoCloseable {
                 .join();
         apply(new BackfillCommand.StartBackfill(1, "public", "orders", "", 1));
         apply(new DocumentCommand.PutDocuments(
-                1, Scenes.documents(Optional.empty(), List.of()).stored().definition(), false));
-        apply(new DocumentCommand.PutDocuments(1, Scenes.timer(false).stored().definition(), false));
+                1,
+                DocumentScenes.documents(Optional.empty(), List.of()).stored().definition(),
+                false));
+        apply(new DocumentCommand.PutDocuments(
+                1, DocumentScenes.timer(false).stored().definition(), false));
         Fill range = new Fill("history", 0, 1_000_000, start, 0, TaggedFields.NONE);
         apply(new FillCommand.BeginFill(FILLED, read(view -> view.numbering(1)), 0, range));
     }

@@ -15,7 +15,7 @@ import dev.penstock.broker.engine.sinks.Attempt;
 import dev.penstock.broker.features.destinations.ServedSinks;
 import dev.penstock.broker.features.destinations.copies.Copies;
 import dev.penstock.broker.features.groups.stats.TableEvents;
-import dev.penstock.broker.features.health.Scenes;
+import dev.penstock.broker.features.health.DocumentScenes;
 import dev.penstock.broker.node.metrics.NodeMetrics.Lane;
 import dev.penstock.sinks.Outcome;
 import dev.penstock.storage.model.Failure;
@@ -144,7 +144,8 @@ class NodeMetricsTest {
         groups.add(new Samples.Group("workers", 12, 3, 1, 2, 4.5, 6, 5, 8, 7, 9));
         metrics.countWith(
                 () -> Activities.Counts.NONE, () -> Map.of(new TableEvents.Table("main", "public.orders"), 1L));
-        metrics.watchDocuments(() -> List.of(Scenes.documents(Optional.empty(), List.of()), Scenes.timer(false)));
+        metrics.watchDocuments(
+                () -> List.of(DocumentScenes.documents(Optional.empty(), List.of()), DocumentScenes.timer(false)));
         metrics.watchCopies(() -> List.of(Copies.filling()));
         metrics.watchBackups(() -> backups(Optional.of("newest"), true));
         metrics.sinks().sent("copy", batch(1, 0, 0, 20));
