@@ -65,6 +65,9 @@ public interface SourceSession extends AutoCloseable {
         throw new ValueRequest.Unreadable("this session reads no rows", false);
     }
 
+    /** Makes the server flush its WAL soon, so that the stream can reach the present end of it. */
+    default void requestFlush() throws SourceFault {}
+
     /** Current keys of a table, by the names of its columns in the relation; empty if the table is gone. */
     Optional<KeyFacts> keys(Relation relation) throws SourceFault;
 

@@ -210,6 +210,10 @@ final class ChangeAssembler {
                 versions.before(table, at, commitMicros, xid, nowNanos);
                 event = table.render(at, commitMicros, xid, change);
             }
+            if (!wholeRows.read(event, table, change)) {
+                waiting = change;
+                return;
+            }
             event = wholeRows.completed(event, table, change);
             limit.report(event);
             batches.add(context.addTo(event), nowNanos);

@@ -2,6 +2,7 @@ package dev.penstock.replicator.flow;
 
 import dev.penstock.replicator.feed.Snapshot;
 import dev.penstock.replicator.feed.ValueRequest;
+import dev.penstock.replicator.flow.HeldMessages.Held;
 import dev.penstock.replicator.pgoutput.PgOutputMessage;
 import dev.penstock.replicator.pgoutput.PgOutputMessage.RowChange;
 import dev.penstock.replicator.pgoutput.Relation;
@@ -19,40 +20,39 @@ import org.jspecify.annotations.Nullable;
 /** The changes of one table that lack values and share one query: the present one, and those that follow it. Does no IO. One thread, one use. */
 final class LackingRows {
 
-    /** @param place among the following messages; -1 for the present one */
-    private record Lacking(RowChange change, int place, List<ByteBuffer> key) {}
+    private record Lacking(RowChange change, long place, List<ByteBuffer> key) {}
 
     private final Relation relation;
     private final List<Integer> keyColumns;
     private final List<Lacking> changes = new ArrayList<>();
     private final Map<List<ByteBuffer>, BitSet> wanted = new LinkedHashMap<>();
 
-    LackingRows(Relation relation, List<Integer> keyColumns, RowChange present) {
+    LackingRows(Relation relation, List<Integer> keyColumns, RowChange present, long place) {
         this.relation = relation;
         this.keyColumns = keyColumns;
-        add(present, -1);
+        add(present, place);
     }
 
     /** Adds changes up to a transaction that queries do not see yet, or to a new announcement of the table. */
-    void addFrom(List<PgOutputMessage> following, Snapshot seen, int maxRows) {
+    void addFrom(List<Held> following, Snapshot seen, int maxRows) {
         for (int i = 0; i < following.size() && wanted.size() < maxRows; i++) {
-            PgOutputMessage message = following.get(i);
+            PgOutputMessage message = following.get(i).message();
             if ((message instanceof PgOutputMessage.Begin begin && !seen.sees(begin.xid()))
                     || (message instanceof Relation announced && announced.oid() == relation.oid())) {
                 return;
             }
             if (message instanceof RowChange change && isOfTable(change, relation) && change.lacksValues()) {
-                add(change, i);
+                add(change, following.get(i).place());
             }
         }
     }
 
-    private static boolean isOfTable(RowChange change, Relation table) {
+    static boolean isOfTable(RowChange change, Relation table) {
         return change.relation() == table.oid()
                 && change.columnCount() == table.columns().size();
     }
 
-    private void add(RowChange change, int place) {
+    private void add(RowChange change, long place) {
         List<ByteBuffer> key = keyAfter(change, keyColumns);
         changes.add(new Lacking(change, place, key));
         BitSet columns = wanted.computeIfAbsent(key, _ -> new BitSet());
@@ -75,80 +75,22 @@ final class LackingRows {
      *
      * @param found for the first of the {@link #rows}; the changes of the others are left out
      */
-    void assign(
-            List<ValueRequest.Found> found,
-            List<PgOutputMessage> following,
-            BiConsumer<RowChange, ValueRequest.Found> to) {
+    void assign(List<ValueRequest.Found> found, KeyHistory history, BiConsumer<RowChange, ValueRequest.Found> to) {
         Map<List<ByteBuffer>, ValueRequest.Found> byKey = new HashMap<>();
         List<List<ByteBuffer>> keys = List.copyOf(wanted.keySet());
         for (int i = 0; i < found.size(); i++) {
             byKey.put(keys.get(i), found.get(i));
         }
-        Ends ends = new Ends();
-        for (int i = 0; i < following.size(); i++) {
-            ends.pass(following.get(i), i);
-        }
         for (Lacking one : changes) {
             ValueRequest.Found row = byKey.get(one.key);
             if (row != null) {
-                to.accept(one.change, ends.follows(one) ? ValueRequest.Found.NOTHING : row);
+                to.accept(one.change, history.endsAfter(one.key, one.place) ? ValueRequest.Found.NOTHING : row);
             }
-        }
-    }
-
-    /** The last places at which a key has lost its row or got another one. */
-    private final class Ends {
-        private final Map<List<ByteBuffer>, Integer> byKey = new HashMap<>();
-        private int ofAll = -1;
-        private Relation table = relation;
-        private List<Integer> columns = keyColumns;
-
-        void pass(PgOutputMessage message, int place) {
-            if (message instanceof Relation announced && announced.oid() == relation.oid()) {
-                columns = moved(announced);
-                table = announced;
-            } else if (message instanceof PgOutputMessage.Truncate truncate) {
-                for (int oid : truncate.relations()) {
-                    ofAll = oid == relation.oid() ? place : ofAll;
-                }
-            } else if (message instanceof RowChange change && isOfTable(change, table)) {
-                pass(change, place);
-            }
-        }
-
-        private void pass(RowChange change, int place) {
-            if (change instanceof PgOutputMessage.Update update && update.old() == null) {
-                return;
-            }
-            List<ByteBuffer> after = keyAfter(change, columns);
-            List<ByteBuffer> before =
-                    change instanceof PgOutputMessage.Update update ? key(update.old(), null, columns) : List.of();
-            if (!before.equals(after)) {
-                byKey.put(before, place);
-                byKey.put(after, place);
-            }
-        }
-
-        /** Finds the columns of the key in a new announcement by their names, or else by their places, which a rename keeps. */
-        private List<Integer> moved(Relation announced) {
-            List<String> names =
-                    announced.columns().stream().map(Relation.Column::name).toList();
-            return columns.stream()
-                    .map(i -> {
-                        int named = names.indexOf(table.columns().get(i).name());
-                        return named >= 0 ? named : i;
-                    })
-                    .filter(i -> i < names.size())
-                    .toList();
-        }
-
-        boolean follows(Lacking one) {
-            return Math.max(ofAll, byKey.getOrDefault(one.key, -1)) > one.place;
         }
     }
 
     /** That of a delete is the key which it frees. */
-    private static List<ByteBuffer> keyAfter(RowChange change, List<Integer> columns) {
+    static List<ByteBuffer> keyAfter(RowChange change, List<Integer> columns) {
         return switch (change) {
             case PgOutputMessage.Insert insert -> key(insert.row(), null, columns);
             case PgOutputMessage.Update update -> key(update.row(), update.old(), columns);
@@ -157,7 +99,7 @@ final class LackingRows {
     }
 
     /** Returns the empty list if a value of the key is unknown. A large key that is unchanged comes in the old row. */
-    private static List<ByteBuffer> key(@Nullable Tuple row, @Nullable Tuple old, List<Integer> columns) {
+    static List<ByteBuffer> key(@Nullable Tuple row, @Nullable Tuple old, List<Integer> columns) {
         List<ByteBuffer> key = new ArrayList<>(columns.size());
         for (int i : columns) {
             Tuple holder = row != null && row.isUnchanged(i) ? old : row;

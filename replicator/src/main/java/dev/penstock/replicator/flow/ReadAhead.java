@@ -2,40 +2,40 @@ package dev.penstock.replicator.flow;
 
 import dev.penstock.replicator.feed.ChangeFeed;
 import dev.penstock.replicator.feed.SourceFault;
+import dev.penstock.replicator.flow.HeldMessages.Held;
 import dev.penstock.replicator.pgoutput.MalformedMessageException;
 import dev.penstock.replicator.pgoutput.PgOutputMessage;
 import dev.penstock.storage.model.Lsn;
-import java.util.ArrayDeque;
-import java.util.HashSet;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
-import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A feed whose reader can look at the messages that follow the present one. It gives them, and a fault among them, in their order later. As long
  * as nobody looks ahead, it holds nothing. One thread.
  */
-final class ReadAhead implements ChangeFeed {
+final class ReadAhead implements ChangeFeed, AutoCloseable {
 
-    /** The limit of the memory for held messages, which is enough for some 60,000 small changes. */
-    private static final long MAX_BYTES = 16 << 20;
-
-    /** What a decoded message takes beside its bytes and its columns. */
-    private static final int MESSAGE_BYTES = 200;
-
+    private static final long FILE_BYTES = 512 << 20;
     private static final long PAUSE_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
 
-    /** @param lsn what a keepalive or the warning about a publication names */
-    private record Held(
-            Arrival arrival, @Nullable PgOutputMessage message, long bytes, long sendMicros, Lsn lsn, boolean asks) {}
+    private static final ByteBuffer NO_BYTES = ByteBuffer.allocate(0);
 
     private final ChangeFeed feed;
-    private final Queue<Held> held = new ArrayDeque<>();
-    private long heldBytes;
+    private final HeldMessages held = new HeldMessages(FILE_BYTES);
+
+    /** The number of arrivals that the feed has given. */
+    private long arrivals;
+
+    private Lsn written = Lsn.ZERO;
+    private Lsn flushed = Lsn.ZERO;
+
+    /** The place of the present message. */
+    private long place;
 
     /** Null while the feed itself has the present message. */
     private @Nullable Held present;
@@ -49,86 +49,68 @@ final class ReadAhead implements ChangeFeed {
         this.feed = feed;
     }
 
+    long place() {
+        return place;
+    }
+
     /** Returns the first of the following messages that have arrived. The feed's accessors are void until the next poll. */
-    List<PgOutputMessage> next(int count) {
+    List<Held> next(int count) {
         boolean hasMore = true;
-        while (hasMore && held.size() < count) {
-            hasMore = take() != null;
+        while (hasMore && held.first().size() < count) {
+            hasMore = held.hasRoomInMemory() && take() != null;
         }
-        return held.stream()
-                .limit(count)
-                .map(Held::message)
-                .filter(Objects::nonNull)
-                .toList();
+        return held.first().stream().limit(count).toList();
     }
 
     /**
-     * Reads on until these transactions have arrived as a whole, or the stream has reached an LSN, as far as the memory and the time allow.
+     * Shows the following messages from a place on, and those that arrive within a time, as long as the reader returns true.
      *
-     * @param xid the transaction of the present message
-     * @return all following messages
+     * @return true if the time is over, and false if the reader has enough or no more can be held
      */
-    List<PgOutputMessage> through(Set<Integer> xids, Lsn lsn, int xid, long nanos) {
-        Progress progress = new Progress(xids, lsn, xid);
-        held.forEach(progress::pass);
+    boolean show(long from, Predicate<Held> reader, long nanos) throws SourceFault {
+        if (from <= arrivals && !held.showFrom(from, reader)) {
+            return false;
+        }
         long begunNanos = System.nanoTime();
-        while (!progress.isThrough() && hasRoom() && System.nanoTime() - begunNanos < nanos) {
+        while (System.nanoTime() - begunNanos < nanos) {
+            if (hasEnded() || !held.makeRoom()) {
+                return false;
+            }
             Held next = take();
             if (next == null) {
                 LockSupport.parkNanos(PAUSE_NANOS);
-            } else {
-                progress.pass(next);
+            } else if (!reader.test(next)) {
+                return false;
             }
         }
-        return next(held.size());
+        return true;
     }
 
-    private static final class Progress {
-        private final Set<Integer> awaited;
-        private final Lsn end;
-        private int xid;
-
-        Progress(Set<Integer> awaited, Lsn end, int xid) {
-            this.awaited = new HashSet<>(awaited);
-            this.end = end;
-            this.xid = xid;
-        }
-
-        void pass(Held one) {
-            Lsn reached = one.arrival == Arrival.KEEPALIVE ? one.lsn : Lsn.ZERO;
-            if (one.message instanceof PgOutputMessage.Begin begin) {
-                xid = begin.xid();
-            } else if (one.message instanceof PgOutputMessage.Commit commit) {
-                awaited.remove(xid);
-                reached = commit.endLsn();
-            }
-            if (!end.isAfter(reached)) {
-                awaited.clear();
-            }
-        }
-
-        boolean isThrough() {
-            return awaited.isEmpty();
-        }
+    /** Repeats the last status, so that the server says how far it is. */
+    void ping() throws SourceFault {
+        feed.sendStatus(written, flushed, true);
     }
 
-    private boolean hasRoom() {
-        return heldBytes < MAX_BYTES && fault == null && !isMalformed;
+    private boolean hasEnded() {
+        return fault != null || isMalformed;
     }
 
     /** Holds one more message, if one has arrived. */
     private @Nullable Held take() {
         try {
-            Arrival arrival = hasRoom() ? feed.poll() : Arrival.NOTHING;
+            Arrival arrival = hasEnded() ? Arrival.NOTHING : feed.poll();
+            long at = arrivals + 1;
             Held next = switch (arrival) {
                 case NOTHING -> null;
-                case KEEPALIVE -> new Held(arrival, null, MESSAGE_BYTES, 0, feed.walEnd(), feed.replyRequested());
-                case UNPUBLISHED -> new Held(arrival, null, MESSAGE_BYTES, 0, feed.unpublishedAt(), false);
-                case DATA, OVERSIZED -> data(arrival);
+                case KEEPALIVE -> new Held(at, arrival, null, NO_BYTES, 0, feed.walEnd(), feed.replyRequested());
+                case UNPUBLISHED -> new Held(at, arrival, null, NO_BYTES, 0, feed.unpublishedAt(), false);
+                case OVERSIZED ->
+                    new Held(at, arrival, feed.message(true), NO_BYTES, feed.sendMicros(), Lsn.ZERO, false);
+                case DATA -> new Held(at, arrival, feed.message(false), raw(), feed.sendMicros(), Lsn.ZERO, false);
             };
             if (next != null) {
                 held.add(next);
-                heldBytes += next.bytes;
+                arrivals = at;
             }
             return next;
         } catch (SourceFault e) {
@@ -139,50 +121,56 @@ final class ReadAhead implements ChangeFeed {
         return null;
     }
 
-    private Held data(Arrival arrival) throws MalformedMessageException {
-        PgOutputMessage message = feed.message(arrival == Arrival.OVERSIZED);
-        long bytes = arrival == Arrival.OVERSIZED ? MAX_BYTES : feed.bytes().length;
-        int columns = message instanceof PgOutputMessage.RowChange change ? change.columnCount() : 0;
-        return new Held(arrival, message, MESSAGE_BYTES + bytes + 16L * columns, feed.sendMicros(), Lsn.ZERO, false);
+    private ByteBuffer raw() {
+        return ByteBuffer.wrap(feed.bytes(), feed.start(), feed.end() - feed.start());
     }
 
     @Override
     public Arrival poll() throws SourceFault {
         present = held.poll();
         if (present != null) {
-            heldBytes -= present.bytes;
-            return present.arrival;
+            place = present.place();
+            return present.arrival();
         }
         if (fault != null) {
             throw fault;
         }
         // The feed still has the malformed message, which fails again.
-        return isMalformed ? Arrival.DATA : feed.poll();
+        Arrival arrival = isMalformed ? Arrival.DATA : feed.poll();
+        if (arrival != Arrival.NOTHING) {
+            place = ++arrivals;
+        }
+        return arrival;
+    }
+
+    @Override
+    public void close() {
+        held.close();
     }
 
     @Override
     public PgOutputMessage message(boolean isOversized) throws MalformedMessageException {
-        return present == null ? feed.message(isOversized) : Objects.requireNonNull(present.message);
+        return present == null ? feed.message(isOversized) : Objects.requireNonNull(present.message());
     }
 
     @Override
     public long sendMicros() {
-        return present == null ? feed.sendMicros() : present.sendMicros;
+        return present == null ? feed.sendMicros() : present.sendMicros();
     }
 
     @Override
     public Lsn walEnd() {
-        return present == null ? feed.walEnd() : present.lsn;
+        return present == null ? feed.walEnd() : present.lsn();
     }
 
     @Override
     public Lsn unpublishedAt() {
-        return present == null ? feed.unpublishedAt() : present.lsn;
+        return present == null ? feed.unpublishedAt() : present.lsn();
     }
 
     @Override
     public boolean replyRequested() {
-        return present == null ? feed.replyRequested() : present.asks;
+        return present == null ? feed.replyRequested() : present.asks();
     }
 
     @Override
@@ -207,6 +195,8 @@ final class ReadAhead implements ChangeFeed {
 
     @Override
     public void sendStatus(Lsn written, Lsn flushed, boolean ping) throws SourceFault {
+        this.written = written;
+        this.flushed = flushed;
         feed.sendStatus(written, flushed, ping);
     }
 }

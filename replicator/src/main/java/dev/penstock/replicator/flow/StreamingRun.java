@@ -283,6 +283,7 @@ final class StreamingRun {
         board.backfillWaits(Map.of());
         backfills.close();
         documents.close();
+        feed.close();
     }
 
     /** Proposes all assembled batches, before a stop without loss. */

@@ -6,7 +6,6 @@ import dev.penstock.replicator.feed.SourceSession;
 import dev.penstock.replicator.feed.ValueRequest;
 import dev.penstock.replicator.feed.ValueRequest.Found;
 import dev.penstock.replicator.pgoutput.MalformedMessageException;
-import dev.penstock.replicator.pgoutput.PgOutputMessage;
 import dev.penstock.replicator.pgoutput.PgOutputMessage.RowChange;
 import dev.penstock.replicator.pgoutput.Relation;
 import dev.penstock.replicator.pgoutput.Tuple;
@@ -25,10 +24,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives events the large values that Postgres has not sent because they are unchanged:
@@ -44,8 +42,8 @@ final class WholeRows {
     /** The limit of the values that wait for their changes. A query may take a quarter of what is left, and one row more. */
     private static final long MAX_BYTES = 32 << 20;
 
-    /** How long the stream may take to bring the changes that a query has seen. */
-    private static final long CATCH_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** The limit of the keys in all histories, which take about 100 bytes each. Each table may have a {@link #SPAN} of them anyway. */
+    private static final int MOST_KEYS = 200_000;
 
     private static final String UNSEEN = "a commit has waited for a synchronous standby, so that no query saw its rows";
 
@@ -68,6 +66,12 @@ final class WholeRows {
     /** By oid, the announced columns that nobody can miss, because they are dropped or excluded by now. */
     private final Map<Integer, Set<Integer>> retired = new HashMap<>();
 
+    /** By oid. */
+    private final Map<Integer, KeyHistory> histories = new HashMap<>();
+
+    /** What was found for the present change, while the stream has not reached its writers. */
+    private @Nullable FoundRows unproven;
+
     WholeRows(boolean isOn, SourceSession session, ReadAhead ahead, TableVersions versions, int maxEventBytes) {
         this.isOn = isOn;
         this.session = session;
@@ -77,22 +81,42 @@ final class WholeRows {
         this.commits = new VisibleCommits(session);
     }
 
-    /** Returns whether the change cannot be completed yet, because queries do not see its transaction. */
+    /** Returns whether the change cannot be completed yet, because queries do not see its transaction, or its {@link #read} goes on. */
     boolean mustWait(RowChange change, int xid, long nowNanos) throws SourceFault {
+        if (unproven != null) {
+            return !prove(unproven);
+        }
         return isOn && change.lacksValues() && !read.containsKey(change.newRow()) && commits.mustWait(xid, nowNanos);
     }
 
-    /** Returns the event of a change with those of its missing values that can be read and that fit. It names the others. */
-    ChangeEvent completed(ChangeEvent event, TableRenderer table, RowChange change)
-            throws SourceFault, MalformedMessageException {
-        if (!isOn || event.unchanged().length == 0) {
-            return event;
+    /** Reads what an event lacks. Returns false if the caller has to begin again with {@link #mustWait}. */
+    boolean read(ChangeEvent event, TableRenderer table, RowChange change) throws SourceFault {
+        if (!isOn || event.unchanged().length == 0 || read.containsKey(change.newRow())) {
+            return true;
         }
         Snapshot seen = commits.seeing(event.xid()).orElse(null);
-        if (!read.containsKey(change.newRow())
-                && !failures.isPaused(change.relation(), System.nanoTime())
-                && seen != null) {
-            read(table, change, event.xid(), seen);
+        if (seen != null && !failures.isPaused(change.relation(), System.nanoTime())) {
+            unproven = query(table, change, event.xid(), seen);
+        }
+        return unproven == null || prove(unproven);
+    }
+
+    private boolean prove(FoundRows rows) throws SourceFault {
+        if (rows.lookAhead(ahead, session)) {
+            return false;
+        }
+        unproven = null;
+        rows.assign((one, found) -> {
+            Found earlier = read.put(one.newRow(), found);
+            readBytes += found.bytes() - (earlier == null ? 0 : earlier.bytes());
+        });
+        return true;
+    }
+
+    /** Returns the event of a change with those of its missing values that were read and that fit. It names the others. */
+    ChangeEvent completed(ChangeEvent event, TableRenderer table, RowChange change) throws MalformedMessageException {
+        if (!isOn || event.unchanged().length == 0) {
+            return event;
         }
         Found found = Optional.ofNullable(read.remove(change.newRow())).orElse(Found.NOTHING);
         readBytes -= found.bytes();
@@ -134,10 +158,11 @@ final class WholeRows {
         }
     }
 
-    private void read(TableRenderer table, RowChange change, int xid, Snapshot seen) throws SourceFault {
+    private @Nullable FoundRows query(TableRenderer table, RowChange change, int xid, Snapshot seen)
+            throws SourceFault {
         Relation relation = table.relation();
         int maxRows = rowsPerQuery.getOrDefault(relation.oid(), MOST_ROWS);
-        LackingRows lacking = new LackingRows(relation, table.identity(), change);
+        LackingRows lacking = new LackingRows(relation, table.identity(), change, ahead.place());
         lacking.addFrom(ahead.next(SPAN), seen, maxRows);
         ValueRequest request = new ValueRequest(
                 relation.oid(),
@@ -149,7 +174,7 @@ final class WholeRows {
         ValueRequest.Result result =
                 ask(TableName.text(relation.schema(), relation.name()), request).orElse(null);
         if (result == null) {
-            return;
+            return null;
         }
         retired.computeIfAbsent(relation.oid(), _ -> new HashSet<>()).addAll(result.retired());
         if (result.rows().size() < request.rows().size()) {
@@ -157,16 +182,21 @@ final class WholeRows {
         } else if (result.rows().size() == maxRows) {
             rowsPerQuery.put(relation.oid(), Math.min(MOST_ROWS, 2 * maxRows));
         }
-        // Only the changes up to the one that wrote a found row tell whether it is still the same row.
-        Set<Integer> writers = result.rows().stream()
-                .filter(row -> !row.values().isEmpty())
-                .map(Found::writer)
-                .collect(Collectors.toSet());
-        List<PgOutputMessage> following = ahead.through(writers, result.walEnd(), xid, CATCH_UP_NANOS);
-        lacking.assign(result.rows(), following, (one, found) -> {
-            Found earlier = read.put(one.newRow(), found);
-            readBytes += found.bytes() - (earlier == null ? 0 : earlier.bytes());
-        });
+        KeyHistory history = history(relation, table.identity(), xid);
+        int allKeys = histories.values().stream().mapToInt(KeyHistory::keys).sum();
+        return new FoundRows(lacking, result, history, Math.max(SPAN, MOST_KEYS - allKeys + history.keys()));
+    }
+
+    private KeyHistory history(Relation relation, List<Integer> key, int xid) {
+        long place = ahead.place();
+        histories.values().removeIf(one -> one.nextPlace() <= place);
+        histories.values().forEach(one -> one.forgetBefore(place));
+        KeyHistory history = histories.get(relation.oid());
+        if (history == null || !history.isOf(relation, key)) {
+            history = new KeyHistory(relation, key, place, xid);
+            histories.put(relation.oid(), history);
+        }
+        return history;
     }
 
     private List<ValueRequest.Column> columns(Relation relation) {
@@ -207,7 +237,7 @@ final class WholeRows {
     }
 
     long restNanos(long nowNanos) {
-        return commits.restNanos(nowNanos);
+        return unproven == null ? commits.restNanos(nowNanos) : 0;
     }
 
     /** Returns why events lack values at present. */

@@ -154,6 +154,11 @@ final class PgSession implements SourceSession {
     }
 
     @Override
+    public void requestFlush() throws SourceFault {
+        values.requestFlush();
+    }
+
+    @Override
     public Optional<KeyFacts> keys(Relation relation) throws SourceFault {
         return catalog.keys(relation);
     }

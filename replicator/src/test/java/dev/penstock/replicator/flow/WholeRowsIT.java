@@ -19,6 +19,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A source that reads unchanged large values. A large value is one letter many times, which the lines show as that letter in brackets. */
 @Tag("slow")
@@ -127,6 +129,62 @@ class WholeRowsIT extends PostgresTestBase {
                         "update {id:6,n:1,body:<a>} [body]",
                         "update {id:4,n:1,body:<c>}",
                         "update {id:1,n:8,body:<b>} [body]");
+    }
+
+    /** Between the two parts are more changes than the source holds in memory. */
+    @ParameterizedTest
+    @ValueSource(strings = {"commit; begin", "select 1", "savepoint s"})
+    void shouldTellAnotherRowFromTheSameOneFarAhead(String boundary) throws SQLException {
+        source.sql(
+                POSTS,
+                "create table other(body text); alter table other alter body set storage external",
+                "insert into t select id, 0, big('a') from generate_series(1, 4) id");
+        commitUnread("for table t, other", """
+                begin; update t set n = 1; %s;
+                insert into other select repeat('-', 200000) from generate_series(1, 120);
+                delete from t where id in (1, 2); insert into t values (1, 7, big('b'));
+                update t set id = 2 where id = 3; update t set n = 2 where id = 4; commit""".formatted(boundary));
+
+        start();
+
+        assertThat(rows(129))
+                .hasSize(129)
+                .filteredOn(row -> row.startsWith("update"))
+                .containsExactly(
+                        "update {id:1,n:1} [body]",
+                        "update {id:2,n:1} [body]",
+                        "update {id:3,n:1} [body]",
+                        "update {id:4,n:1,body:<a>} [body]",
+                        "update {id:2,n:1,body:<a>} [body]",
+                        "update {id:4,n:2,body:<a>} [body]");
+    }
+
+    @Test
+    void shouldGiveNoValueWhoseWriterIsBeyondItsReach() throws SQLException {
+        source.sql(POSTS, "insert into t values (1, 0, big('a')), (2, 0, big('a'))");
+        commitUnread(
+                "for table t",
+                "update t set n = 1",
+                "insert into t select generate_series(3, 200100)",
+                "delete from t where id = 1; insert into t values (1, 7, big('b'))");
+
+        start();
+
+        assertThat(changes(2).subList(0, 2)).map(WholeRowsIT::unread).containsExactly(List.of("body"), List.of());
+    }
+
+    /** The stream does not name a subtransaction, and nothing makes Postgres flush what the open transaction has written. */
+    @Test
+    void shouldReadARowOfASubtransactionBesideAnOpenTransaction() throws SQLException {
+        source.sql(POSTS, "insert into t values (1, 0, big('a'))", "create publication penstock for table t");
+        start();
+
+        try (Connection other = source.connect();
+                Statement statement = other.createStatement()) {
+            statement.execute("begin; savepoint s; update t set n = 1; commit; begin; insert into t values (2)");
+
+            assertThat(rows(1)).containsExactly("update {id:1,n:1,body:<a>} [body]");
+        }
     }
 
     @Test

@@ -37,8 +37,9 @@ public final class PgValueReader {
             begin isolation level read committed read only; set local lock_timeout = '%s'; set local row_security = off;
             set local lc_monetary = 'C'; set local xmlbinary = 'base64';""";
 
+    /** Not the end of the flushed WAL, because with {@code synchronous_commit = off} a query sees commits beyond that. */
     private static final String WAL_END =
-            "select cast(case when pg_is_in_recovery() then pg_last_wal_replay_lsn() else pg_current_wal_flush_lsn() end as text)";
+            "select cast(case when pg_is_in_recovery() then pg_last_wal_replay_lsn() else pg_current_wal_insert_lsn() end as text)";
 
     /** Most migrations hold their lock for less. */
     private static final String LOCK_WAIT = "1s";
@@ -59,6 +60,16 @@ public final class PgValueReader {
         this.settings = settings;
         this.connection = connection;
         this.shapes = new PgTableShapes(connection, settings.publication());
+    }
+
+    /** Commits an empty transaction that has an id. That waits for no standby, and Postgres flushes the WAL up to it in the background. */
+    public void requestFlush() throws SourceFault {
+        try {
+            Queries.script(
+                    connection, "select case when pg_is_in_recovery() then '' else cast(txid_current() as text) end");
+        } catch (SQLException e) {
+            throw SqlFaults.of(e, settings, "asking for a flush of the WAL");
+        }
     }
 
     /** Returns whether a commit can wait until this source has stored it, because the source may count as a synchronous standby. */
