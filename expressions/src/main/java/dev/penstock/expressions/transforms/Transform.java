@@ -66,10 +66,13 @@ public record Transform(ColumnRules columns, MessageShape shape, boolean allowsU
     public void requireValues(byte[] event, MessageContext context) {
         for (String column : UnreadValues.in(event)) {
             if (shape.hidesLackOf(column, context)) {
-                throw new TransformFailed((hasBody() ? "body" : "format")
-                        + ": the source could not read the unchanged value of '"
-                        + column + "', because its row was gone or its table unreadable, and the message cannot say so;"
-                        + " accept missing_large_values to get such messages without the value");
+                throw new TransformFailed(
+                        (hasBody() ? "body" : "format")
+                                + ": the source could not read the unchanged value of '"
+                                + column
+                                + "', because its row was gone or its table unreadable, and the message cannot say so;"
+                                + " accept missing_large_values to get such messages without the value",
+                        true);
             }
         }
     }

@@ -108,7 +108,7 @@ public final class EventRenderer {
     /** Turns the event of a row that has left the filter into a delete. */
     private final UnaryOperator<GroupEvent> delivered;
 
-    /** True if an update fails whose message cannot say that it lacks a value. A sink would wait at it for ever. */
+    /** True if an update fails whose message cannot say that it lacks a value. */
     private final boolean requiresValues;
 
     private final ByteWriter out = new ByteWriter(1_024);
@@ -155,6 +155,12 @@ public final class EventRenderer {
 
     /** The renderer reads from the view, which must stay open. */
     public static EventRenderer forGroup(MachineView view, GroupState group, StoredTransforms stored) {
+        return forGroup(
+                view, group, stored, ConsumerKind.ofConfig(group.config()).can(Ability.LEASE));
+    }
+
+    /** @param isFinal true if nothing adds the large values that an update lacks, so that a message must not hide their lack */
+    public static EventRenderer forGroup(MachineView view, GroupState group, StoredTransforms stored, boolean isFinal) {
         Optional<Removals> removals = stored.removals(group);
         return new EventRenderer(
                 view.stream(group.streamId()).orElseThrow().name(),
@@ -164,8 +170,7 @@ public final class EventRenderer {
                 event -> removals.isEmpty() || event.deadLetter().isPresent()
                         ? event
                         : removals.get().delivered(event),
-                ConsumerKind.ofConfig(group.config()).can(Ability.LEASE)
-                        && !AcceptedRisks.of(group.config()).contains(Risk.MISSING_LARGE_VALUES));
+                isFinal && !AcceptedRisks.of(group.config()).contains(Risk.MISSING_LARGE_VALUES));
     }
 
     /** Throws {@link TransformFailed}. */

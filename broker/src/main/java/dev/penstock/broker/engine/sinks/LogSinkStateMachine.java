@@ -238,14 +238,14 @@ final class LogSinkStateMachine {
                 readResult.events().get(batchOutcome.failedIndex()),
                 batchOutcome.outcome(),
                 now.wallMillis());
-        holdOrDeadLetter(of, batchOutcome.outcome(), kind, now);
+        holdOrDeadLetter(of, batchOutcome.outcome(), kind, true, now);
     }
 
-    private void holdOrDeadLetter(Run of, Outcome outcome, String kind, Now now) {
+    private void holdOrDeadLetter(Run of, Outcome outcome, String kind, boolean holds, Now now) {
         int maxDeliveries = SinkSettings.maxDeliveries(seen.group.config());
         if (progress.isSkipped(hold.message())) {
             hold.end();
-        } else if (kind.equals(DeadLetter.FILTER_FAILED) || hold.isLastDelivery(outcome, maxDeliveries)) {
+        } else if (!holds || hold.isLastDelivery(outcome, maxDeliveries)) {
             progress.giveUp(hold.giveUp(kind, seen.streamEnd));
         } else {
             // A large transaction that is written again and again takes at most half of the destination's time.
@@ -333,7 +333,7 @@ final class LogSinkStateMachine {
             Outcome outcome = Outcome.invalid(unfit.error());
             current.end();
             hold.refused(unfit.message(), unfit.event(), outcome, now.wallMillis());
-            holdOrDeadLetter(current, outcome, unfit.kind(), now);
+            holdOrDeadLetter(current, outcome, unfit.kind(), unfit.holds(), now);
         });
     }
 

@@ -34,8 +34,9 @@ public record ReadResult(
     /**
      * @param event has no values
      * @param kind the reason that its dead letter would get
+     * @param holds false if it becomes a dead letter at once, whatever the settings of the sink are
      */
-    public record Unfit(long message, SinkEvent event, String kind, String error) {}
+    public record Unfit(long message, SinkEvent event, String kind, String error, boolean holds) {}
 
     /** Returns whether a transaction of the source goes on after these events. */
     public boolean leavesOpen() {

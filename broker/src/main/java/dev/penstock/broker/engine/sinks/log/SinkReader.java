@@ -98,7 +98,8 @@ public final class SinkReader {
                         group,
                         letters.get(0).message(),
                         DeadLetter.REJECTED,
-                        letters.get(0).doubt().orElseThrow())
+                        letters.get(0).doubt().orElseThrow(),
+                        true)
                 : render(view, group, firstBatch(selectedEvents, readPlan, false, allowance), allowance);
         List<SelectedEvent> taken = selectedEvents.subList(0, rendered.events.size());
         return new ReadResult(
@@ -168,7 +169,9 @@ public final class SinkReader {
                                 .sum())) {
             return Rendered.NOTHING;
         }
-        EventRenderer renderer = EventRenderer.forGroup(view, group, transforms);
+        // A sink that removes unmatched rows reads the missing values again.
+        EventRenderer renderer = EventRenderer.forGroup(
+                view, group, transforms, !writing.isCopy() && filter.removals().isEmpty());
         List<SinkEvent> events = new ArrayList<>(selectedEvents.size());
         long valueBytes = 0;
         long size = 0;
@@ -182,7 +185,7 @@ public final class SinkReader {
                         break;
                     }
                     filterFailures.count(planned, result.unsent());
-                    return unfit(view, group, selected.message(), DeadLetter.FILTER_FAILED, result.reason());
+                    return unfit(view, group, selected.message(), DeadLetter.FILTER_FAILED, result.reason(), false);
                 }
                 RenderedEvent rendered = renderer.render(stored);
                 SinkEvent event = sinkEvent(rendered);
@@ -202,7 +205,8 @@ public final class SinkReader {
                         group,
                         selectedEvents.get(events.size()).message(),
                         DeadLetter.TRANSFORM_FAILED,
-                        failed.reason());
+                        failed.reason(),
+                        !failed.lacksValue());
             }
         }
         return allowance.claim(events.size(), valueBytes)
@@ -218,9 +222,9 @@ public final class SinkReader {
                 : log.batches().event(view, group, message).orElseThrow();
     }
 
-    private Rendered unfit(MachineView view, GroupState group, long message, String kind, String error) {
+    private Rendered unfit(MachineView view, GroupState group, long message, String kind, String error, boolean holds) {
         SinkEvent event = sinkEvent(EventRenderer.metadata(event(view, group, message, null)));
-        return new Rendered(List.of(), Optional.of(new ReadResult.Unfit(message, event, kind, error)));
+        return new Rendered(List.of(), Optional.of(new ReadResult.Unfit(message, event, kind, error, holds)));
     }
 
     public static SinkEvent sinkEvent(RenderedEvent event) {
